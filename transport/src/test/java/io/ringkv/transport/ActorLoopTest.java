@@ -114,7 +114,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void everyRequestOfALongPipelineIsAnsweredInOrder() throws Exception {
+    void everyRequestOfALongPipelineGetsItsReplyInOrder() throws Exception {
         start(0);
         StringBuilder requests = new StringBuilder();
         StringBuilder replies = new StringBuilder();
@@ -143,7 +143,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void aRedisCommandOfMoreKeysThanMayBeOpenIsAnsweredWhole() throws Exception {
+    void aRedisCommandWithMoreKeysThanThePipelineLimitGetsItsWholeReply() throws Exception {
         start(0);
         int keys = 3 * Limits.DEFAULT.pipelineRequestsMax();
         StringBuilder command = new StringBuilder("*" + (keys + 1) + "\r\n$4\r\nMGET\r\n");
@@ -173,7 +173,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void manyRequestsOfOnePassAreOneTurn() throws Exception {
+    void requestsReadTogetherShareOneTurn() throws Exception {
         start(0);
         Socket socket = connect();
         send(socket, "GET a\n".repeat(500));
@@ -203,7 +203,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void refusalsStandInTheOrderOfTheRequests() throws Exception {
+    void errorRepliesKeepTheOrderOfTheRequests() throws Exception {
         start(0);
         String[] lines = netcat("GET later\nNONSENSE\nGET b\n").split("\n");
         assertThat(lines[0]).isEqualTo("VALUE 5");
@@ -212,7 +212,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void anErrorThatClosesIsTheLastAnswer() throws Exception {
+    void anErrorThatClosesIsTheLastReply() throws Exception {
         start(0);
         Socket socket = connect();
         send(socket, "GET later\nGET " + "x".repeat(9000) + "\nGET c\n");
@@ -229,7 +229,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void aRequestThatBreaksOffIsAnsweredToo() throws Exception {
+    void aTruncatedRequestGetsAnError() throws Exception {
         start(0);
         assertThat(netcat("@7 PUT --length=1000000 k\nthe beg"))
                 .startsWith("@7 ERR FATAL SYNTAX : the connection ended within the block");
@@ -242,7 +242,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void quitIsAnsweredBehindEverythingAndCloses() throws Exception {
+    void quitGetsTheLastReplyAndCloses() throws Exception {
         start(0);
         Socket socket = connect();
         send(socket, "GET later\nQUIT\nGET c\n");
@@ -261,13 +261,13 @@ class ActorLoopTest {
     }
 
     @Test
-    void whatThisBuildDoesNotHaveIsRefusedByName() throws Exception {
+    void anUnimplementedVerbIsRejectedAsUnsupported() throws Exception {
         start(0);
         assertThat(netcat("MGET a\n")).startsWith("ERR FATAL UNSUPPORTED").contains("MGET");
     }
 
     @Test
-    void aReaderThatDoesNotReadStopsOnlyItself() throws Exception {
+    void aClientThatDoesNotReadBlocksOnlyItself() throws Exception {
         int valueBytes = 1 << 20;
         start(valueBytes);
         Socket slow = connect();
@@ -291,7 +291,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void whatOneConnectionMayHaveOpenIsBounded() throws Exception {
+    void inFlightRequestsPerConnectionAreBounded() throws Exception {
         start(0);
         Socket socket = connect();
         send(socket, "GET later\n".repeat(5_000));
@@ -332,7 +332,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void aConnectionThatCannotBeOpenedIsReportedGone() throws Exception {
+    void aFailedConnectIsReportedAsADisconnect() throws Exception {
         start(0);
         loop.execute(a -> loop.network().connect("127.0.0.1", 1));
         Wait.until(() -> actor.disconnects.get() == 1);
@@ -342,7 +342,7 @@ class ActorLoopTest {
 
     /** Closing a socket with unread input resets the connection, which discards undelivered replies. */
     @Test
-    void answersArriveAlthoughTheClientSendsOnAfterALineThatCloses() throws Exception {
+    void repliesArriveAlthoughTheClientKeepsSendingAfterAFatalLine() throws Exception {
         start(4_096);
         Socket socket = connect();
         String requests = "GET k\n".repeat(500) + "PUT --length=nonsense k\n";
@@ -357,10 +357,10 @@ class ActorLoopTest {
         writer.start();
         Wait.until(() -> actor.requests.get() == 500);
         actor.awaitReads();
-        String answers = readAll(socket);
+        String received = readAll(socket);
         writer.join();
-        assertThat(answers.split("VALUE 4096", -1)).hasSize(501);
-        assertThat(answers).contains("ERR FATAL");
+        assertThat(received.split("VALUE 4096", -1)).hasSize(501);
+        assertThat(received).contains("ERR FATAL");
     }
 
     @Test

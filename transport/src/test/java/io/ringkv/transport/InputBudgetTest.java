@@ -76,16 +76,16 @@ class InputBudgetTest {
         return String.valueOf(line);
     }
 
-    private Socket half() throws IOException {
+    private Socket sendIncompleteRequest() throws IOException {
         Socket socket = connect();
         send(socket, PUT + "x".repeat(HALF_BYTES));
         return socket;
     }
 
     private void fill() throws IOException {
-        half();
-        half();
-        half();
+        sendIncompleteRequest();
+        sendIncompleteRequest();
+        sendIncompleteRequest();
         awaitHeld(3L * HALF_BYTES);
         actor.awaitReads();
     }
@@ -108,29 +108,29 @@ class InputBudgetTest {
     }
 
     @Test
-    void whoStallsMakesRoomForWhoSends() throws IOException {
+    void stalledClientsAreClosedForActiveOnes() throws IOException {
         fill();
         clock.addAndGet(InputBudget.STALLED_NANOS);
-        for (Socket late : List.of(half(), half())) {
+        for (Socket late : List.of(sendIncompleteRequest(), sendIncompleteRequest())) {
             assertServedAfter(late, HALF_BYTES);
         }
         assertThat(actor.disconnects).hasValueBetween(1, 3);
     }
 
     @Test
-    void whoKeepsSendingIsNotClosedForOthers() throws IOException {
+    void aClientThatKeepsSendingIsNotClosed() throws IOException {
         fill();
         Socket slow = open.get(0);
         clock.addAndGet(InputBudget.STALLED_NANOS);
         drip(List.of(slow));
-        half();
-        half();
+        sendIncompleteRequest();
+        sendIncompleteRequest();
         Wait.until(() -> actor.disconnects.get() == 2);
         assertServedAfter(slow, HALF_BYTES + 1);
     }
 
     @Test
-    void whileNobodyStallsTheOneThatAsksIsRefused() throws IOException {
+    void withoutStalledClientsTheNewRequestIsRejected() throws IOException {
         fill();
         clock.addAndGet(InputBudget.STALLED_NANOS - 1);
         Socket fourth = connect();
@@ -141,7 +141,7 @@ class InputBudgetTest {
     @Test
     void aRequestThatIsServedHoldsNothing() throws IOException {
         for (int i = 0; i < 10; i++) {
-            assertServedAfter(half(), HALF_BYTES);
+            assertServedAfter(sendIncompleteRequest(), HALF_BYTES);
         }
         assertThat(actor.disconnects).hasValue(0);
         Socket last = connect();
@@ -150,7 +150,7 @@ class InputBudgetTest {
     }
 
     @Test
-    void whoLeavesHoldsNothing() throws IOException {
+    void aClosedConnectionHoldsNothing() throws IOException {
         fill();
         for (Socket one : open) {
             one.close();
@@ -167,7 +167,7 @@ class InputBudgetTest {
 
     /** Clients that trickle a few bytes now and then must not lock out all others. */
     @Test
-    void whoSendsByDripsMakesRoomInTheEnd() throws IOException {
+    void tricklingClientsAreEventuallyClosed() throws IOException {
         fill();
         clock.addAndGet(InputBudget.SLOW_NANOS);
         drip(open);
@@ -182,7 +182,7 @@ class InputBudgetTest {
     }
 
     @Test
-    void largeCommandsCountUntilTheyAreAnswered() throws IOException {
+    void largeCommandsCountUntilTheirReply() throws IOException {
         String command = "*5001\r\n$4\r\nMGET\r\n$5\r\nnever\r\n"
                 + IntStream.range(10_001, 15_000)
                         .mapToObj(key -> "$5\r\n" + key + "\r\n")
@@ -199,7 +199,7 @@ class InputBudgetTest {
     }
 
     @Test
-    void anAnsweredCommandHoldsNothing() throws IOException {
+    void aCompletedCommandHoldsNothing() throws IOException {
         Socket one = connect();
         send(one, mget("a", 4_000));
         assertThat(line(one)).isEqualTo("*4000");

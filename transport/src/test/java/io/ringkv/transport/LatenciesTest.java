@@ -22,18 +22,18 @@ class LatenciesTest {
     }
 
     @Test
-    void the_spread_is_that_of_the_requests() {
+    void percentiles_reflect_the_recorded_latencies() {
         add(1, 98, 200);
         add(2, 2, 50_000);
-        Reply told = at(3);
-        assertThat(told.longField("requests", -1)).isEqualTo(100);
-        assertThat(told.longField("p50-us", -1)).isBetween(195L, 205L);
-        assertThat(told.longField("p99-us", -1)).isBetween(49_000L, 51_000L);
-        assertThat(told.longField("max-us", -1)).isBetween(49_000L, 51_000L);
+        Reply reply = at(3);
+        assertThat(reply.longField("requests", -1)).isEqualTo(100);
+        assertThat(reply.longField("p50-us", -1)).isBetween(195L, 205L);
+        assertThat(reply.longField("p99-us", -1)).isBetween(49_000L, 51_000L);
+        assertThat(reply.longField("max-us", -1)).isBetween(49_000L, 51_000L);
     }
 
     @Test
-    void what_was_long_ago_counts_and_shows_no_more() {
+    void old_requests_stay_in_the_total_but_leave_the_window() {
         add(1, 10, 50_000);
         add(15, 10, 100);
         assertThat(at(16).longField("window", -1)).isEqualTo(20);

@@ -16,48 +16,48 @@ import java.time.Duration;
 class LogLevelsTest {
     private static final String LOGGER = "io.ringkv.transport.example";
 
-    private final LocalReplies answers =
+    private final LocalReplies handler =
             new LocalReplies(new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts());
 
-    private Reply ask(boolean trusted, String... words) {
+    private Reply setLevel(boolean trusted, String... words) {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);
         for (String word : words) {
             request.argument(word);
         }
-        Reply reply = answers.replyTo(request.build(), trusted);
+        Reply reply = handler.replyTo(request.build(), trusted);
         assertThat(reply).isNotNull();
         return reply;
     }
 
     @Test
     void aLevelIsSetAndTheOldOneIsNamed() {
-        Reply first = ask(true, LOGGER, "debug");
+        Reply first = setLevel(true, LOGGER, "debug");
         assertThat(first.field("new")).isEqualTo("DEBUG");
         assertThat(LoggerFactory.getLogger(LOGGER).isDebugEnabled()).isTrue();
-        Reply second = ask(true, LOGGER, "ERROR");
+        Reply second = setLevel(true, LOGGER, "ERROR");
         assertThat(second).hasToString("OK logger=" + LOGGER + " old=DEBUG new=ERROR");
         assertThat(LoggerFactory.getLogger(LOGGER).isWarnEnabled()).isFalse();
     }
 
     @Test
-    void withoutALoggerAllOfOursAreMeant() {
-        String before = ask(true, "info").field("old");
-        assertThat(ask(true, String.valueOf(before)).field("logger")).isEqualTo("io.ringkv");
+    void theDefaultLoggerIsIoRingkv() {
+        String before = setLevel(true, "info").field("old");
+        assertThat(setLevel(true, String.valueOf(before)).field("logger")).isEqualTo("io.ringkv");
     }
 
     @Test
     void aWrongLevelIsAnErrorThatNamesTheRightOnes() {
-        Reply refused = ask(true, LOGGER, "loud");
+        Reply refused = setLevel(true, LOGGER, "loud");
         assertThat(refused.isError(ErrorCode.BAD_ARGUMENT)).isTrue();
         assertThat(refused.text()).contains("off, error, warn, info, debug, trace");
-        assertThat(ask(true, "a logger", "info").isError(ErrorCode.BAD_ARGUMENT))
+        assertThat(setLevel(true, "a logger", "info").isError(ErrorCode.BAD_ARGUMENT))
                 .isTrue();
     }
 
     @Test
-    void whoIsNotTrustedChangesNothing() {
-        ask(true, LOGGER, "info");
-        Reply refused = ask(false, LOGGER, "trace");
+    void anUntrustedSenderIsRejected() {
+        setLevel(true, LOGGER, "info");
+        Reply refused = setLevel(false, LOGGER, "trace");
         assertThat(refused.isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
         assertThat(LoggerFactory.getLogger(LOGGER).isTraceEnabled()).isFalse();
     }
@@ -65,9 +65,9 @@ class LogLevelsTest {
     @Test
     void theSlowLogTakesACount() {
         Request wrong = Request.builder(Verb.SLOWLOG).argument("many").build();
-        Reply refused = answers.replyTo(wrong, false);
+        Reply refused = handler.replyTo(wrong, false);
         assertThat(refused).isNotNull();
         assertThat(refused.isError(ErrorCode.BAD_ARGUMENT)).isTrue();
-        assertThat(answers.replyTo(Request.of(Verb.SLOWLOG), false)).hasToString("OK slow-after-ms=0");
+        assertThat(handler.replyTo(Request.of(Verb.SLOWLOG), false)).hasToString("OK slow-after-ms=0");
     }
 }

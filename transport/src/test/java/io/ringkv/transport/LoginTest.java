@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Users log in on real connections, while the requests after the login wait. */
 class LoginTest {
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private final ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failure -> {});
     private Users users = Users.NONE;
@@ -53,12 +53,12 @@ class LoginTest {
 
     private Socket send(String text) throws IOException {
         Socket socket = new Socket("127.0.0.1", loop.boundPort());
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
         return socket;
     }
 
-    private List<String> answers(String text) throws IOException {
+    private List<String> replies(String text) throws IOException {
         try (Socket socket = send(text)) {
             socket.shutdownOutput();
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
@@ -73,17 +73,17 @@ class LoginTest {
         String denied = "ERR AUTH NOT_AUTHORIZED";
         String unknown = "ERR AUTH NOT_LOGGED_IN";
         for (int i = 0; i < 2; i++) {
-            assertThat(answers("GET a\nAUTH alice pw\nGET a\nGET b\nPUT a x\n"))
+            assertThat(replies("GET a\nAUTH alice pw\nGET a\nGET b\nPUT a x\n"))
                     .containsExactly(unknown, "OK user=alice", "VALUE 1", "a", denied, denied);
         }
-        assertThat(answers("AUTH alice no\nGET a\nAUTH bob pw\n"))
+        assertThat(replies("AUTH alice no\nGET a\nAUTH bob pw\n"))
                 .containsExactly(unknown, unknown, unknown);
     }
 
     @Test
-    void redis_clients_log_in_with_their_greeting() throws IOException {
+    void redis_clients_log_in_with_hello() throws IOException {
         assertThat(
-                        answers(
+                        replies(
                                 "*0\r\nGET a\r\nHELLO 3 AUTH alice no\r\nHELLO 3 AUTH alice pw\r\nGET a\r\n"))
                 .startsWith(
                         "-NOAUTH Authentication required.",
@@ -93,7 +93,7 @@ class LoginTest {
     }
 
     @Test
-    void the_connection_of_a_deleted_user_ends() throws IOException {
+    void the_connection_of_a_deleted_user_is_closed() throws IOException {
         try (Socket socket = send("AUTH alice pw\n")) {
             assertThat(socket.getInputStream().read()).isEqualTo('O');
             admit(users.without(List.of("alice")));
@@ -108,13 +108,13 @@ class LoginTest {
         "'*0\\r\\nGET a\\r\\n', -NOAUTH",
         "'*0\\r\\nAUTH alice pw\\r\\n', +OK"
     })
-    void requests_wait_until_the_users_are_known_and_are_judged_by_them(String sent, String reply)
+    void requests_wait_until_the_users_are_known_and_are_then_authorized(String sent, String reply)
             throws IOException {
         admitNow(Users.UNKNOWN);
         try (Socket socket = send(sent.translateEscapes())) {
             socket.shutdownOutput();
             // The loop has read the first connection once it has replied on a later one.
-            assertThat(answers("QUIT\n")).containsExactly("OK");
+            assertThat(replies("QUIT\n")).containsExactly("OK");
             admit(users);
             assertThat(socket.getInputStream().readAllBytes()).asString().startsWith(reply);
         }

@@ -16,7 +16,7 @@ class OrderingBarrierTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SCAN", "COUNT", "DELETE_ALL"})
-    void a_request_about_all_keys_neither_passes_a_write_nor_is_passed(Verb verb) {
+    void a_keyspace_wide_request_neither_overtakes_a_write_nor_is_overtaken(Verb verb) {
         Request all = Request.of(verb);
         assertThat(barrier.tryStart(PUT, false)).isTrue();
         assertThat(barrier.tryStart(PUT, true)).isTrue();
@@ -32,7 +32,7 @@ class OrderingBarrierTest {
     }
 
     @Test
-    void a_list_of_the_users_waits_for_their_change() {
+    void list_users_waits_for_set_user() {
         Request change = Request.builder(Verb.SET_USER).argument("a").build();
         assertThat(barrier.tryStart(change, false)).isTrue();
         assertThat(barrier.tryStart(Request.of(Verb.LIST_USERS), true)).isFalse();

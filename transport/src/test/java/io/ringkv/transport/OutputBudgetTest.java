@@ -25,7 +25,7 @@ class OutputBudgetTest {
     private static final int VALUE_BYTES = 1 << 20;
     private static final String VALUE_LINE = "VALUE " + VALUE_BYTES + "\r\n";
     private static final long BYTES_MAX = 16L << 20;
-    private static final int DEAF = 30;
+    private static final int NON_READERS = 30;
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final List<Socket> open = new ArrayList<>();
@@ -74,7 +74,7 @@ class OutputBudgetTest {
             send(socket, "GET a\n");
             String line = line(in);
             if (line.startsWith("ERR BUSY OVERLOADED")) {
-                letPass(OutputBudget.STALLED_NANOS);
+                advanceClock(OutputBudget.STALLED_NANOS);
             } else {
                 assertThat(line).isEqualTo(VALUE_LINE);
                 in.readFully(value);
@@ -83,35 +83,35 @@ class OutputBudgetTest {
         }
     }
 
-    private void deaf() throws IOException {
-        for (int i = 0; i < DEAF; i++) {
+    private void connectNonReaders() throws IOException {
+        for (int i = 0; i < NON_READERS; i++) {
             send(connect(), "GET a\n".repeat(40));
         }
     }
 
-    private void letPass(long nanos) {
+    private void advanceClock(long nanos) {
         clock.addAndGet(nanos);
         actor.awaitReads();
     }
 
     private void awaitClosed(int count) {
         while (actor.disconnects.get() < count) {
-            letPass(OutputBudget.STALLED_NANOS);
+            advanceClock(OutputBudget.STALLED_NANOS);
         }
     }
 
     @Test
     void clientsThatNeverReadAreClosedAndAReaderIsServed() throws Exception {
         Socket reader = connect();
-        deaf();
+        connectNonReaders();
         read(reader, 50);
         awaitClosed(1);
         read(reader, 50);
-        assertThat(actor.disconnects.get()).isLessThan(DEAF);
+        assertThat(actor.disconnects.get()).isLessThan(NON_READERS);
     }
 
     @Test
-    void aWriteWhoseValueFindsNoRoomIsNeverCalledUnapplied() throws IOException {
+    void aWriteWhoseReplyIsDroppedIsNeverReportedAsUnapplied() throws IOException {
         int writes = 12;
         for (int i = 0; i < 4; i++) {
             send(connect(), "PUT --get later v\n".repeat(writes));
@@ -142,10 +142,10 @@ class OutputBudgetTest {
     }
 
     @Test
-    void neverIsMoreUnsentThanTheBound() throws Exception {
+    void unsentBytesNeverExceedTheLimit() throws Exception {
         AtomicReference<Long> most = new AtomicReference<>(0L);
         actor.eachTurn(() -> most.accumulateAndGet(loop.unsentBytes(), Math::max));
-        deaf();
+        connectNonReaders();
         awaitClosed(1);
         // The slack is for the reply lines around the values.
         assertThat(most.get()).isBetween(BYTES_MAX / 2, BYTES_MAX + (1 << 20));
@@ -160,13 +160,13 @@ class OutputBudgetTest {
         send(slow, "GET later\n".repeat(11));
         DataInputStream in = new DataInputStream(slow.getInputStream());
         skipValues(in, 1);
-        deaf();
+        connectNonReaders();
         actor.awaitReads();
         for (int i = 0; i < 2; i++) {
             // Read more than the kernel must free in a send buffer before it wakes the writer.
             skipValues(in, 2);
             actor.awaitReads();
-            letPass(OutputBudget.STALLED_NANOS / 2);
+            advanceClock(OutputBudget.STALLED_NANOS / 2);
         }
         skipValues(in, 6);
         awaitClosed(1);

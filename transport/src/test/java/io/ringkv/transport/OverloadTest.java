@@ -46,10 +46,10 @@ class OverloadTest {
             sockets.get(i).getOutputStream().write(repeated("GET " + key + "\n"));
         }
         loop.run(actor);
-        byte[] answers = repeated("VALUE " + key.length() + "\r\n" + key + "\r\n");
+        byte[] replies = repeated("VALUE " + key.length() + "\r\n" + key + "\r\n");
         for (Socket socket : sockets) {
             socket.setSoTimeout(30_000);
-            assertThat(socket.getInputStream().readNBytes(answers.length)).isEqualTo(answers);
+            assertThat(socket.getInputStream().readNBytes(replies.length)).isEqualTo(replies);
         }
     }
 
@@ -58,7 +58,7 @@ class OverloadTest {
     }
 
     @Test
-    void few_requests_are_open() throws IOException {
+    void few_requests_are_in_flight() throws IOException {
         allGet("later");
 
         assertThat(actor.mostHeld.get())
@@ -66,7 +66,7 @@ class OverloadTest {
     }
 
     @Test
-    void requests_that_wait_for_their_turn_leave_the_room_for_incomplete_ones() throws IOException {
+    void throttled_requests_do_not_count_toward_the_input_budget() throws IOException {
         AtomicLong whileAllWait = new AtomicLong(-1);
         actor.eachTurn(() -> {
             if (actor.requests.get() >= CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE) {
@@ -98,19 +98,19 @@ class OverloadTest {
     }
 
     @Test
-    void a_client_that_leaves_takes_its_requests_out_of_the_crowd_once() {
-        GlobalInFlightLimit crowd = new GlobalInFlightLimit();
-        crowd.add(GlobalInFlightLimit.IN_FLIGHT_MAX - 1);
-        Pipeline pipeline = new Pipeline(Limits.DEFAULT, crowd, reply -> {});
+    void a_closed_pipeline_is_subtracted_from_the_global_count_once() {
+        GlobalInFlightLimit limit = new GlobalInFlightLimit();
+        limit.add(GlobalInFlightLimit.IN_FLIGHT_MAX - 1);
+        Pipeline pipeline = new Pipeline(Limits.DEFAULT, limit, reply -> {});
         pipeline.arrived(Request.of(Verb.PING));
-        assertThat(crowd.throttles(DEPTH)).isTrue();
-        assertThat(crowd.throttles(1)).isFalse();
+        assertThat(limit.throttles(DEPTH)).isTrue();
+        assertThat(limit.throttles(1)).isFalse();
 
         pipeline.release();
         pipeline.release();
 
-        assertThat(crowd.throttles(DEPTH)).isFalse();
-        crowd.add(1);
-        assertThat(crowd.throttles(DEPTH)).isTrue();
+        assertThat(limit.throttles(DEPTH)).isFalse();
+        limit.add(1);
+        assertThat(limit.throttles(DEPTH)).isTrue();
     }
 }

@@ -52,11 +52,11 @@ class PeerTlsTest {
         }
     }
 
-    private Server serverWithout() throws IOException {
+    private Server plaintextServer() throws IOException {
         return add(new Server(ServerTls.open(null, "s3cret")));
     }
 
-    private Server serverThatRequires(String secret) throws Exception {
+    private Server tlsOnlyServer(String secret) throws Exception {
         TestCertificate made = TestCertificate.make();
         Tls required = new Tls(
                 made.writeCertificate(dir.resolve("cert.pem")),
@@ -84,7 +84,7 @@ class PeerTlsTest {
     }
 
     /** Asserts that the dialing actor sees one connection, whose first request gets a reply. */
-    private static void asks(Server one, Server other) throws InterruptedException {
+    private static void assertReaches(Server one, Server other) throws InterruptedException {
         long replies = one.actor.replies.get();
         one.dial(other, get("k"));
         Wait.until(() -> one.actor.replies.get() > replies);
@@ -92,22 +92,22 @@ class PeerTlsTest {
     }
 
     @Test
-    void whoever_requires_tls_and_whoever_does_not_reach_each_other() throws Exception {
-        Server plain = serverWithout();
-        Server secure = serverThatRequires("s3cret");
-        asks(plain, secure);
-        asks(plain, secure);
+    void servers_reach_each_other_whether_or_not_they_require_tls() throws Exception {
+        Server plain = plaintextServer();
+        Server secure = tlsOnlyServer("s3cret");
+        assertReaches(plain, secure);
+        assertReaches(plain, secure);
         assertThat(plain.actor.connects).hasValue(2);
         assertThat(secure.actor.requests).hasValue(2);
-        asks(secure, plain);
-        asks(secure, serverThatRequires("s3cret"));
-        asks(plain, serverWithout());
+        assertReaches(secure, plain);
+        assertReaches(secure, tlsOnlyServer("s3cret"));
+        assertReaches(plain, plaintextServer());
     }
 
     @Test
-    void a_server_with_another_secret_gets_the_same_answer_as_without_tls() throws Exception {
-        Server stranger = serverThatRequires("guess");
-        for (Server one : List.of(serverThatRequires("s3cret"), serverWithout())) {
+    void a_server_with_another_secret_gets_the_same_error_as_without_tls() throws Exception {
+        Server stranger = tlsOnlyServer("guess");
+        for (Server one : List.of(tlsOnlyServer("s3cret"), plaintextServer())) {
             one.actor.first = get("k");
             one.loop.execute(
                     it -> one.loop.network().connect("127.0.0.1", stranger.loop.boundPort()));
@@ -121,7 +121,7 @@ class PeerTlsTest {
 
     @Test
     void a_server_without_a_secret_is_told_that_it_needs_one() throws Exception {
-        assertThat(talk(serverThatRequires("s3cret"), "HELLO --role=node --node=n9 1\n"))
+        assertThat(talk(tlsOnlyServer("s3cret"), "HELLO --role=node --node=n9 1\n"))
                 .startsWith("ERR AUTH TLS_REQUIRED : ")
                 .contains("--secret-file")
                 .doesNotContain("--tls");
@@ -135,8 +135,8 @@ class PeerTlsTest {
     }
 
     @Test
-    void clients_without_it_are_told_in_their_own_protocol() throws Exception {
-        Server secure = serverThatRequires("s3cret");
+    void plaintext_clients_get_an_error_in_their_own_protocol() throws Exception {
+        Server secure = tlsOnlyServer("s3cret");
         assertThat(talk(secure, "\nAUTH app s3cret\nGET k\n"))
                 .startsWith("ERR AUTH TLS_REQUIRED : TLS is required here")
                 .contains("sent a password, change it")

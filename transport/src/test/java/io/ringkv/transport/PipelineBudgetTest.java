@@ -12,55 +12,55 @@ class PipelineBudgetTest {
     }
 
     @Test
-    void countsUntilTheEarlierRepliesHaveLeft() {
-        PipelineBudget open = new PipelineBudget(40, 1 << 30);
+    void aRequestCountsUntilItsReplyIsSent() {
+        PipelineBudget budget = new PipelineBudget(40, 1 << 30);
         for (int i = 0; i < 40; i++) {
-            open.arrived(i, 0);
+            budget.arrived(i, 0);
         }
-        assertThat(open.full()).isTrue();
+        assertThat(budget.full()).isTrue();
         for (int i = 39; i >= 0; i--) {
-            open.replied(i, value(1));
+            budget.replied(i, value(1));
         }
-        assertThat(open.full()).isTrue();
+        assertThat(budget.full()).isTrue();
         for (int i = 0; i < 20; i++) {
-            open.sent(i);
+            budget.sent(i);
         }
-        assertThat(open.halfEmpty()).isTrue();
+        assertThat(budget.halfEmpty()).isTrue();
     }
 
     @Test
-    void lessIsLetInWhereRepliesAreLarge() {
-        PipelineBudget open = new PipelineBudget(1000, 1000);
+    void fewerRequestsAreAdmittedWhenRepliesAreLarge() {
+        PipelineBudget budget = new PipelineBudget(1000, 1000);
         int sequence = 0;
         for (; sequence < 100; sequence++) {
-            open.arrived(sequence, 1);
-            open.replied(sequence, value(200));
-            open.sent(sequence);
+            budget.arrived(sequence, 1);
+            budget.replied(sequence, value(200));
+            budget.sent(sequence);
         }
         int admitted = 0;
-        for (; !open.full(); admitted++) {
-            open.arrived(sequence + admitted, 1);
+        for (; !budget.full(); admitted++) {
+            budget.arrived(sequence + admitted, 1);
         }
         assertThat(admitted).isBetween(4, 6);
     }
 
     @Test
-    void repliesLeaveInAnyOrder() {
-        PipelineBudget open = new PipelineBudget(4, 1 << 20);
+    void repliesMayBeSentInAnyOrder() {
+        PipelineBudget budget = new PipelineBudget(4, 1 << 20);
         for (int i = 0; i < 4; i++) {
-            open.arrived(i, 10);
+            budget.arrived(i, 10);
         }
         for (int i : new int[] {3, 1}) {
-            open.replied(i, value(1));
-            open.sent(i);
+            budget.replied(i, value(1));
+            budget.sent(i);
         }
-        assertThat(open.full()).isFalse();
-        assertThat(open.halfEmpty()).isTrue();
+        assertThat(budget.full()).isFalse();
+        assertThat(budget.halfEmpty()).isTrue();
         for (int i = 4; i < 40; i++) {
-            open.arrived(i, 10);
-            open.replied(i, value(1));
-            open.sent(i);
+            budget.arrived(i, 10);
+            budget.replied(i, value(1));
+            budget.sent(i);
         }
-        assertThat(open.halfEmpty()).isTrue();
+        assertThat(budget.halfEmpty()).isTrue();
     }
 }

@@ -34,7 +34,7 @@ class RequestTimesTest {
     }
 
     @Test
-    void onlyWhatTookLongIsRememberedTheNewestFirst() {
+    void onlySlowRequestsAreLoggedNewestFirst() {
         times.started(0, LONG_AGO, get("a"));
         times.started(1, System.nanoTime(), get("quick"));
         times.started(2, LONG_AGO, get("b"));
@@ -47,7 +47,7 @@ class RequestTimesTest {
     }
 
     @Test
-    void itIsSaidWhatItWasWhoSentItAndHowItEnded() {
+    void anEntryHasTheRequestItsSenderAndItsStatus() {
         Request put = Request.builder(Verb.PUT)
                 .option(Option.TRACE, "t.1")
                 .option(Option.FORWARDED)
@@ -72,7 +72,7 @@ class RequestTimesTest {
     }
 
     @Test
-    void answersMayComeInAnyOrderWithOthersBetweenThem() {
+    void repliesMayComeInAnyOrderAndWithGaps() {
         for (int i = 0; i < 300; i += 3) {
             times.started(i, LONG_AGO, get("k" + i));
         }
@@ -85,7 +85,7 @@ class RequestTimesTest {
     }
 
     @Test
-    void aClientThatLeftWasAlsoKeptWaiting() {
+    void aSlowRequestIsLoggedWhenItsClientDisconnects() {
         times.started(0, LONG_AGO, get("a"));
         times.started(1, System.nanoTime(), get("b"));
         times.clientDisconnected();
@@ -95,7 +95,7 @@ class RequestTimesTest {
     }
 
     @Test
-    void aQuickRequestTakesNothingFromTheHeap() {
+    void aFastRequestAllocatesNothing() {
         com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         Request request = get("k");
@@ -112,7 +112,7 @@ class RequestTimesTest {
     }
 
     @Test
-    void soManyAreKeptAndNoMore() {
+    void theSlowLogIsBounded() {
         for (int i = 0; i < 1000; i++) {
             times.started(i, LONG_AGO, get("k" + i));
             times.finished(i, System.nanoTime(), Reply.ok());

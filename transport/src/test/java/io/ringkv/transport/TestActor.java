@@ -84,24 +84,24 @@ final class TestActor implements Actor {
     private void get(long connection, long sequence, Request request) {
         String key = request.argument(0);
         byte[] value = valueBytes == 0 ? request.key() : new byte[valueBytes];
-        Runnable answer = () -> network.sendReply(connection, sequence, Reply.value(value));
+        Runnable respond = () -> network.sendReply(connection, sequence, Reply.value(value));
         if (key.equals("never")) {
             return;
         }
         if (key.startsWith("later")) {
-            held.add(answer);
+            held.add(respond);
             mostHeld.accumulateAndGet(held.size(), Math::max);
         } else {
-            answer.run();
+            respond.run();
         }
     }
 
     @Override
     public void connected(long now, long connection) {
         connects.incrementAndGet();
-        Request asked = first;
-        if (asked != null) {
-            network.request(connection, asked);
+        Request initial = first;
+        if (initial != null) {
+            network.request(connection, initial);
         }
     }
 

@@ -57,14 +57,14 @@ class TlsTest {
     }
 
     private void start() throws IOException {
-        protectBy(ServerTls.open(new Tls(certificate, key, false, null), ""));
+        useTls(ServerTls.open(new Tls(certificate, key, false, null), ""));
         loop.bind("127.0.0.1", 0);
         loop.run(new TestActor(loop.network(), VALUE_BYTES));
     }
 
-    private void protectBy(ServerTls protection) {
-        tls = protection;
-        loop.useTls(protection);
+    private void useTls(ServerTls serverTls) {
+        tls = serverTls;
+        loop.useTls(serverTls);
     }
 
     private TestCertificate make() throws Exception {
@@ -87,21 +87,21 @@ class TlsTest {
     }
 
     @Test
-    void the_first_byte_tells_who_speaks_tls() throws Exception {
+    void tls_is_detected_from_the_first_byte() throws Exception {
         TestCertificate made = make();
         start();
-        String asked = "PING\nGET a\nQUIT\n";
-        String plain = talk(new Socket("127.0.0.1", loop.boundPort()), asked);
+        String requests = "PING\nGET a\nQUIT\n";
+        String plain = talk(new Socket("127.0.0.1", loop.boundPort()), requests);
         assertThat(plain).hasSizeGreaterThan(VALUE_BYTES).startsWith("+PONG").contains("\nOK");
         // Reading to the end without an error shows that the server sent close_notify.
-        assertThat(talk(secure(made), asked)).isEqualTo(plain);
+        assertThat(talk(secure(made), requests)).isEqualTo(plain);
     }
 
     @Test
-    void a_changed_certificate_serves_new_connections_once_its_key_fits() throws Exception {
+    void a_changed_certificate_serves_new_connections_once_its_key_matches() throws Exception {
         TestCertificate first = make();
         ServerTls offered = ServerTls.open(new Tls(certificate, key, false, null), "");
-        protectBy(offered);
+        useTls(offered);
         loop.bind("127.0.0.1", 0);
         loop.run(new TestActor(loop.network(), 1));
         TestCertificate second = TestCertificate.make();
@@ -139,7 +139,7 @@ class TlsTest {
     }
 
     @Test
-    void files_that_do_not_fit_are_named_at_the_start() throws Exception {
+    void mismatched_files_are_reported_at_startup() throws Exception {
         make();
         TestCertificate.make().writeKey(key);
         assertThatThrownBy(this::start)
