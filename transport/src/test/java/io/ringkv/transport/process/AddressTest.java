@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class AddressTest {
 
     @Test
-    void names_of_one_machine_are_the_same_place_and_ports_are_not() {
+    void aliases_of_one_host_are_the_same_address_and_other_ports_are_not() {
         Address here = Address.parse("127.0.0.1:5000");
         assertThat(here.isSameAs(Address.parse("127.0.0.1:5000"))).isTrue();
         assertThat(here.isSameAs(Address.parse("localhost:5000"))).isTrue();

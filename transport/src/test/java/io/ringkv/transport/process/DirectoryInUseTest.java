@@ -20,7 +20,7 @@ class DirectoryInUseTest {
     }
 
     @Test
-    void what_is_in_a_directory_may_change() throws IOException {
+    void the_contents_of_the_directory_may_change() throws IOException {
         Path path = Files.createDirectory(temp.resolve("data"));
         DirectoryInUse directory = DirectoryInUse.of(path);
         Files.writeString(path.resolve("file"), "text");
@@ -30,7 +30,7 @@ class DirectoryInUseTest {
     }
 
     @Test
-    void one_that_is_gone_and_another_one_in_its_place_are_told() throws IOException {
+    void a_removed_or_replaced_directory_is_detected() throws IOException {
         Path path = Files.createDirectory(temp.resolve("data"));
         DirectoryInUse directory = DirectoryInUse.of(path);
         Path aside = Files.move(path, temp.resolve("aside"));

@@ -34,7 +34,7 @@ class FailureTextTest {
     }
 
     @Test
-    void whatever_else_a_file_system_says_stands_behind_the_file() {
+    void another_file_system_error_is_printed_after_the_path() {
         assertThat(FailureText.of(new FileSystemException("/a/b", null, "Too many open files")))
                 .startsWith("/a/b cannot be used: too many open files; ");
     }
@@ -47,7 +47,7 @@ class FailureTextTest {
     }
 
     @Test
-    void what_has_no_message_is_named_by_its_kind() {
+    void an_exception_without_a_message_is_shown_by_its_class() {
         assertThat(FailureText.of(new IllegalStateException())).isEqualTo("IllegalStateException");
     }
 }

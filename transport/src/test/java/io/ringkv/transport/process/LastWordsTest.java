@@ -21,7 +21,7 @@ class LastWordsTest {
     private static final long SLOW_NANOS = 200_000_000L;
 
     @Test
-    void a_process_that_a_library_ends_while_it_starts_has_said_why() throws Exception {
+    void the_log_is_flushed_when_a_library_exits_during_startup() throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
@@ -29,9 +29,9 @@ class LastWordsTest {
                         Ended.class.getName())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isEqualTo(3);
-        assertThat(said).contains("the port was lost");
+        assertThat(output).contains("the port was lost");
     }
 
     @Command(name = "ended")

@@ -45,7 +45,7 @@ class LogSetupTest {
     }
 
     @Test
-    void whoever_logs_in_a_server_does_not_wait_and_all_is_written_before_it_ends() {
+    void server_logging_does_not_block_and_is_flushed_before_exit() {
         LogSetup.serve(LogFormat.TEXT);
         log.info("first");
         log.info("second");

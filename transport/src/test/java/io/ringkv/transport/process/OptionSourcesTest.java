@@ -66,7 +66,7 @@ class OptionSourcesTest {
     }
 
     @Test
-    void white_space_around_a_value_is_no_part_of_it() throws IOException {
+    void white_space_around_a_value_is_ignored() throws IOException {
         Path data = temp.resolve("data");
         for (String space : List.of(" ", "\t", "\u00A0", " \t ")) {
             String written = space + data + space;
@@ -80,7 +80,7 @@ class OptionSourcesTest {
     }
 
     @Test
-    void a_store_under_the_name_with_the_space_is_named_and_nothing_starts() throws IOException {
+    void an_existing_store_under_the_unstripped_name_prevents_the_start() throws IOException {
         Path old = Files.createDirectories(temp.resolve("data "));
         assertThat(read(Map.of("KV_DATA_DIR", old.toString())).dataDir())
                 .as("an empty one is no store")
@@ -110,28 +110,28 @@ class OptionSourcesTest {
                 "${HOME}/d1|has ${HOME}, which only a shell replaces",
                 "%APPDATA%/d1|has %APPDATA%, which only a shell replaces",
             })
-    void what_only_a_shell_takes_away_or_puts_in_is_refused(String value, String said)
+    void unexpanded_shell_syntax_is_rejected(String value, String message)
             throws IOException {
         String file = config("data-dir=" + value + "\n");
         assertThat(problems(Map.of(), file))
                 .singleElement()
                 .asString()
                 .startsWith(file + ": --data-dir=" + value)
-                .contains(said);
+                .contains(message);
         assertThat(problems(Map.of("KV_DATA_DIR", value)))
                 .singleElement()
                 .asString()
                 .startsWith("KV_DATA_DIR: --data-dir=" + value)
-                .contains(said);
+                .contains(message);
         assertThat(problems(Map.of(), "--data-dir=" + value))
                 .singleElement()
                 .asString()
                 .startsWith("--data-dir=" + value)
-                .contains(said);
+                .contains(message);
     }
 
     @Test
-    void a_strange_name_that_exists_is_meant_as_it_stands() throws IOException {
+    void a_strange_name_that_exists_is_taken_literally() throws IOException {
         Path strange = Files.createDirectories(temp.resolve("box #1"));
         assertThat(read(Map.of(), config("data-dir=" + strange + "\n")).dataDir())
                 .isEqualTo(strange);
@@ -185,7 +185,7 @@ class OptionSourcesTest {
     }
 
     @Test
-    void variables_that_others_set_are_none_of_ours() {
+    void empty_variables_and_kubernetes_service_variables_are_ignored() {
         Map<String, String> foreign =
                 Map.of("KV_PORT", "tcp://10.96.12.7:5000", "KV_HOST", "", "KV_SECRET_FILE", " ");
         ListenOptions.Listen read = read(foreign, "--data-dir=d");
@@ -195,7 +195,7 @@ class OptionSourcesTest {
     }
 
     @Test
-    void an_error_names_where_the_value_stands() throws IOException {
+    void an_error_names_the_source_of_the_value() throws IOException {
         assertThat(problems(Map.of("KV_PORT", "http"), "--data-dir=d"))
                 .containsExactly("KV_PORT: --port=http must be a number from 0 to 65535");
         String file = config("port=http\n");

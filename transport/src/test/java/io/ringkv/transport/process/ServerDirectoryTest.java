@@ -21,7 +21,7 @@ class ServerDirectoryTest {
     }
 
     @Test
-    void one_that_is_missing_or_empty_is_taken() throws IOException {
+    void a_missing_or_empty_directory_is_accepted() throws IOException {
         Path missing = temp.resolve("a/b");
         ServerDirectory.prepareForNode(missing);
         assertThat(missing).isDirectory();
@@ -32,21 +32,21 @@ class ServerDirectoryTest {
     }
 
     @Test
-    void what_a_start_left_that_was_cut_short_is_taken() throws IOException {
+    void leftovers_of_an_interrupted_start_are_accepted() throws IOException {
         file("lock");
         file("identity.properties.new");
         ServerDirectory.prepareForNode(temp);
     }
 
     @Test
-    void its_own_is_taken_whatever_else_is_in_it() throws IOException {
+    void a_servers_own_directory_is_accepted_with_unrelated_files() throws IOException {
         file("coordinator.properties");
         file("notes");
         ServerDirectory.prepareForCoordinator(temp);
     }
 
     @Test
-    void one_of_the_other_role_is_refused() throws IOException {
+    void a_directory_of_the_other_role_is_rejected() throws IOException {
         file("coordinator.properties");
         assertThatThrownBy(() -> ServerDirectory.prepareForNode(temp))
                 .hasMessageContaining(
@@ -56,7 +56,7 @@ class ServerDirectoryTest {
     }
 
     @Test
-    void one_with_other_files_is_refused_by_name() throws IOException {
+    void a_directory_with_unrelated_files_is_rejected_with_their_names() throws IOException {
         file("log");
         file("thesis.tex");
         assertThatThrownBy(() -> ServerDirectory.prepareForNode(temp))
@@ -67,7 +67,7 @@ class ServerDirectoryTest {
     }
 
     @Test
-    void the_one_below_that_may_be_meant_is_named() throws IOException {
+    void a_subdirectory_with_server_files_is_suggested() throws IOException {
         file("process");
         file("data/coordinator.properties");
         assertThatThrownBy(() -> ServerDirectory.prepareForCoordinator(temp))
