@@ -124,7 +124,7 @@ public final class GrpcCommand implements ServerCommand {
     private void loadCertificate(Problems problems, String chain, String keyPath) {
         Path chainFile = problems.file("--grpc-cert", chain);
         Path keyFile = problems.file("--grpc-key", keyPath);
-        if (problems.none()) {
+        if (problems.isEmpty()) {
             try {
                 portCertificate = new PortCertificate(chainFile, keyFile);
             } catch (IOException e) {
@@ -135,7 +135,7 @@ public final class GrpcCommand implements ServerCommand {
 
     @Override
     public Running start(Consumer<Throwable> onFailure) throws IOException {
-        LogSetup.serve(LogFormat.TEXT);
+        LogSetup.startAsync(LogFormat.TEXT);
         BrokenConnections.installLogFilter();
         RingKvClient cluster = connection.connect("grpc", servers, System.getenv());
         HealthStatusManager health = new HealthStatusManager();

@@ -90,7 +90,7 @@ public final class HttpPort implements AutoCloseable {
             List<Endpoint> others)
             throws IOException {
         AllowedHosts hosts = new AllowedHosts(
-                listen.reachedAt(processPort).host(), listen.http().names());
+                listen.advertisedAddress(processPort).host(), listen.http().names());
         HttpPort http = new HttpPort(health, metrics, others, hosts, bodyBytesMax, tls);
         Integer given = listen.http().port();
         int port = given == null ? Port.forHttp(processPort) : given;

@@ -85,7 +85,7 @@ public final class BothRolesCommand implements ServerCommand {
                 node.read(
                         problems,
                         id,
-                        process.below("node", process.port(), process.advertise()),
+                        process.forRole("node", process.port(), process.advertise()),
                         CoordinatorOrder.of(coordinatorListen, all, self)));
         if (node.needsRedisPort(coordinatorListen.port())) {
             problems.add("--redis-port=" + coordinatorListen.port()
@@ -104,11 +104,11 @@ public final class BothRolesCommand implements ServerCommand {
     private Listen coordinatorListen(Problems problems, Listen process, @Nullable Peer self) {
         if (self != null) {
             self.checkPort(problems, "--coordinator-port", coordinatorPort);
-            return process.below("coordinator", self.coordinator().port(), self.coordinator());
+            return process.forRole("coordinator", self.coordinator().port(), self.coordinator());
         }
         int port = port(problems, process.port());
         Address advertised = process.advertise();
-        return process.below(
+        return process.forRole(
                 "coordinator", port, advertised == null ? null : new Address(advertised.host(), port));
     }
 
@@ -120,7 +120,7 @@ public final class BothRolesCommand implements ServerCommand {
             }
             return given;
         }
-        boolean portIsGood = problems.none() || processPort != 0;
+        boolean portIsGood = problems.isEmpty() || processPort != 0;
         if (portIsGood && (processPort == 0 || processPort + Port.COORDINATOR_BEHIND > Port.MAX)) {
             problems.add("--coordinator-port is missing: with --port=" + processPort
                     + " there is no port " + Port.COORDINATOR_BEHIND + " above it; give one");
@@ -142,8 +142,8 @@ public final class BothRolesCommand implements ServerCommand {
         listen.useSecretFile(file);
         Problems problems = new Problems();
         check(problems);
-        if (!problems.none()) {
-            throw new ServerMain.Explained(String.join("; ", problems.all()), null);
+        if (!problems.isEmpty()) {
+            throw new ServerMain.OperatorError(String.join("; ", problems.all()), null);
         }
         return Objects.requireNonNull(settings);
     }

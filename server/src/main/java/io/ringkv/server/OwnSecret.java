@@ -26,7 +26,7 @@ final class OwnSecret {
      */
     static Optional<Path> loadOrCreate(Path dataDir) throws IOException {
         Path file = dataDir.resolve("secret");
-        if (!ServerDirectory.isBegun(dataDir) && !Files.exists(file)) {
+        if (!ServerDirectory.hasServerFiles(dataDir) && !Files.exists(file)) {
             byte[] random = new byte[BYTES];
             new SecureRandom().nextBytes(random);
             String line = HexFormat.of().formatHex(random) + "\n";

@@ -14,7 +14,7 @@ import io.ringkv.client.quickstart.LocalStatus;
 import io.ringkv.client.quickstart.Quickstart;
 import io.ringkv.transport.process.Address;
 import io.ringkv.transport.process.FileProblem;
-import io.ringkv.transport.process.GivenValue;
+import io.ringkv.transport.process.OptionValue;
 import io.ringkv.transport.process.Problems;
 
 import org.jspecify.annotations.Nullable;
@@ -151,8 +151,8 @@ final class QuickstartCommand implements Callable<Integer> {
      */
     private void parseDir() {
         Problems problems = new Problems();
-        dir = Path.of(GivenValue.read("--dir", dir.toString(), problems));
-        if (!problems.none()) {
+        dir = Path.of(OptionValue.read("--dir", dir.toString(), problems));
+        if (!problems.isEmpty()) {
             throw new CommandException(ExitCode.USAGE, problems.all().get(0));
         }
     }

@@ -49,7 +49,7 @@ final class CoordinatorDirectory implements AutoCloseable {
     /** @param id the coordinator that opens the directory; a directory always belongs to the same one */
     static CoordinatorDirectory open(Path directory, String id) throws IOException {
         ServerDirectory.prepareForCoordinator(directory);
-        DirectoryLock lock = DirectoryLock.take(directory);
+        DirectoryLock lock = DirectoryLock.acquire(directory);
         try {
             boolean isNew = !Files.exists(directory.resolve(IDENTITY));
             return new CoordinatorDirectory(directory, lock, identity(directory, id), isNew);
@@ -126,7 +126,7 @@ final class CoordinatorDirectory implements AutoCloseable {
     /** Binds the directory to a cluster. */
     synchronized void bindToCluster(String cluster) {
         if (!cluster().isEmpty() && !cluster.equals(cluster())) {
-            throw new ServerMain.Explained(
+            throw new ServerMain.OperatorError(
                     "the data directory " + directory + " belongs to cluster " + cluster()
                             + ", and its log is of " + cluster
                             + "; start this coordinator with an empty --data-dir",

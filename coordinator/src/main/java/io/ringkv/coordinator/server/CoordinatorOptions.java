@@ -191,7 +191,7 @@ public final class CoordinatorOptions {
 
     private LogMember singleMember(Problems problems, ProcessIdentity identity) {
         Listen where = identity.coordinator();
-        Address advertised = where.reachedAt(where.port());
+        Address advertised = where.advertisedAddress(where.port());
         return new LogMember(
                 new Coordinator(identity.id(), advertised.host(), advertised.port()),
                 logPort(problems, identity));
@@ -233,7 +233,7 @@ public final class CoordinatorOptions {
             }
             return given;
         }
-        boolean portIsGood = problems.none() || port != 0;
+        boolean portIsGood = problems.isEmpty() || port != 0;
         if (portIsGood && (port == 0 || port + Port.LOG_BEHIND > Port.MAX)) {
             problems.add("--log-port is missing: with "
                     + (identity.bothRoles() ? COORDINATOR_PORT : "--port") + "=" + port

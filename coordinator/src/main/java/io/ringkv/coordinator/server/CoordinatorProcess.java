@@ -19,7 +19,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.DirectoryInUse;
+import io.ringkv.transport.process.DataDirectoryGuard;
 import io.ringkv.transport.process.LogSetup;
 import io.ringkv.transport.process.ServerCommand;
 import io.ringkv.transport.tls.ServerTls;
@@ -64,8 +64,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         this.directory = CoordinatorDirectory.open(
                 settings.listen().dataDir(), settings.self().id());
         Standalone.check(settings, directory);
-        DirectoryInUse inUse = DirectoryInUse.of(settings.listen().dataDir());
-        this.onFailure = failure -> reportFailure.accept(inUse.explain(failure));
+        DataDirectoryGuard inUse = DataDirectoryGuard.of(settings.listen().dataDir());
+        this.onFailure = failure -> reportFailure.accept(inUse.rootCause(failure));
         if (!directory.newlyCreated().isEmpty()) {
             LOG.info("{} begins with {}", settings.self().id(), directory.newlyCreated());
         }
@@ -84,7 +84,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     public static CoordinatorProcess start(
             CoordinatorSettings settings, Consumer<Throwable> onFailure)
             throws IOException, InterruptedException {
-        LogSetup.serve(settings.listen().logFormat());
+        LogSetup.startAsync(settings.listen().logFormat());
         CoordinatorProcess process = new CoordinatorProcess(settings, onFailure);
         process.start();
         return process;

@@ -43,13 +43,13 @@ final class MembershipCheck {
      * this coordinator counts as a member.
      *
      * @param cluster the cluster of its directory
-     * @throws ServerMain.Explained if this coordinator is not a member
+     * @throws ServerMain.OperatorError if this coordinator is not a member
      */
     void require(Collection<Coordinator> others, String cluster) throws InterruptedException {
         if (isMissing(others, cluster)) {
             Thread.sleep(RECHECK_MILLIS);
             if (isMissing(others, cluster)) {
-                throw new ServerMain.Explained(
+                throw new ServerMain.OperatorError(
                         self.id() + " was removed from the coordinators of cluster " + cluster
                                 + ", or another directory has replaced this one. To bring it back,"
                                 + " remove " + dir + ", start it, and: kv coordinators add "

@@ -118,8 +118,8 @@ final class PeerOptions {
 
     /** Checks that this process listens where {@code --peers} says. */
     void checkSelf(Peer self, ListenOptions.Listen where) {
-        Address advertised = where.reachedAt(where.port());
-        if (!advertised.equals(self.given()) && problems.none()) {
+        Address advertised = where.advertisedAddress(where.port());
+        if (!advertised.equals(self.given()) && problems.isEmpty()) {
             problems.add("--peers tells the others that " + self.id() + " is at " + self.given()
                     + ", and --host, --port and --advertise say " + advertised
                     + "; make them the same, or leave those three out");

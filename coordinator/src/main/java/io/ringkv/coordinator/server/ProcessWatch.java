@@ -2,7 +2,7 @@ package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.process.DirectoryInUse;
+import io.ringkv.transport.process.DataDirectoryGuard;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class ProcessWatch implements AutoCloseable {
     private final DeferredLog log;
     private final MembershipCheck membershipCheck;
     private final Joining joining;
-    private final DirectoryInUse inUse;
+    private final DataDirectoryGuard inUse;
     private final Consumer<Throwable> onFailure;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(work -> {
@@ -45,7 +45,7 @@ final class ProcessWatch implements AutoCloseable {
         this.log = log;
         this.membershipCheck = membershipCheck;
         this.joining = joining;
-        this.inUse = DirectoryInUse.of(settings.listen().dataDir());
+        this.inUse = DataDirectoryGuard.of(settings.listen().dataDir());
         this.onFailure = onFailure;
     }
 

@@ -81,7 +81,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private static DirectoryLock lock(Path directory) {
         try {
-            return DirectoryLock.take(directory);
+            return DirectoryLock.acquire(directory);
         } catch (DirectoryLock.InUse e) {
             throw new StoreException(StoreException.Kind.IO, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

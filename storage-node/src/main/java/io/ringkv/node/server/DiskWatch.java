@@ -4,7 +4,7 @@ import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.DiskSpace;
 import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.process.DirectoryInUse;
+import io.ringkv.transport.process.DataDirectoryGuard;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +25,7 @@ final class DiskWatch implements AutoCloseable {
     private final OpenStore opened;
     private final ActorLoop loop;
     private final FileNodeDisk disk;
-    private final DirectoryInUse directory;
+    private final DataDirectoryGuard directory;
     private final long reserveBytes;
     private volatile boolean closed;
     /** Only the disk thread uses this; for a memory store, only the event loop does. */
@@ -40,7 +40,7 @@ final class DiskWatch implements AutoCloseable {
             OpenStore opened,
             ActorLoop loop,
             FileNodeDisk disk,
-            DirectoryInUse directory,
+            DataDirectoryGuard directory,
             long reserveBytes) {
         this.reserveBytes = reserveBytes;
         this.opened = opened;

@@ -143,7 +143,7 @@ public final class NodeOptions {
         String zoneName = problems.name("--zone", zone);
         int valueBytesMax =
                 problems.number("--max-value-bytes", maxValueBytes, 1, Limits.VALUE_BYTES_CEILING);
-        StoreKind kind = store == null ? null : problems.word("--store", store, StoreKind.class);
+        StoreKind kind = store == null ? null : problems.enumValue("--store", store, StoreKind.class);
         return new NodeSettings(
                 id,
                 listen,
@@ -153,8 +153,8 @@ public final class NodeOptions {
                 problems.number("--weight", weight, 1, 100),
                 kind,
                 storeLimit(problems, kind == StoreKind.MEMORY, valueBytesMax),
-                problems.word("--durability", durability, Durability.class),
-                problems.word("--reads", reads, Reads.class) == Reads.LEASE,
+                problems.enumValue("--durability", durability, Durability.class),
+                problems.enumValue("--reads", reads, Reads.class) == Reads.LEASE,
                 Limits.DEFAULT.withValueBytesMax(valueBytesMax),
                 atLeast(
                         problems,
@@ -207,7 +207,7 @@ public final class NodeOptions {
     }
 
     private StoreLimit storeLimit(Problems problems, boolean memory, int valueBytesMax) {
-        Eviction policy = problems.word("--eviction", eviction, Eviction.class);
+        Eviction policy = problems.enumValue("--eviction", eviction, Eviction.class);
         long heapBytes = Runtime.getRuntime().maxMemory();
         long bytes = memory ? HeapCheck.storeBytes(valueBytesMax, heapBytes) : Long.MAX_VALUE;
         if (maxStoreBytes != null) {

@@ -17,7 +17,7 @@ import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.DirectoryInUse;
+import io.ringkv.transport.process.DataDirectoryGuard;
 import io.ringkv.transport.process.LogSetup;
 import io.ringkv.transport.process.ServerCommand;
 import io.ringkv.transport.process.ServerMain;
@@ -87,14 +87,14 @@ public final class NodeProcess implements ServerCommand.Running {
      */
     public static NodeProcess start(NodeSettings settings, Consumer<Throwable> onFailure)
             throws IOException {
-        LogSetup.serve(settings.listen().logFormat());
+        LogSetup.startAsync(settings.listen().logFormat());
         OpenStore opened;
         try {
             opened = OpenStore.open(settings);
         } catch (StoreException e) {
-            throw new ServerMain.Explained(String.valueOf(e.getMessage()), e);
+            throw new ServerMain.OperatorError(String.valueOf(e.getMessage()), e);
         }
-        DirectoryInUse directory = DirectoryInUse.of(settings.listen().dataDir());
+        DataDirectoryGuard directory = DataDirectoryGuard.of(settings.listen().dataDir());
         Consumer<Throwable> failed =
                 failure -> onFailure.accept(explained(failure, opened, directory));
         ActorLoop loop =
@@ -178,16 +178,16 @@ public final class NodeProcess implements ServerCommand.Running {
      * failure.
      */
     private static Throwable explained(
-            Throwable failure, OpenStore opened, DirectoryInUse directory) {
+            Throwable failure, OpenStore opened, DataDirectoryGuard directory) {
         if (failure instanceof StoreException storeFailure) {
-            Throwable explained = directory.explain(failure);
-            if (explained instanceof ServerMain.Explained) {
+            Throwable explained = directory.rootCause(failure);
+            if (explained instanceof ServerMain.OperatorError) {
                 return explained;
             }
             opened.markSuspectAfter(storeFailure);
         }
         return failure instanceof StoreException || failure instanceof RefusedByCluster
-                ? new ServerMain.Explained(String.valueOf(failure.getMessage()), failure)
+                ? new ServerMain.OperatorError(String.valueOf(failure.getMessage()), failure)
                 : failure;
     }
 
@@ -197,7 +197,7 @@ public final class NodeProcess implements ServerCommand.Running {
             int boundPort,
             int clusterPort,
             long incarnation) {
-        Address advertised = settings.listen().reachedAt(boundPort);
+        Address advertised = settings.listen().advertisedAddress(boundPort);
         String cluster = opened.directory().clusterId();
         return new NodeConfig(
                 opened.directory().nodeId(),

@@ -18,12 +18,12 @@ public final class AtomicFile {
 
     /** Writes a file that only its owner may read, if the file system has POSIX permissions. */
     public static void writeForOwner(Path file, byte[] bytes) throws IOException {
-        Path next = next(file);
-        Files.deleteIfExists(next);
+        Path temporary = temporary(file);
+        Files.deleteIfExists(temporary);
         // Do not query the FileStore, which cannot be found in a chroot.
-        if (next.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (temporary.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(
-                    next,
+                    temporary,
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rw-------")));
         }
@@ -32,9 +32,9 @@ public final class AtomicFile {
 
     /** Writes the bytes. When the call returns, the bytes and the file's name are on the disk. */
     public static void write(Path file, byte[] bytes) throws IOException {
-        Path next = next(file);
+        Path temporary = temporary(file);
         try (FileChannel channel = FileChannel.open(
-                next,
+                temporary,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.TRUNCATE_EXISTING)) {
@@ -44,11 +44,11 @@ public final class AtomicFile {
             }
             channel.force(true);
         }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         syncDirectory(file.toAbsolutePath().getParent());
     }
 
-    private static Path next(Path file) {
+    private static Path temporary(Path file) {
         return file.resolveSibling(file.getFileName() + ".new");
     }
 

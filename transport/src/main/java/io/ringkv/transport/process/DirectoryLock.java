@@ -29,7 +29,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /** @throws InUse if another process has locked the directory, or this one already has */
-    public static DirectoryLock take(Path directory) throws IOException {
+    public static DirectoryLock acquire(Path directory) throws IOException {
         Path file = directory.toRealPath().resolve(FILE);
         if (!HELD.add(file)) {
             throw new InUse(directory, "process " + ProcessHandle.current().pid());

@@ -23,7 +23,7 @@ public final class FileProblem {
             return "there is no such file";
         }
         if (cause instanceof AccessDeniedException denied) {
-            return "this user may not" + owned(denied.getFile());
+            return "this user may not" + ownerSuffix(denied.getFile());
         }
         String reason =
                 cause instanceof FileSystemException named ? named.getReason() : cause.getMessage();
@@ -40,7 +40,7 @@ public final class FileProblem {
     }
 
     /** Names the owner of the file, or of its nearest existing parent. The usual cause is a first start as root. */
-    private static String owned(@Nullable String file) {
+    private static String ownerSuffix(@Nullable String file) {
         Path at = file == null ? null : Path.of(file).toAbsolutePath();
         while (at != null && !Files.exists(at)) {
             at = at.getParent();
@@ -57,7 +57,7 @@ public final class FileProblem {
             return owner.equals(user)
                     ? ""
                     : file + BELONGS + owner + ", and this process runs as " + user;
-        } catch (IOException | UnsupportedOperationException notTold) {
+        } catch (IOException | UnsupportedOperationException unknownOwner) {
             return "";
         }
     }

@@ -59,7 +59,7 @@ final class LayeredDefaults implements IDefaultValueProvider {
         defaults.values.keySet().removeIf(name -> isGiven(name, args));
         defaults.values.replaceAll((name, given) -> {
             problems.comesFrom(name, given.from);
-            return new Default(GivenValue.read(name, given.value, problems), given.from);
+            return new Default(OptionValue.read(name, given.value, problems), given.from);
         });
         return defaults;
     }
@@ -108,8 +108,8 @@ final class LayeredDefaults implements IDefaultValueProvider {
 
     private static @Nullable String variable(Map<String, String> environment, String name) {
         String value = environment.getOrDefault(name, "");
-        boolean ofService = name.endsWith("_PORT") && value.matches(PORT_OF_SERVICE);
-        return WhiteSpace.strip(value).isEmpty() || ofService ? null : value;
+        boolean isServiceLink = name.endsWith("_PORT") && value.matches(PORT_OF_SERVICE);
+        return WhiteSpace.strip(value).isEmpty() || isServiceLink ? null : value;
     }
 
     @Override

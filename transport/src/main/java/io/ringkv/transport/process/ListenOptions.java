@@ -145,13 +145,13 @@ public final class ListenOptions {
      *
      * @param certificate the file with the server's certificate chain
      * @param required whether plaintext connections are rejected
-     * @param clientAuthorities the file with the CAs whose client certificates authenticate users; null for none
+     * @param clientCas the file with the CAs whose client certificates authenticate users; null for none
      */
     public record Tls(
             Path certificate,
             Path key,
             boolean required,
-            @Nullable Path clientAuthorities) {}
+            @Nullable Path clientCas) {}
 
     /**
      * Where a server listens for HTTP.
@@ -164,7 +164,7 @@ public final class ListenOptions {
          * Returns the settings for a second server in the same process. Only one of them can bind the requested HTTP
          * port.
          */
-        Http beside() {
+        Http forSecondServer() {
             return port == null || port == 0 ? this : new Http(host, null, names);
         }
     }
@@ -186,25 +186,25 @@ public final class ListenOptions {
             Http http,
             @Nullable Tls tls) {
         /** Returns the address to advertise, once the port is known. */
-        public Address reachedAt(int boundPort) {
+        public Address advertisedAddress(int boundPort) {
             return advertise == null ? new Address(host, boundPort) : advertise;
         }
 
         /**
          * Returns the settings for one role of a combined process, with its own port and a subdirectory.
          *
-         * @param told the address to advertise, or null for the address that it listens on
+         * @param roleAddress the address to advertise, or null for the address that it listens on
          */
-        public Listen below(String part, int itsPort, @Nullable Address told) {
+        public Listen forRole(String part, int rolePort, @Nullable Address roleAddress) {
             return new Listen(
                     host,
-                    itsPort,
-                    told,
+                    rolePort,
+                    roleAddress,
                     dataDir.resolve(part),
                     secret,
                     logFormat,
                     slowAfter,
-                    itsPort == port ? http : http.beside(),
+                    rolePort == port ? http : http.forSecondServer(),
                     tls);
         }
     }
@@ -237,8 +237,8 @@ public final class ListenOptions {
             problems.add("--http-names=" + httpNames + " is not a list of host names; write them"
                     + " without ports, such as kv.example.com,ringkv.shop");
         }
-        Address reached = advertise == null ? null : problems.address("--advertise", advertise);
-        if (reached != null && Address.isWildcard(reached.host())) {
+        Address advertised = advertise == null ? null : problems.address("--advertise", advertise);
+        if (advertised != null && Address.isWildcard(advertised.host())) {
             problems.add("--advertise=" + advertise + " means every address, so clients cannot"
                     + " connect to it; give the address at which others reach this machine");
         }
@@ -249,10 +249,10 @@ public final class ListenOptions {
         return new Listen(
                 host,
                 problems.number("--port", port == null ? "" + byDefault.port() : port, 0, 65_535),
-                reached,
+                advertised,
                 problems.directory("--data-dir", dataDir == null ? dirByDefault : dataDir),
                 problems.secret("--secret-file", secretFile),
-                problems.word("--log-format", logFormat, LogFormat.class),
+                problems.enumValue("--log-format", logFormat, LogFormat.class),
                 slowAfter.equals("0")
                         ? Duration.ZERO
                         : Duration.ofNanos(problems.nanos("--slow-after", slowAfter)),

@@ -45,21 +45,21 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
      * Switches a server to asynchronous logging in this format. Otherwise a busy disk or a paused terminal would block
      * each thread that logs. If the queue is full, events are dropped. A Logback configuration file takes precedence.
      */
-    public static void serve(LogFormat format) {
+    public static void startAsync(LogFormat format) {
         // A coordinator and its node may run in one process, and both call this.
         flush();
         LoggerContext context = context();
         if (context != null) {
-            AsyncAppender behind = new AsyncAppender();
-            behind.setContext(context);
-            behind.setName(APPENDER);
-            behind.setQueueSize(EVENTS_MAX);
-            behind.setDiscardingThreshold(0);
-            behind.setNeverBlock(true);
-            behind.setMaxFlushTime(FLUSH_MILLIS_MAX);
-            behind.addAppender(stderr(context, format));
-            behind.start();
-            replace(context, behind);
+            AsyncAppender async = new AsyncAppender();
+            async.setContext(context);
+            async.setName(APPENDER);
+            async.setQueueSize(EVENTS_MAX);
+            async.setDiscardingThreshold(0);
+            async.setNeverBlock(true);
+            async.setMaxFlushTime(FLUSH_MILLIS_MAX);
+            async.addAppender(stderr(context, format));
+            async.start();
+            replace(context, async);
         }
     }
 
@@ -67,9 +67,9 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     public static void flush() {
         LoggerContext context = context();
         if (context != null
-                && context.getLogger(ROOT).getAppender(APPENDER) instanceof AsyncAppender behind) {
-            Appender<ILoggingEvent> written = behind.getAppender(APPENDER);
-            behind.stop();
+                && context.getLogger(ROOT).getAppender(APPENDER) instanceof AsyncAppender async) {
+            Appender<ILoggingEvent> written = async.getAppender(APPENDER);
+            async.stop();
             if (written instanceof ConsoleAppender<ILoggingEvent> before) {
                 replace(context, stderr(context, before.getEncoder()));
             }

@@ -39,7 +39,7 @@ public final class Problems {
         return List.copyOf(all);
     }
 
-    public boolean none() {
+    public boolean isEmpty() {
         return all.isEmpty();
     }
 
@@ -76,12 +76,12 @@ public final class Problems {
     }
 
     /** Returns the constant that the text names. */
-    public <E extends Enum<E>> E word(String option, String text, Class<E> words) {
+    public <E extends Enum<E>> E enumValue(String option, String text, Class<E> words) {
         List<String> names = new ArrayList<>();
-        for (E word : words.getEnumConstants()) {
-            String name = word.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        for (E enumValue : words.getEnumConstants()) {
+            String name = enumValue.name().toLowerCase(Locale.ROOT).replace('_', '-');
             if (name.equals(text)) {
-                return word;
+                return enumValue;
             }
             names.add(name);
         }

@@ -21,7 +21,7 @@ public final class ServerDirectory {
     private static final Role BOTH = new Role(
             "server", "coordinator", Set.of("coordinator", "node", "secret", "secret.new"));
     /** Entries that the file system itself creates in the root of a volume. */
-    private static final Set<String> ANYWHERE = Set.of("lost+found");
+    private static final Set<String> FILE_SYSTEM_ENTRIES = Set.of("lost+found");
 
     private ServerDirectory() {}
 
@@ -29,16 +29,16 @@ public final class ServerDirectory {
      * The layout of one kind of server's directory.
      *
      * @param name the role's name in messages
-     * @param mark the marker file or directory that exists from the first start on
+     * @param marker the marker file or directory that exists from the first start on
      * @param names other entries that an interrupted start may have left without the marker
      */
-    private record Role(String name, String mark, Set<String> names) {
-        boolean has(Path directory) {
-            return Files.exists(directory.resolve(mark));
+    private record Role(String name, String marker, Set<String> names) {
+        boolean isMarkedIn(Path directory) {
+            return Files.exists(directory.resolve(marker));
         }
 
-        boolean knows(String name) {
-            return names.contains(name) || name.startsWith(mark) || name.startsWith(".");
+        boolean ownsEntry(String name) {
+            return names.contains(name) || name.startsWith(marker) || name.startsWith(".");
         }
     }
 
@@ -61,8 +61,8 @@ public final class ServerDirectory {
     }
 
     /** Whether the directory already holds a server's files. */
-    public static boolean isBegun(Path directory) {
-        return Stream.of(NODE, COORDINATOR, BOTH).anyMatch(role -> role.has(directory));
+    public static boolean hasServerFiles(Path directory) {
+        return Stream.of(NODE, COORDINATOR, BOTH).anyMatch(role -> role.isMarkedIn(directory));
     }
 
     private static void prepare(Path directory, Role role, List<Role> others) {
@@ -72,14 +72,14 @@ public final class ServerDirectory {
             throw unusable(directory, "created", e);
         }
         for (Role other : others) {
-            if (other.has(directory)) {
+            if (other.isMarkedIn(directory)) {
                 throw refused(
                         directory,
                         "belongs to a " + other.name + "; give this " + role.name
                                 + " a directory of its own");
             }
         }
-        if (!role.has(directory)) {
+        if (!role.isMarkedIn(directory)) {
             refuseForeignFiles(directory, role, names(directory));
         }
     }
@@ -103,14 +103,14 @@ public final class ServerDirectory {
         }
     }
 
-    private static ServerMain.Explained unusable(Path directory, String how, IOException cause) {
-        String next =
+    private static ServerMain.OperatorError unusable(Path directory, String how, IOException cause) {
+        String advice =
                 Files.isDirectory(directory) && !FileProblem.owner(directory).isEmpty()
                         ? "give it to this user with chown -R, or name another --data-dir"
                         : "check --data-dir and its permissions, or choose another";
-        return new ServerMain.Explained(
+        return new ServerMain.OperatorError(
                 "the data directory " + directory + " cannot be " + how + ": " + why(cause) + "; "
-                        + next,
+                        + advice,
                 cause);
     }
 
@@ -119,12 +119,12 @@ public final class ServerDirectory {
      */
     private static void refuseForeignFiles(Path directory, Role role, List<String> found) {
         List<String> foreign = found.stream()
-                .filter(name -> !role.knows(name) && !ANYWHERE.contains(name))
+                .filter(name -> !role.ownsEntry(name) && !FILE_SYSTEM_ENTRIES.contains(name))
                 .toList();
         if (!foreign.isEmpty()) {
-            String meant = found.stream()
+            String hint = found.stream()
                     .map(directory::resolve)
-                    .filter(role::has)
+                    .filter(role::isMarkedIn)
                     .map(below ->
                             "; " + below + " belongs to a " + role.name + ": is that the one?")
                     .findFirst()
@@ -133,7 +133,7 @@ public final class ServerDirectory {
                     directory,
                     "has other files in it, and none of a " + role.name + ": "
                             + foreign.stream().limit(5).collect(Collectors.joining(", "))
-                            + (foreign.size() > 5 ? ", ..." : "") + meant);
+                            + (foreign.size() > 5 ? ", ..." : "") + hint);
         }
     }
 
@@ -145,8 +145,8 @@ public final class ServerDirectory {
         }
     }
 
-    private static ServerMain.Explained refused(Path directory, String why) {
-        return new ServerMain.Explained("the data directory " + directory + " " + why, null);
+    private static ServerMain.OperatorError refused(Path directory, String why) {
+        return new ServerMain.OperatorError("the data directory " + directory + " " + why, null);
     }
 
     /**

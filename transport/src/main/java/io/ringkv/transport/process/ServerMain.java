@@ -28,10 +28,10 @@ public final class ServerMain {
     public static final int USAGE = 2;
 
     private static final long STOP_MILLIS_MAX = 9_000;
-    private static final long LAST_WORDS_MILLIS_MAX = 5_000;
+    private static final long FINAL_OUTPUT_MILLIS_MAX = 5_000;
 
     private final String name;
-    private final AtomicBoolean ending = new AtomicBoolean();
+    private final AtomicBoolean exiting = new AtomicBoolean();
     private final AtomicReference<ServerCommand.@Nullable Running> started =
             new AtomicReference<>();
 
@@ -70,7 +70,7 @@ public final class ServerMain {
         if (parsed != null) {
             command.check(problems);
         }
-        if (!problems.none()) {
+        if (!problems.isEmpty()) {
             problems.all().forEach(problem -> System.err.println(name + ": " + problem));
             System.err.println("See " + name + " --help");
             System.exit(USAGE);
@@ -87,7 +87,7 @@ public final class ServerMain {
             System.out.println(running.ready());
             System.out.flush();
         } catch (Exception | LinkageError failure) {
-            ending.set(true);
+            exiting.set(true);
             die(
                     "cannot start: " + FailureText.ofStart(failure, dataDir(line)),
                     unexpected(failure));
@@ -107,7 +107,7 @@ public final class ServerMain {
     static @Nullable ParseResult parse(
             CommandLine line, String[] given, Map<String, String> environment, Problems problems) {
         line.getCommandSpec().parser().collectErrors(true);
-        String[] args = GivenValue.words(given, problems);
+        String[] args = OptionValue.cleanArguments(given, problems);
         LayeredDefaults defaults =
                 LayeredDefaults.read(line.getCommandSpec(), args, environment, problems);
         if (defaults != null) {
@@ -127,8 +127,8 @@ public final class ServerMain {
     }
 
     private static List<String> problems(Exception error, String... args) {
-        return error instanceof ParameterException wrong
-                ? UsageProblem.all(wrong, args)
+        return error instanceof ParameterException usageError
+                ? UsageProblem.all(usageError, args)
                 : List.of(String.valueOf(error.getMessage()));
     }
 
@@ -139,10 +139,10 @@ public final class ServerMain {
             LogSetup.flush();
             return;
         }
-        if (!ending.compareAndSet(false, true)) {
+        if (!exiting.compareAndSet(false, true)) {
             return;
         }
-        Thread late = new Thread(
+        Thread watchdog = new Thread(
                 () -> {
                     try {
                         Thread.sleep(STOP_MILLIS_MAX);
@@ -152,8 +152,8 @@ public final class ServerMain {
                     die("did not stop in time; the next start treats this as a crash", null);
                 },
                 "late");
-        late.setDaemon(true);
-        late.start();
+        watchdog.setDaemon(true);
+        watchdog.start();
         try {
             running.stop();
         } catch (RuntimeException failure) {
@@ -172,7 +172,7 @@ public final class ServerMain {
         Thread halt = new Thread(
                 () -> {
                     try {
-                        Thread.sleep(LAST_WORDS_MILLIS_MAX);
+                        Thread.sleep(FINAL_OUTPUT_MILLIS_MAX);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
@@ -185,7 +185,7 @@ public final class ServerMain {
 
     /** Halts the process, because its state cannot be trusted. */
     private void failed(Throwable failure) {
-        if (ending.compareAndSet(false, true)) {
+        if (exiting.compareAndSet(false, true)) {
             die(FailureText.of(failure), unexpected(failure));
         }
     }
@@ -194,12 +194,12 @@ public final class ServerMain {
      * Returns the failure if its message is not meant for operators, so that its stack trace is logged; null otherwise.
      */
     private static @Nullable Throwable unexpected(Throwable failure) {
-        boolean ofABug = failure.getCause() instanceof Error;
-        boolean inWords = failure instanceof Explained
+        boolean isBug = failure.getCause() instanceof Error;
+        boolean hasClearMessage = failure instanceof OperatorError
                 || failure instanceof java.io.IOException
                 || failure instanceof UnsatisfiedLinkError
                 || FailureText.file(failure) != null;
-        return !ofABug && inWords ? null : failure;
+        return !isBug && hasClearMessage ? null : failure;
     }
 
     private void die(String why, @Nullable Throwable trace) {
@@ -217,10 +217,10 @@ public final class ServerMain {
     }
 
     /** A failure whose message says all that an operator needs. */
-    public static final class Explained extends RuntimeException {
+    public static final class OperatorError extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        public Explained(String message, @Nullable Throwable cause) {
+        public OperatorError(String message, @Nullable Throwable cause) {
             super(message, cause);
         }
     }

@@ -33,21 +33,21 @@ public final class UsageProblem {
 
     private UsageProblem() {}
 
-    public static String text(ParameterException wrong, String... words) {
-        return all(wrong, words).get(0);
+    public static String text(ParameterException error, String... words) {
+        return all(error, words).get(0);
     }
 
     /** Returns each problem separately. The parser reports several unknown options as one failure. */
-    static List<String> all(ParameterException wrong, String... words) {
-        CommandSpec command = wrong.getCommandLine().getCommandSpec();
-        if (wrong instanceof UnmatchedArgumentException unmatched) {
+    static List<String> all(ParameterException error, String... words) {
+        CommandSpec command = error.getCommandLine().getCommandSpec();
+        if (error instanceof UnmatchedArgumentException unmatched) {
             return unmatched(command, unmatched.getUnmatched());
         }
-        return List.of(one(command, wrong, words));
+        return List.of(explain(command, error, words));
     }
 
-    private static String one(CommandSpec command, ParameterException wrong, String... words) {
-        if (wrong instanceof MissingParameterException missing) {
+    private static String explain(CommandSpec command, ParameterException error, String... words) {
+        if (error instanceof MissingParameterException missing) {
             // A misspelt option can also make a required argument appear missing. The misspelling
             // is the cause, so it is reported.
             String unknown = unknownOption(command, words);
@@ -55,22 +55,22 @@ public final class UsageProblem {
                     ? noOption(command, unknown)
                     : missing(command, missing.getMissing(), words);
         }
-        if (wrong instanceof OverwrittenOptionException overwritten
+        if (error instanceof OverwrittenOptionException overwritten
                 && overwritten.getOverwritten() instanceof OptionSpec option) {
             return twice(option.longestName());
         }
-        if (wrong instanceof MutuallyExclusiveArgsException
-                || wrong instanceof MaxValuesExceededException) {
+        if (error instanceof MutuallyExclusiveArgsException
+                || error instanceof MaxValuesExceededException) {
             String exclusive = exclusive(command, words);
             if (exclusive != null) {
                 return exclusive;
             }
         }
-        ArgSpec argument = wrong.getArgSpec();
-        String value = wrong.getValue();
+        ArgSpec argument = error.getArgSpec();
+        String value = error.getValue();
         return argument != null && value != null
                 ? malformed(command, argument, value)
-                : shown(String.valueOf(wrong.getMessage()));
+                : truncated(String.valueOf(error.getMessage()));
     }
 
     // ---- missing arguments
@@ -90,11 +90,11 @@ public final class UsageProblem {
         for (int i = 0; i + 1 < words.length; i++) {
             if (Arrays.asList(option.names()).contains(words[i])) {
                 boolean known = command.findOption(name(words[i + 1])) != null;
-                follows = "'" + shown(words[i + 1]) + "' after it is "
+                follows = "'" + truncated(words[i + 1]) + "' after it is "
                         + (known ? "another option" : "not a value");
             }
         }
-        return option.longestName() + " needs a value, and " + follows + "; write " + form(option);
+        return option.longestName() + " needs a value, and " + follows + "; write " + optionSyntax(option);
     }
 
     // ---- extra arguments
@@ -133,14 +133,14 @@ public final class UsageProblem {
             names.add(option.longestName());
         }
         // No option but -h and -V starts with a single dash, but a value may.
-        return "unknown option '" + shown(name) + "'"
+        return "unknown option '" + truncated(name) + "'"
                 + (word.startsWith("--")
-                        ? elsewhere(command, name, meant(name, names))
+                        ? otherCommandsHint(command, name, suggestion(name, names))
                         : "; to pass a word that begins with -, put -- before it");
     }
 
     /** Names the related commands that do have the option, in which case it is not misspelt. */
-    private static String elsewhere(CommandSpec command, String option, String otherwise) {
+    private static String otherCommandsHint(CommandSpec command, String option, String otherwise) {
         CommandSpec parent = command.parent();
         if (parent == null) {
             return otherwise;
@@ -162,11 +162,11 @@ public final class UsageProblem {
     private static String noCommand(CommandSpec command, String word) {
         List<String> names = List.copyOf(command.subcommands().keySet());
         if (!names.isEmpty()) {
-            return "there is no command '" + shown(word) + "'" + meant(word, names);
+            return "there is no command '" + truncated(word) + "'" + suggestion(word, names);
         }
         String taken =
                 synopsis(command).substring(command.qualifiedName().length()).strip();
-        return "'" + shown(word) + "' is one word too many: " + command.qualifiedName() + " takes "
+        return "'" + truncated(word) + "' is one word too many: " + command.qualifiedName() + " takes "
                 + (taken.isEmpty() ? "options" : taken)
                 + " alone; leave it out"
                 + (taken.isEmpty() ? "" : ", or quote words that belong together");
@@ -198,10 +198,10 @@ public final class UsageProblem {
     private static String malformed(CommandSpec command, ArgSpec argument, String value) {
         boolean option = argument.isOption();
         String what = option
-                ? ((OptionSpec) argument).longestName() + "=" + shown(value)
-                : "'" + shown(value) + "'";
+                ? ((OptionSpec) argument).longestName() + "=" + truncated(value)
+                : "'" + truncated(value) + "'";
         String write =
-                option ? "write " + form((OptionSpec) argument) : "write: " + synopsis(command);
+                option ? "write " + optionSyntax((OptionSpec) argument) : "write: " + synopsis(command);
         Class<?> type = argument.type();
         if (type == boolean.class || type == Boolean.class) {
             return what + " has a value, but takes none; " + write;
@@ -210,9 +210,9 @@ public final class UsageProblem {
             List<String> names = Arrays.stream(type.getEnumConstants())
                     .map(word -> String.valueOf(word).toLowerCase(Locale.ROOT))
                     .toList();
-            String meant = meant(value, names);
+            String suggestion = suggestion(value, names);
             return what + " is none of " + String.join(", ", names)
-                    + (meant.isEmpty() ? "; " + write : meant);
+                    + (suggestion.isEmpty() ? "; " + write : suggestion);
         }
         if (type == int.class
                 || type == Integer.class
@@ -226,7 +226,7 @@ public final class UsageProblem {
         return what + " cannot be used as " + argument.paramLabel() + "; " + write;
     }
 
-    private static String form(OptionSpec option) {
+    private static String optionSyntax(OptionSpec option) {
         return option.arity().max() == 0
                 ? option.longestName()
                 : option.longestName() + "=" + option.paramLabel();
@@ -242,26 +242,26 @@ public final class UsageProblem {
         return text.toString();
     }
 
-    private static String shown(String word) {
+    private static String truncated(String word) {
         return word.substring(0, Math.min(TEXT_MAX, word.length()));
     }
 
-    public static String meant(String word, List<String> names) {
+    public static String suggestion(String word, List<String> names) {
         String nearest = null;
         String typed = OtherNames.here(word).toLowerCase(Locale.ROOT);
-        int least = DISTANCE_MAX + 1;
+        int bestDistance = DISTANCE_MAX + 1;
         for (String name : names) {
             int distance = word.length() > TEXT_MAX
-                    ? least
+                    ? bestDistance
                     : EditDistance.between(typed, name.toLowerCase(Locale.ROOT));
             // Of two equally near options, prefer the one that is a prefix of the argument:
             // --serverz means --server, not --servers.
-            boolean begun = nearest != null
-                    && distance == least
+            boolean isPrefix = nearest != null
+                    && distance == bestDistance
                     && word.startsWith("--")
                     && word.startsWith(name);
-            if (distance < least || begun) {
-                least = distance;
+            if (distance < bestDistance || isPrefix) {
+                bestDistance = distance;
                 nearest = name;
             }
         }

@@ -24,7 +24,7 @@ final class ServerCertificate {
 
     private ServerCertificate(Tls files) throws IOException {
         this.files = files;
-        Path authorities = files.clientAuthorities();
+        Path authorities = files.clientCas();
         offered = new ChangingFiles<>(
                 authorities == null
                         ? List.of(files.certificate(), files.key())
@@ -62,7 +62,7 @@ final class ServerCertificate {
             return Identity.certificates(content);
         } catch (GeneralSecurityException e) {
             throw new IOException(
-                    "no certificates of clients with " + files.clientAuthorities()
+                    "no certificates of clients with " + files.clientCas()
                             + ": it has none that can be read; give a PEM file",
                     e);
         }
@@ -70,7 +70,7 @@ final class ServerCertificate {
 
     /** Whether client certificates authenticate users. */
     boolean namesUsers() {
-        return files.clientAuthorities() != null;
+        return files.clientCas() != null;
     }
 
     /** Reloads the files if they have changed. */

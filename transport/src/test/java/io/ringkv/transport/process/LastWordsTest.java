@@ -53,7 +53,7 @@ class LastWordsTest {
 
         @Override
         public Running start(Consumer<Throwable> onFailure) {
-            LogSetup.serve(LogFormat.TEXT);
+            LogSetup.startAsync(LogFormat.TEXT);
             LoggerFactory.getLogger(LastWordsTest.class).error("the port was lost");
             System.exit(3);
             throw new AssertionError("it goes on");

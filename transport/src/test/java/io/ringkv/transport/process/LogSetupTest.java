@@ -46,7 +46,7 @@ class LogSetupTest {
 
     @Test
     void server_logging_does_not_block_and_is_flushed_before_exit() {
-        LogSetup.serve(LogFormat.TEXT);
+        LogSetup.startAsync(LogFormat.TEXT);
         log.info("first");
         log.info("second");
         assertThat(written.size()).isZero();

@@ -60,7 +60,7 @@ class ServerDirectoryTest {
         file("log");
         file("thesis.tex");
         assertThatThrownBy(() -> ServerDirectory.prepareForNode(temp))
-                .isInstanceOf(ServerMain.Explained.class)
+                .isInstanceOf(ServerMain.OperatorError.class)
                 .hasMessageContaining(
                         "has other files in it, and none of a storage node: log, thesis.tex; name an"
                                 + " empty one");

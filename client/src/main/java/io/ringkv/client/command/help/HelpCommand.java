@@ -96,7 +96,7 @@ public final class HelpCommand implements Callable<Integer> {
                 .toList();
         return new CommandException(
                 ExitCode.USAGE,
-                "there is no command or verb '" + topic + "'" + UsageProblem.meant(topic, names)
+                "there is no command or verb '" + topic + "'" + UsageProblem.suggestion(topic, names)
                         + " (kv help lists them all)");
     }
 }

@@ -12,38 +12,38 @@ import java.nio.file.attribute.BasicFileAttributes;
  * Detects that the data directory of a running process was removed or replaced. Writes to open files then still
  * succeed, but the next start would not find them, so the process must stop.
  */
-public final class DirectoryInUse {
+public final class DataDirectoryGuard {
     private final Path directory;
-    private final @Nullable Object key;
+    private final @Nullable Object fileKey;
 
-    private DirectoryInUse(Path directory, @Nullable Object key) {
+    private DataDirectoryGuard(Path directory, @Nullable Object fileKey) {
         this.directory = directory;
-        this.key = key;
+        this.fileKey = fileKey;
     }
 
     /** Records the directory's current file key (its inode). */
-    public static DirectoryInUse of(Path directory) {
+    public static DataDirectoryGuard of(Path directory) {
         try {
-            return new DirectoryInUse(directory, key(directory));
+            return new DataDirectoryGuard(directory, fileKey(directory));
         } catch (IOException e) {
             throw gone(directory, e);
         }
     }
 
-    /** @throws ServerMain.Explained if the directory is gone, or another one is in its place */
+    /** @throws ServerMain.OperatorError if the directory is gone, or another one is in its place */
     public void requireSame() {
         Object now;
         try {
-            now = key(directory);
+            now = fileKey(directory);
         } catch (NoSuchFileException e) {
             throw gone(directory, e);
         } catch (IOException e) {
-            throw new ServerMain.Explained(
+            throw new ServerMain.OperatorError(
                     "the data directory " + directory + " cannot be read any more: "
                             + FileProblem.why(e) + "; fix that, then start this process again",
                     e);
         }
-        if (key != null && !key.equals(now)) {
+        if (fileKey != null && !fileKey.equals(now)) {
             throw gone(directory, null);
         }
     }
@@ -52,23 +52,23 @@ public final class DirectoryInUse {
      * Returns the failure to report: the loss of the directory if that has happened, because it is the root cause of
      * other failures.
      */
-    public Throwable explain(Throwable failure) {
+    public Throwable rootCause(Throwable failure) {
         try {
             requireSame();
             return failure;
-        } catch (ServerMain.Explained gone) {
+        } catch (ServerMain.OperatorError gone) {
             gone.addSuppressed(failure);
             return gone;
         }
     }
 
     /** Returns null on systems without file keys. */
-    private static @Nullable Object key(Path directory) throws IOException {
+    private static @Nullable Object fileKey(Path directory) throws IOException {
         return Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
     }
 
-    private static ServerMain.Explained gone(Path directory, @Nullable IOException cause) {
-        return new ServerMain.Explained(
+    private static ServerMain.OperatorError gone(Path directory, @Nullable IOException cause) {
+        return new ServerMain.OperatorError(
                 "the data directory " + directory + " was removed or replaced while it was in use:"
                         + " nothing that is written now would be found again. Put it back if you"
                         + " can, then start this process again",

@@ -15,48 +15,48 @@ import java.util.regex.Pattern;
  * that a shell would have removed or expanded is rejected, because a path with such text would name the wrong
  * directory.
  */
-public final class GivenValue {
+public final class OptionValue {
     private static final Pattern QUOTED = Pattern.compile(
             "([\"'\\x{201C}\\x{201E}\\x{2018}])(.*)[\"'\\x{201D}\\x{201C}\\x{2019}]");
     private static final Pattern COMMENTED = Pattern.compile("(?:(.*?)\\s+)?#.*");
     private static final Pattern VARIABLE =
             Pattern.compile("\\$\\{?[A-Za-z_]\\w*}?|%[A-Za-z_]\\w*%|\\$\\(.*|`.*");
 
-    private GivenValue() {}
+    private OptionValue() {}
 
     /** Returns the command line arguments, with the white space around option values removed. */
-    static String[] words(String[] args, Problems problems) {
-        String[] words = args.clone();
+    static String[] cleanArguments(String[] args, Problems problems) {
+        String[] cleanArguments = args.clone();
         for (int i = 0; i < args.length; i++) {
             int equals = args[i].startsWith("--") ? args[i].indexOf('=') : -1;
             if (equals > 0) {
                 String option = args[i].substring(0, equals);
-                words[i] = option + "=" + read(option, args[i].substring(equals + 1), problems);
+                cleanArguments[i] = option + "=" + read(option, args[i].substring(equals + 1), problems);
             } else if (i > 0 && args[i - 1].startsWith("--") && !args[i - 1].contains("=")) {
-                words[i] = read(args[i - 1], args[i], problems);
+                cleanArguments[i] = read(args[i - 1], args[i], problems);
             }
         }
-        return words;
+        return cleanArguments;
     }
 
     /** Returns the value without the white space around it. Its problems are added to the list. */
     public static String read(String option, String given, Problems problems) {
-        String meant = WhiteSpace.strip(given);
-        if (!meant.equals(given) && isBegun(given)) {
-            problems.add(option + "=" + meant
+        String stripped = WhiteSpace.strip(given);
+        if (!stripped.equals(given) && hasServerFiles(given)) {
+            problems.add(option + "=" + stripped
                     + ": white space around a path is ignored, but the directory '" + given
-                    + "', which has it in its name, holds the files of a server, and '" + meant
-                    + "' is another one. Move the files to '" + meant
+                    + "', which has it in its name, holds the files of a server, and '" + stripped
+                    + "' is another one. Move the files to '" + stripped
                     + "', or give that directory a name without white space at its ends");
         }
-        String wrong = isThere(meant) ? null : wrong(meant);
-        if (wrong != null) {
-            problems.add(option + "=" + meant + " " + wrong);
+        String problem = exists(stripped) ? null : problem(stripped);
+        if (problem != null) {
+            problems.add(option + "=" + stripped + " " + problem);
         }
-        return meant;
+        return stripped;
     }
 
-    private static @Nullable String wrong(String value) {
+    private static @Nullable String problem(String value) {
         Matcher quoted = QUOTED.matcher(value);
         if (quoted.matches()) {
             return "has quotes, which would be part of the value; leave them out: "
@@ -84,16 +84,16 @@ public final class GivenValue {
                 : null;
     }
 
-    private static boolean isBegun(String path) {
+    private static boolean hasServerFiles(String path) {
         try {
-            return ServerDirectory.isBegun(Path.of(path));
+            return ServerDirectory.hasServerFiles(Path.of(path));
         } catch (InvalidPathException e) {
             return false;
         }
     }
 
     /** Whether the path exists. If so, the name is taken literally, however strange it looks. */
-    private static boolean isThere(String path) {
+    private static boolean exists(String path) {
         try {
             return !path.isEmpty() && Files.exists(Path.of(path));
         } catch (InvalidPathException e) {

@@ -9,20 +9,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-class DirectoryInUseTest {
+class DataDirectoryGuardTest {
     @TempDir
     Path temp;
 
-    private static void assertGone(DirectoryInUse directory) {
+    private static void assertGone(DataDirectoryGuard directory) {
         assertThatThrownBy(directory::requireSame)
-                .isInstanceOf(ServerMain.Explained.class)
+                .isInstanceOf(ServerMain.OperatorError.class)
                 .hasMessageContaining("removed or replaced while it was in use");
     }
 
     @Test
     void the_contents_of_the_directory_may_change() throws IOException {
         Path path = Files.createDirectory(temp.resolve("data"));
-        DirectoryInUse directory = DirectoryInUse.of(path);
+        DataDirectoryGuard directory = DataDirectoryGuard.of(path);
         Files.writeString(path.resolve("file"), "text");
         directory.requireSame();
         Files.delete(path.resolve("file"));
@@ -32,7 +32,7 @@ class DirectoryInUseTest {
     @Test
     void a_removed_or_replaced_directory_is_detected() throws IOException {
         Path path = Files.createDirectory(temp.resolve("data"));
-        DirectoryInUse directory = DirectoryInUse.of(path);
+        DataDirectoryGuard directory = DataDirectoryGuard.of(path);
         Path aside = Files.move(path, temp.resolve("aside"));
         assertGone(directory);
         Files.createDirectory(path);
