@@ -24,7 +24,7 @@ import java.util.Random;
 
 class TextLinesTest {
     private static final String TEXT = "Zürich\n\n北京 \uD83D\uDE00\nlast";
-    private static final String MARK = "\uFEFF";
+    private static final String BOM = "\uFEFF";
 
     private static List<String> lines(byte[] bytes) throws IOException {
         List<String> all = new ArrayList<>();
@@ -39,15 +39,15 @@ class TextLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void a_byte_order_mark_says_how_the_text_is_written_and_is_no_part_of_it(String charset)
+    void a_byte_order_mark_selects_the_encoding_and_is_removed(String charset)
             throws IOException {
-        assertThat(lines((MARK + TEXT).getBytes(Charset.forName(charset))))
+        assertThat(lines((BOM + TEXT).getBytes(Charset.forName(charset))))
                 .containsExactlyElementsOf(TEXT.lines().toList());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
-    void every_system_s_line_ends_are_known(String end) throws IOException {
+    void lf_crlf_and_cr_are_accepted_as_line_ends(String end) throws IOException {
         assertThat(lines(TEXT.replace("\n", end).getBytes(UTF_8)))
                 .isEqualTo(TEXT.lines().toList());
         assertThat(lines(("a" + end).getBytes(UTF_8))).containsExactly("a");
@@ -55,13 +55,13 @@ class TextLinesTest {
     }
 
     @Test
-    void a_letter_that_stands_on_the_border_of_two_pieces_stays_whole() throws IOException {
+    void a_surrogate_pair_at_a_chunk_boundary_stays_intact() throws IOException {
         String line = "a" + "\uD83D\uDE00".repeat(20_000);
-        assertThat(lines((MARK + line).getBytes(UTF_16LE))).containsExactly(line);
+        assertThat(lines((BOM + line).getBytes(UTF_16LE))).containsExactly(line);
     }
 
     @Test
-    void other_bytes_are_named_with_their_line_their_letter_and_what_to_do() {
+    void invalid_utf_8_is_reported_with_its_line_its_character_and_advice() {
         byte[] latin1 = "city=\nname=Zürich\n".getBytes(ISO_8859_1);
         assertThatThrownBy(() -> lines(latin1))
                 .isInstanceOf(NoTextException.class)
@@ -71,7 +71,7 @@ class TextLinesTest {
     }
 
     @Test
-    void utf_16_without_a_mark_is_named() {
+    void utf_16_without_a_bom_is_reported() {
         for (Charset charset : List.of(UTF_16LE, UTF_16BE)) {
             assertThatThrownBy(() -> lines("port=1".getBytes(charset)))
                     .isInstanceOf(NoTextException.class)
@@ -80,7 +80,7 @@ class TextLinesTest {
     }
 
     @Test
-    void no_more_is_read_than_a_mark_takes() throws IOException {
+    void bom_detection_does_not_consume_the_input() throws IOException {
         byte[] line = "GET a\n".getBytes(UTF_8);
         InputStream typed = TextInput.behindMark(new ByteArrayInputStream(line) {
             @Override
@@ -92,7 +92,7 @@ class TextLinesTest {
     }
 
     @Test
-    void what_looks_like_a_space_goes_from_the_ends_alone() {
+    void unicode_spaces_are_stripped_only_at_the_ends() {
         assertThat(WhiteSpace.strip("\u00A0\t a\u00A0b \u202F\r\n\uFEFF")).isEqualTo("a\u00A0b");
         assertThat(WhiteSpace.strip(" \t")).isEmpty();
     }
@@ -122,12 +122,12 @@ class TextLinesTest {
         List<Charset> charsets = List.of(UTF_8, UTF_16LE, UTF_16BE);
         for (int round = 0; round < 2_000; round++) {
             Charset charset = charsets.get(round % charsets.size());
-            int mark = MARK.getBytes(charset).length;
-            byte[] whole = (MARK + TEXT).getBytes(charset);
-            whole[random.nextInt(mark, whole.length)] = (byte) random.nextInt(256);
+            int bomBytes = BOM.getBytes(charset).length;
+            byte[] whole = (BOM + TEXT).getBytes(charset);
+            whole[random.nextInt(bomBytes, whole.length)] = (byte) random.nextInt(256);
             byte[] bytes = Arrays.copyOf(whole, whole.length - random.nextInt(8));
             String text = new String(bytes, charset).substring(1);
-            if (!Arrays.equals((MARK + text).getBytes(charset), bytes)) {
+            if (!Arrays.equals((BOM + text).getBytes(charset), bytes)) {
                 assertThatThrownBy(() -> lines(bytes))
                         .as("round %d", round)
                         .isInstanceOf(IOException.class);
