@@ -15,31 +15,31 @@ import java.nio.charset.StandardCharsets;
  * a reply to its first line.
  */
 public final class TextInput {
-    private static final int MARK_BYTES_MAX = 3;
+    private static final int BOM_BYTES_MAX = 3;
 
     private TextInput() {}
 
-    public static InputStream behindMark(InputStream in) throws IOException {
-        PushbackInputStream ahead = new PushbackInputStream(in, MARK_BYTES_MAX);
-        if (readMark(ahead, 0xEF, 0xBB, 0xBF)) {
+    public static InputStream skipBom(InputStream in) throws IOException {
+        PushbackInputStream ahead = new PushbackInputStream(in, BOM_BYTES_MAX);
+        if (readBom(ahead, 0xEF, 0xBB, 0xBF)) {
             return ahead;
         }
-        if (readMark(ahead, 0xFF, 0xFE)) {
-            return new Recoded(ahead, StandardCharsets.UTF_16LE);
+        if (readBom(ahead, 0xFF, 0xFE)) {
+            return new Utf8Transcoder(ahead, StandardCharsets.UTF_16LE);
         }
-        return readMark(ahead, 0xFE, 0xFF) ? new Recoded(ahead, StandardCharsets.UTF_16BE) : ahead;
+        return readBom(ahead, 0xFE, 0xFF) ? new Utf8Transcoder(ahead, StandardCharsets.UTF_16BE) : ahead;
     }
 
     /** Whether the input continues with these bytes; if so, they are consumed. */
-    private static boolean readMark(PushbackInputStream in, int... mark) throws IOException {
-        for (int i = 0; i < mark.length; i++) {
+    private static boolean readBom(PushbackInputStream in, int... bom) throws IOException {
+        for (int i = 0; i < bom.length; i++) {
             int next = in.read();
-            if (next != mark[i]) {
+            if (next != bom[i]) {
                 if (next >= 0) {
                     in.unread(next);
                 }
                 while (--i >= 0) {
-                    in.unread(mark[i]);
+                    in.unread(bom[i]);
                 }
                 return false;
             }
@@ -48,7 +48,7 @@ public final class TextInput {
     }
 
     /** Converts text of another encoding to UTF-8. */
-    private static final class Recoded extends InputStream {
+    private static final class Utf8Transcoder extends InputStream {
         private static final int CHUNK_CHARS = 8_192;
 
         private final Reader text;
@@ -56,8 +56,8 @@ public final class TextInput {
         private byte[] bytes = {};
         private int at;
 
-        Recoded(InputStream in, Charset written) {
-            text = new InputStreamReader(in, written.newDecoder());
+        Utf8Transcoder(InputStream in, Charset encoding) {
+            text = new InputStreamReader(in, encoding.newDecoder());
         }
 
         @Override

@@ -32,7 +32,7 @@ public final class TextLines implements Closeable {
 
     TextLines(InputStream in, int lineBytesMax) throws IOException {
         this.lineBytesMax = lineBytesMax;
-        this.in = new BufferedInputStream(TextInput.behindMark(new BufferedInputStream(in)));
+        this.in = new BufferedInputStream(TextInput.skipBom(new BufferedInputStream(in)));
     }
 
     /** Returns all lines of a file. */
@@ -82,9 +82,9 @@ public final class TextLines implements Closeable {
         endedByCr = next == '\r';
         number++;
         byte[] bytes = line.toByteArray();
-        String wrong = Utf8.problem(bytes);
-        if (wrong != null) {
-            throw new NoTextException(number, wrong);
+        String problem = Utf8.problem(bytes);
+        if (problem != null) {
+            throw new NoTextException(number, problem);
         }
         return bytes;
     }

@@ -14,7 +14,7 @@ public final class Utf8 {
     /** A superset of the printable characters of Latin-1, which older Windows programs write. */
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
-    private static final String UNKNOWN = "\uFFFD";
+    private static final String REPLACEMENT_CHARACTER = "\uFFFD";
 
     private static final int CHUNK_CHARS = 1_024;
 
@@ -33,13 +33,13 @@ public final class Utf8 {
             return "has a zero byte between its letters, as UTF-16 without a byte-order mark has;"
                     + " save it as UTF-8";
         }
-        int text = textBytes(line);
+        int text = validPrefixLength(line);
         if (text == line.length) {
             return null;
         }
         String letter = new String(line, text, 1, WINDOWS);
         return String.format(Locale.ROOT, "has the byte 0x%02X, which is not UTF-8", line[text])
-                + (letter.equals(UNKNOWN)
+                + (letter.equals(REPLACEMENT_CHARACTER)
                         ? ""
                         : "; in Latin-1 and Windows-1252 it is '" + letter + "'")
                 + "; save it as UTF-8";
@@ -49,14 +49,14 @@ public final class Utf8 {
     public static boolean isValid(byte[] bytes) {
         for (byte next : bytes) {
             if (next < 0) {
-                return textBytes(bytes) == bytes.length;
+                return validPrefixLength(bytes) == bytes.length;
             }
         }
         return true;
     }
 
     /** Returns the length of the longest prefix that is valid UTF-8. */
-    private static int textBytes(byte[] bytes) {
+    private static int validPrefixLength(byte[] bytes) {
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(CHUNK_CHARS);

@@ -82,7 +82,7 @@ class TextLinesTest {
     @Test
     void bom_detection_does_not_consume_the_input() throws IOException {
         byte[] line = "GET a\n".getBytes(UTF_8);
-        InputStream typed = TextInput.behindMark(new ByteArrayInputStream(line) {
+        InputStream typed = TextInput.skipBom(new ByteArrayInputStream(line) {
             @Override
             public synchronized int read(byte[] to, int from, int count) {
                 return super.read(to, from, Math.min(count, line.length - pos));

@@ -50,7 +50,7 @@ final class CsvRows {
     private long line = 1;
 
     CsvRows(InputStream in) throws IOException {
-        InputStream text = new BufferedInputStream(TextInput.behindMark(in));
+        InputStream text = new BufferedInputStream(TextInput.skipBom(in));
         text.mark(PEEKED_BYTES);
         String start = new String(text.readNBytes(PEEKED_BYTES), StandardCharsets.ISO_8859_1);
         text.reset();

@@ -42,7 +42,7 @@ final class JsonEntries implements EntryReader {
     private final EntryFields fields;
 
     JsonEntries(InputStream in, EntryFields fields) throws IOException {
-        this.in = JSON.createParser(TextInput.behindMark(in));
+        this.in = JSON.createParser(TextInput.skipBom(in));
         this.fields = fields;
     }
 

@@ -25,7 +25,7 @@ final class RespFile {
     private final InputStream in;
 
     RespFile(InputStream in) throws IOException {
-        this.in = new BufferedInputStream(TextInput.behindMark(in));
+        this.in = new BufferedInputStream(TextInput.skipBom(in));
     }
 
     /** Returns the next command, as an array or an inline command; null after the last one. */

@@ -24,7 +24,7 @@ final class PipedLines {
     /** Returns the exit code. */
     int run(InputStream input) {
         try {
-            InputStream text = TextInput.behindMark(input);
+            InputStream text = TextInput.skipBom(input);
             feed(text);
             if (!runner.abortReason().isEmpty() && (runner.hasMore() || text.available() > 0)) {
                 runner.printError("the lines after it were not run: " + runner.abortReason());
