@@ -17,7 +17,7 @@ class ExpiryReminderTest {
     }
 
     @Test
-    void it_warns_once_a_day_from_two_weeks_before_the_end() {
+    void warns_once_a_day_from_two_weeks_before_expiry() {
         assertThat(isDue(Duration.ofDays(14).plusSeconds(1))).isFalse();
         assertThat(isDue(Duration.ofDays(14))).isTrue();
         assertThat(isDue(Duration.ofDays(13).plusSeconds(1))).isFalse();

@@ -125,17 +125,17 @@ public final class TestCertificate {
         return trusted(null);
     }
 
-    /** @param shown the client certificate to present */
-    public SSLContext trusted(@Nullable TestCertificate shown)
+    /** @param clientCertificate the client certificate to present */
+    public SSLContext trusted(@Nullable TestCertificate clientCertificate)
             throws IOException, GeneralSecurityException {
-        KeyStore known = KeyStore.getInstance("PKCS12");
-        known.load(null, null);
-        known.setCertificateEntry("one", certificate);
+        KeyStore trustStore = KeyStore.getInstance("PKCS12");
+        trustStore.load(null, null);
+        trustStore.setCertificateEntry("one", certificate);
         TrustManagerFactory trust =
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(known);
+        trust.init(trustStore);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(shown == null ? null : shown.keyManagers(), trust.getTrustManagers(), null);
+        context.init(clientCertificate == null ? null : clientCertificate.keyManagers(), trust.getTrustManagers(), null);
         return context;
     }
 
