@@ -1,6 +1,6 @@
 package io.ringkv.grpc;
 
-import io.ringkv.transport.tls.ChangingFiles;
+import io.ringkv.transport.tls.CertificateReloader;
 import io.ringkv.transport.tls.Identity;
 
 import org.jspecify.annotations.Nullable;
@@ -22,10 +22,10 @@ import javax.net.ssl.X509ExtendedKeyManager;
 final class PortCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "port";
 
-    private final ChangingFiles<Identity> files;
+    private final CertificateReloader<Identity> files;
 
     PortCertificate(Path certificate, Path key) throws IOException {
-        files = new ChangingFiles<>(List.of(certificate, key), content -> {
+        files = new CertificateReloader<>(List.of(certificate, key), content -> {
             try {
                 Identity identity = Identity.read(content[0], content[1]);
                 if (!identity.suitsBoringSsl()) {
@@ -64,12 +64,12 @@ final class PortCertificate extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate[] getCertificateChain(String name) {
-        return files.present().chain().toArray(X509Certificate[]::new);
+        return files.current().chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public PrivateKey getPrivateKey(String name) {
-        return files.present().key();
+        return files.current().key();
     }
 
     @Override

@@ -17,7 +17,7 @@ public final class CertificateMetrics implements MetricSource {
     @Override
     public CompletionStage<Metrics> read() {
         Metrics metrics = new Metrics();
-        Instant end = tls.certificateEnd();
+        Instant end = tls.certificateExpiry();
         return CompletableFuture.completedStage(
                 end == null
                         ? metrics

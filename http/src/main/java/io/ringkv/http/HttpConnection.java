@@ -24,7 +24,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.transport.tls.CertifiedUser;
-import io.ringkv.transport.tls.TlsDoor;
+import io.ringkv.transport.tls.TlsDetector;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,7 +77,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        lacksTls |= event == TlsDoor.PLAIN_REFUSED;
+        lacksTls |= event == TlsDetector.PLAIN_REFUSED;
         if (event instanceof CertifiedUser user) {
             certifiedUser = user.name();
         }

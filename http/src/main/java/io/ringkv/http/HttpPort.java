@@ -141,7 +141,7 @@ public final class HttpPort implements AutoCloseable {
             idle.remove(channel);
         });
         channel.pipeline()
-                .addLast(tls.door())
+                .addLast(tls.newDetector())
                 .addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, CHUNK_BYTES_MAX))
                 .addLast(new FlowControlHandler())
                 .addLast(new HttpConnection(this));

@@ -18,7 +18,7 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.transport.tls.CertifiedUser;
-import io.ringkv.transport.tls.TlsDoor;
+import io.ringkv.transport.tls.TlsDetector;
 
 import java.net.InetSocketAddress;
 import java.util.concurrent.Future;
@@ -436,7 +436,7 @@ final class AcceptedConnection extends Connection {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event == TlsDoor.PLAIN_REFUSED) {
+        if (event == TlsDetector.PLAIN_REFUSED) {
             negotiator.refusePlaintext();
         }
         if (event instanceof CertifiedUser user) {

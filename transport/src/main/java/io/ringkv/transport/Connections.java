@@ -210,7 +210,7 @@ final class Connections implements Network {
         }
         byId.put(accepted.id(), accepted);
         if (tls != null) {
-            channel.pipeline().addLast(tls.door());
+            channel.pipeline().addLast(tls.newDetector());
         }
         channel.pipeline().addLast(accepted);
     }

@@ -14,7 +14,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.transport.tls.HandshakeProblem;
-import io.ringkv.transport.tls.HandshakeWait;
+import io.ringkv.transport.tls.HandshakeGate;
 import io.ringkv.transport.tls.Outgoing;
 
 import org.jspecify.annotations.Nullable;
@@ -118,7 +118,7 @@ final class Dialer implements AutoCloseable {
         return new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
-                HandshakeWait.protect(
+                HandshakeGate.install(
                         channel, tls, failure -> handshakeFailed(failure, host, connection));
                 channel.pipeline().addLast(connection);
             }

@@ -106,10 +106,10 @@ class TlsTest {
         loop.run(new TestActor(loop.network(), 1));
         TestCertificate second = TestCertificate.make();
         second.writeCertificate(certificate);
-        offered.look();
+        offered.reload();
         assertThat(talk(secure(first), "QUIT\n")).startsWith("OK");
         second.writeKey(key);
-        offered.look();
+        offered.reload();
         assertThat(talk(secure(second), "QUIT\n")).startsWith("OK");
         assertThatThrownBy(() -> talk(secure(first), "QUIT\n")).isInstanceOf(SSLException.class);
     }
@@ -131,10 +131,10 @@ class TlsTest {
         TestCertificate expired = first.sign("localhost", Duration.ofHours(2));
         expired.writeCertificate(certificate);
         expired.writeKey(key);
-        requireNonNull(tls).look();
+        requireNonNull(tls).reload();
         assertThat(talk(secure(first), "QUIT\n")).startsWith("OK");
         TestCertificate second = make();
-        requireNonNull(tls).look();
+        requireNonNull(tls).reload();
         assertThat(talk(secure(second), "QUIT\n")).startsWith("OK");
     }
 

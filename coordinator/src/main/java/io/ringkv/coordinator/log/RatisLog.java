@@ -5,7 +5,7 @@ import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.tls.ClusterAuthority;
+import io.ringkv.transport.tls.ClusterCa;
 import io.ringkv.transport.tls.Identity;
 
 import org.apache.ratis.conf.Parameters;
@@ -118,7 +118,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
     private static Parameters parameters(RatisLogConfig config) throws IOException {
         Parameters parameters = new Parameters();
         if (!config.secret().isEmpty()) {
-            ClusterAuthority authority = ClusterAuthority.of(config.secret());
+            ClusterCa authority = ClusterCa.of(config.secret());
             Identity own = authority.issue(config.self().coordinator().host());
             GrpcConfigKeys.TLS.setConf(
                     parameters,

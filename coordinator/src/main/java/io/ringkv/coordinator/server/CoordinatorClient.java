@@ -78,7 +78,7 @@ final class CoordinatorClient implements AutoCloseable {
             Socket socket = new Address(to.host(), to.port()).connect(CONNECT_MILLIS);
             try {
                 socket.setSoTimeout(REPLY_TIMEOUT_MILLIS);
-                return new CoordinatorClient(tls.protect(socket, to.host(), to.port()), hello, tls);
+                return new CoordinatorClient(tls.wrap(socket, to.host(), to.port()), hello, tls);
             } catch (IOException | RuntimeException e) {
                 socket.close();
                 throw e;

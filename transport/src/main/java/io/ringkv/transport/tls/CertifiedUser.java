@@ -24,8 +24,8 @@ public record CertifiedUser(String name) {
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             context.fireUserEventTriggered(event);
-            if (event instanceof SslHandshakeCompletionEvent end) {
-                if (end.isSuccess()) {
+            if (event instanceof SslHandshakeCompletionEvent completion) {
+                if (completion.isSuccess()) {
                     namesOf(context.pipeline().get(SslHandler.class))
                             .forEach(name ->
                                     context.fireUserEventTriggered(new CertifiedUser(name)));
@@ -37,9 +37,9 @@ public record CertifiedUser(String name) {
         /** Returns the name; an empty list if the client presented no certificate. */
         private static List<String> namesOf(SslHandler tls) {
             try {
-                X509Certificate shown =
+                X509Certificate peerCertificate =
                         (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
-                return new LdapName(shown.getSubjectX500Principal().getName())
+                return new LdapName(peerCertificate.getSubjectX500Principal().getName())
                         .getRdns().stream()
                                 .filter(part -> part.getType().equalsIgnoreCase("CN"))
                                 .map(Rdn::getValue)

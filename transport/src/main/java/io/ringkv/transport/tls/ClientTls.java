@@ -38,16 +38,16 @@ public final class ClientTls implements Outgoing {
     /**
      * Creates the configuration that all connections of a client share.
      *
-     * @param authorities the trusted CAs; null for the JVM's default trust store
+     * @param trustedCas the trusted CAs; null for the JVM's default trust store
      * @param identity the client certificate for servers that request one; null for none
      */
     public static ClientTls of(
-            @Nullable List<X509Certificate> authorities, @Nullable Identity identity) {
+            @Nullable List<X509Certificate> trustedCas, @Nullable Identity identity) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             TrustManagerFactory trust =
                     TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(authorities == null ? null : storeOf(authorities));
+            trust.init(trustedCas == null ? null : storeOf(trustedCas));
             context.init(
                     identity == null ? null : keyManagers(identity),
                     trust.getTrustManagers(),
@@ -64,11 +64,11 @@ public final class ClientTls implements Outgoing {
         return store;
     }
 
-    private static KeyStore storeOf(List<X509Certificate> authorities)
+    private static KeyStore storeOf(List<X509Certificate> trustedCas)
             throws GeneralSecurityException, IOException {
         KeyStore store = emptyStore();
-        for (int i = 0; i < authorities.size(); i++) {
-            store.setCertificateEntry("authority" + i, authorities.get(i));
+        for (int i = 0; i < trustedCas.size(); i++) {
+            store.setCertificateEntry("authority" + i, trustedCas.get(i));
         }
         return store;
     }
@@ -88,19 +88,19 @@ public final class ClientTls implements Outgoing {
     public SSLEngine newEngine(String host, int port) {
         SSLEngine engine = context.createSSLEngine(host, port);
         engine.setUseClientMode(true);
-        engine.setSSLParameters(demanding(engine.getSSLParameters()));
+        engine.setSSLParameters(withHostVerification(engine.getSSLParameters()));
         return engine;
     }
 
     /** Wraps a connected blocking socket in TLS, with the same checks as {@link #newEngine}. */
-    Socket protect(Socket connected, String host, int port) throws IOException {
+    Socket wrap(Socket connected, String host, int port) throws IOException {
         SSLSocket secure =
                 (SSLSocket) context.getSocketFactory().createSocket(connected, host, port, true);
-        secure.setSSLParameters(demanding(secure.getSSLParameters()));
+        secure.setSSLParameters(withHostVerification(secure.getSSLParameters()));
         return secure;
     }
 
-    private static SSLParameters demanding(SSLParameters parameters) {
+    private static SSLParameters withHostVerification(SSLParameters parameters) {
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         parameters.setProtocols(PROTOCOLS);
         return parameters;

@@ -20,8 +20,8 @@ public final class HandshakeProblem {
         return why(failure, host, "--tls-ca, or Tls.trusting in Java");
     }
 
-    /** @param naming the option with which the user specifies a trusted CA */
-    public static String why(@Nullable Throwable failure, String host, String naming) {
+    /** @param caOption the option with which the user specifies a trusted CA */
+    public static String why(@Nullable Throwable failure, String host, String caOption) {
         String last = "";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException) {
@@ -32,12 +32,12 @@ public final class HandshakeProblem {
             }
             if (cause instanceof CertPathBuilderException) {
                 return "its certificate is not signed by a trusted CA; specify the CA with "
-                        + naming;
+                        + caOption;
             }
             last = String.valueOf(cause.getMessage());
-            String known = known(last.toLowerCase(Locale.ROOT), host);
-            if (!known.isEmpty()) {
-                return known;
+            String knownProblem = knownProblem(last.toLowerCase(Locale.ROOT), host);
+            if (!knownProblem.isEmpty()) {
+                return knownProblem;
             }
         }
         return "TLS failed: " + last;
@@ -47,7 +47,7 @@ public final class HandshakeProblem {
      * Whether two servers failed to authenticate each other. Their certificates have the same name and do not expire,
      * so the only possible reason is a different cluster secret, or none.
      */
-    static boolean isForeign(@Nullable Throwable failure) {
+    static boolean isSecretMismatch(@Nullable Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
             if (cause instanceof CertificateException
@@ -59,7 +59,7 @@ public final class HandshakeProblem {
         return false;
     }
 
-    private static String known(String message, String host) {
+    private static String knownProblem(String message, String host) {
         if (message.startsWith("no subject alternative")
                 || message.startsWith("no name matching")) {
             return "its certificate does not name " + host + "; connect by a name that it has, or"

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * @param key the private key of the first certificate
  */
 public record Identity(List<X509Certificate> chain, PrivateKey key)
-        implements ChangingFiles.Certified {
+        implements CertificateReloader.Certified {
     private static final Pattern PRIVATE_KEY = Pattern.compile(
             "-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
 
@@ -68,27 +68,27 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
         return List.of("RSA", "EC").contains(key.getAlgorithm());
     }
 
-    private static PrivateKey key(byte[] file, PublicKey certified)
+    private static PrivateKey key(byte[] file, PublicKey publicKey)
             throws GeneralSecurityException {
         Matcher pem = PRIVATE_KEY.matcher(new String(file, StandardCharsets.ISO_8859_1));
         if (!pem.find()) {
             throw new InvalidKeyException("there is no private key in the second one");
         }
-        PrivateKey key = KeyFactory.getInstance(certified.getAlgorithm())
+        PrivateKey key = KeyFactory.getInstance(publicKey.getAlgorithm())
                 .generatePrivate(
                         new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.group(1))));
         Signature signature = Signature.getInstance(
-                switch (certified.getAlgorithm()) {
+                switch (publicKey.getAlgorithm()) {
                     case "RSA" -> "SHA256withRSA";
                     case "EC" -> "SHA256withECDSA";
-                    default -> certified.getAlgorithm();
+                    default -> publicKey.getAlgorithm();
                 });
         signature.initSign(key);
         // Java 17 cannot verify an EdDSA signature of an empty message.
-        signature.update(certified.getEncoded());
+        signature.update(publicKey.getEncoded());
         byte[] signed = signature.sign();
-        signature.initVerify(certified);
-        signature.update(certified.getEncoded());
+        signature.initVerify(publicKey);
+        signature.update(publicKey.getEncoded());
         if (!signature.verify(signed)) {
             throw new InvalidKeyException("the key is that of another certificate");
         }

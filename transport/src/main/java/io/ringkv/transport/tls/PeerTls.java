@@ -43,9 +43,9 @@ final class PeerTls implements Outgoing {
     private final boolean always;
     private final Executor thread;
     /** The servers that have rejected a plaintext connection. All later connections to them use TLS. */
-    private final Set<String> requiring = ConcurrentHashMap.newKeySet();
+    private final Set<String> serversRequiringTls = ConcurrentHashMap.newKeySet();
 
-    private @Nullable CompletableFuture<Certificates> made;
+    private @Nullable CompletableFuture<Certificates> cached;
 
     /** @param always whether every server is dialled with TLS, and not only those that require it */
     PeerTls(String secret, boolean always, Executor thread) {
@@ -56,15 +56,15 @@ final class PeerTls implements Outgoing {
     }
 
     private synchronized CompletableFuture<Certificates> certificates() {
-        if (made == null) {
-            made = CompletableFuture.supplyAsync(this::make, thread);
+        if (cached == null) {
+            cached = CompletableFuture.supplyAsync(this::create, thread);
         }
-        return made;
+        return cached;
     }
 
-    private Certificates make() {
+    private Certificates create() {
         try {
-            ClusterAuthority authority = ClusterAuthority.of(secret);
+            ClusterCa authority = ClusterCa.of(secret);
             Identity own = authority.issue(NAME);
             SslContext accepting = SslContextBuilder.forServer(own.key(), own.chain())
                     .sslProvider(ServerTls.provider())
@@ -84,18 +84,18 @@ final class PeerTls implements Outgoing {
     }
 
     /** Returns a handler that logs servers with a different secret. */
-    ChannelHandler watch() {
-        return refused.watch();
+    ChannelHandler mismatchLogger() {
+        return refused.newHandler();
     }
 
     private boolean needsTls(String host, int port) {
-        return always || requiring.contains(host + ":" + port);
+        return always || serversRequiringTls.contains(host + ":" + port);
     }
 
     /** Returns the connection, wrapped in TLS if necessary. This blocks, so it must not run on an event loop. */
-    Socket protect(Socket connected, String host, int port) throws IOException {
+    Socket wrap(Socket connected, String host, int port) throws IOException {
         return needsTls(host, port)
-                ? certificates().join().dialing().protect(connected, NAME, port)
+                ? certificates().join().dialing().wrap(connected, NAME, port)
                 : connected;
     }
 
@@ -110,12 +110,12 @@ final class PeerTls implements Outgoing {
 
     @Override
     public @Nullable Reply refusal(@Nullable Throwable failure) {
-        return HandshakeProblem.isForeign(failure) ? new ClusterSecret(secret).refusal() : null;
+        return HandshakeProblem.isSecretMismatch(failure) ? new ClusterSecret(secret).refusal() : null;
     }
 
     @Override
     public boolean refusedPlain(String host, int port) {
-        if (requiring.add(host + ":" + port)) {
+        if (serversRequiringTls.add(host + ":" + port)) {
             LOG.info("{}:{} requires TLS, which all later connections to it have", host, port);
         }
         return true;

@@ -19,20 +19,20 @@ final class RefusedServers {
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.transport");
 
     private final ClusterSecret secret;
-    private final RepeatedLogFilter said = new RepeatedLogFilter();
+    private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
 
     RefusedServers(ClusterSecret secret) {
         this.secret = secret;
     }
 
     /** Returns a handler that observes the result of one connection's handshake. */
-    ChannelHandler watch() {
+    ChannelHandler newHandler() {
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void userEventTriggered(ChannelHandlerContext context, Object event) {
                 context.fireUserEventTriggered(event);
-                if (event instanceof SslHandshakeCompletionEvent end) {
-                    if (HandshakeProblem.isForeign(end.cause())
+                if (event instanceof SslHandshakeCompletionEvent completion) {
+                    if (HandshakeProblem.isSecretMismatch(completion.cause())
                             && context.channel().remoteAddress()
                                     instanceof InetSocketAddress from) {
                         refused(from.getAddress().getHostAddress());
@@ -45,7 +45,7 @@ final class RefusedServers {
 
     private synchronized void refused(String host) {
         String what = "refuses a server at " + host + ": " + secret.refusal().text();
-        if (said.shouldLog(System.nanoTime(), what)) {
+        if (logFilter.shouldLog(System.nanoTime(), what)) {
             LOG.warn(what);
         }
     }

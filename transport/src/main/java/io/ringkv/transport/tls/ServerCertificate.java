@@ -17,47 +17,47 @@ import java.util.concurrent.ScheduledExecutorService;
 /** The certificate that a process presents to TLS clients. */
 final class ServerCertificate {
     /** @param end when the certificate expires */
-    private record Offered(SslContext context, Instant end) implements ChangingFiles.Certified {}
+    private record LoadedContext(SslContext context, Instant end) implements CertificateReloader.Certified {}
 
     private final Tls files;
-    private final ChangingFiles<Offered> offered;
+    private final CertificateReloader<LoadedContext> loaded;
 
     private ServerCertificate(Tls files) throws IOException {
         this.files = files;
-        Path authorities = files.clientCas();
-        offered = new ChangingFiles<>(
-                authorities == null
+        Path cas = files.clientCas();
+        loaded = new CertificateReloader<>(
+                cas == null
                         ? List.of(files.certificate(), files.key())
-                        : List.of(files.certificate(), files.key(), authorities),
-                this::offer);
+                        : List.of(files.certificate(), files.key(), cas),
+                this::load);
     }
 
     /** @param thread polls the files periodically */
     static ServerCertificate open(Tls files, ScheduledExecutorService thread) throws IOException {
         ServerCertificate opened = new ServerCertificate(files);
-        opened.offered.watch(thread);
+        opened.loaded.watch(thread);
         return opened;
     }
 
-    private Offered offer(byte[][] content) throws IOException {
-        List<X509Certificate> authorities =
-                namesUsers() ? clientAuthorities(content[2]) : List.of();
+    private LoadedContext load(byte[][] content) throws IOException {
+        List<X509Certificate> cas =
+                authenticatesUsers() ? clientCas(content[2]) : List.of();
         try {
             Identity identity = Identity.read(content[0], content[1]);
             SslContextBuilder builder = SslContextBuilder.forServer(
                             identity.key(), identity.chain())
                     .sslProvider(identity.suitsBoringSsl() ? ServerTls.provider() : SslProvider.JDK)
                     .protocols("TLSv1.3", "TLSv1.2");
-            if (!authorities.isEmpty()) {
-                builder.trustManager(authorities).clientAuth(ClientAuth.OPTIONAL);
+            if (!cas.isEmpty()) {
+                builder.trustManager(cas).clientAuth(ClientAuth.OPTIONAL);
             }
-            return new Offered(builder.build(), identity.end());
+            return new LoadedContext(builder.build(), identity.end());
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(Identity.problem(files.certificate(), files.key(), e), e);
         }
     }
 
-    private List<X509Certificate> clientAuthorities(byte[] content) throws IOException {
+    private List<X509Certificate> clientCas(byte[] content) throws IOException {
         try {
             return Identity.certificates(content);
         } catch (GeneralSecurityException e) {
@@ -69,21 +69,21 @@ final class ServerCertificate {
     }
 
     /** Whether client certificates authenticate users. */
-    boolean namesUsers() {
+    boolean authenticatesUsers() {
         return files.clientCas() != null;
     }
 
     /** Reloads the files if they have changed. */
-    void look() {
-        offered.look();
+    void reload() {
+        loaded.reload();
     }
 
     SslContext context() {
-        return offered.present().context;
+        return loaded.current().context;
     }
 
     /** Returns when the certificate for new connections expires. */
-    Instant end() {
-        return offered.present().end;
+    Instant expiresAt() {
+        return loaded.current().end;
     }
 }

@@ -62,8 +62,8 @@ public final class ServerTls implements AutoCloseable {
     }
 
     /** Returns the first handler of an accepted connection, which detects TLS from the first byte. */
-    public ChannelHandler door() {
-        return new TlsDoor(this);
+    public ChannelHandler newDetector() {
+        return new TlsDetector(this);
     }
 
     /** Returns the TLS policy for connections to other servers. */
@@ -72,8 +72,8 @@ public final class ServerTls implements AutoCloseable {
     }
 
     /** Wraps a blocking connection to another server in TLS, if necessary. */
-    public Socket protect(Socket connected, String host, int port) throws IOException {
-        return peers == null ? connected : peers.protect(connected, host, port);
+    public Socket wrap(Socket connected, String host, int port) throws IOException {
+        return peers == null ? connected : peers.wrap(connected, host, port);
     }
 
     /** Whether connections without TLS are refused. */
@@ -82,11 +82,11 @@ public final class ServerTls implements AutoCloseable {
     }
 
     /** Returns the handlers that observe the result of a handshake with this SNI name. */
-    List<ChannelHandler> witnesses(@Nullable String name) {
+    List<ChannelHandler> handshakeObservers(@Nullable String name) {
         if (peers != null && isPeer(name)) {
-            return List.of(peers.watch());
+            return List.of(peers.mismatchLogger());
         }
-        return certificate != null && certificate.namesUsers()
+        return certificate != null && certificate.authenticatesUsers()
                 ? List.of(new CertifiedUser.Finder())
                 : List.of();
     }
@@ -110,14 +110,14 @@ public final class ServerTls implements AutoCloseable {
     }
 
     /** Returns when the certificate for clients expires; null if there is none. */
-    public @Nullable Instant certificateEnd() {
-        return certificate == null ? null : certificate.end();
+    public @Nullable Instant certificateExpiry() {
+        return certificate == null ? null : certificate.expiresAt();
     }
 
     /** Reloads the certificate files now, which otherwise happens every few seconds. */
-    public void look() {
+    public void reload() {
         if (certificate != null) {
-            certificate.look();
+            certificate.reload();
         }
     }
 

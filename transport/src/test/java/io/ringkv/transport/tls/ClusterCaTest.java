@@ -15,13 +15,13 @@ import java.security.interfaces.ECPublicKey;
 import java.util.Collection;
 import java.util.List;
 
-class ClusterAuthorityTest {
+class ClusterCaTest {
     /** From RFC 6979, A.2.5. */
     @Test
     void the_public_key_matches_the_test_vector() throws Exception {
         BigInteger number = new BigInteger(
                 "C9AFA9D845BA75166B5C215767B1D6934E50C3DB36E89B127B8A622B120F6721", 16);
-        KeyPair keys = ClusterAuthority.keyOf(number.subtract(BigInteger.ONE).toByteArray());
+        KeyPair keys = ClusterCa.keyOf(number.subtract(BigInteger.ONE).toByteArray());
         ECPublicKey publicKey = (ECPublicKey) keys.getPublic();
         assertThat(publicKey.getW().getAffineX().toString(16).toUpperCase(java.util.Locale.ROOT))
                 .isEqualTo("60FED4BA255A9D31C961EB74C6356D68C049B8923B61FA6CE669622E60F29FB6");
@@ -31,7 +31,7 @@ class ClusterAuthorityTest {
 
     @Test
     void the_public_key_verifies_signatures_of_the_private_key() throws Exception {
-        KeyPair keys = ClusterAuthority.keyOf(
+        KeyPair keys = ClusterCa.keyOf(
                 "any seed, which is long enough for it".getBytes(StandardCharsets.UTF_8));
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(keys.getPrivate());
@@ -44,9 +44,9 @@ class ClusterAuthorityTest {
 
     @Test
     void only_certificates_from_the_same_secret_are_trusted() throws Exception {
-        ClusterAuthority ca = ClusterAuthority.of("s3cret");
-        ClusterAuthority otherCa = ClusterAuthority.of("guess");
-        X509Certificate trusted = ClusterAuthority.of("s3cret").certificate();
+        ClusterCa ca = ClusterCa.of("s3cret");
+        ClusterCa otherCa = ClusterCa.of("guess");
+        X509Certificate trusted = ClusterCa.of("s3cret").certificate();
         ca.issue("db-2.example").chain().get(0).verify(trusted.getPublicKey());
         X509Certificate foreign = otherCa.issue("db-2.example").chain().get(0);
         assertThatThrownBy(() -> foreign.verify(trusted.getPublicKey()))
@@ -63,7 +63,7 @@ class ClusterAuthorityTest {
     }
 
     private static Collection<List<?>> namesOf(String host) throws Exception {
-        return ClusterAuthority.of("s3cret")
+        return ClusterCa.of("s3cret")
                 .issue(host)
                 .chain()
                 .get(0)

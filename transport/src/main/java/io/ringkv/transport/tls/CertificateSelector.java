@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects the certificate for a new TLS connection by its SNI name: the one for other servers, or the one for clients.
  */
-final class Reception extends AbstractSniHandler<SslContext> {
-    private static final int FIRST_MESSAGE_BYTES_MAX = 64 << 10;
+final class CertificateSelector extends AbstractSniHandler<SslContext> {
+    private static final int CLIENT_HELLO_BYTES_MAX = 64 << 10;
     private static final long HANDSHAKE_MILLIS_MAX = 10_000;
     /** The fatal alert {@code unrecognized_name}. */
-    private static final byte[] NOTHING_TO_SHOW = {21, 3, 3, 0, 2, 2, 112};
+    private static final byte[] UNRECOGNIZED_NAME_ALERT = {21, 3, 3, 0, 2, 2, 112};
 
     private final ServerTls tls;
 
-    Reception(ServerTls tls) {
-        super(FIRST_MESSAGE_BYTES_MAX, HANDSHAKE_MILLIS_MAX);
+    CertificateSelector(ServerTls tls) {
+        super(CLIENT_HELLO_BYTES_MAX, HANDSHAKE_MILLIS_MAX);
         this.tls = tls;
     }
 
     @Override
     protected Future<SslContext> lookup(ChannelHandlerContext context, @Nullable String name) {
         Promise<SslContext> found = context.executor().newPromise();
-        tls.contextFor(name).whenComplete((shown, failure) -> {
+        tls.contextFor(name).whenComplete((sslContext, failure) -> {
             if (failure == null) {
-                found.setSuccess(shown);
+                found.setSuccess(sslContext);
             } else {
                 found.setFailure(failure);
             }
@@ -47,11 +47,11 @@ final class Reception extends AbstractSniHandler<SslContext> {
             return;
         }
         if (found.isSuccess()) {
-            tls.witnesses(name)
+            tls.handshakeObservers(name)
                     .forEach(one -> context.pipeline().addAfter(context.name(), null, one));
             context.pipeline().replace(this, null, tls.newHandler(found.getNow(), context.alloc()));
         } else {
-            context.writeAndFlush(Unpooled.wrappedBuffer(NOTHING_TO_SHOW))
+            context.writeAndFlush(Unpooled.wrappedBuffer(UNRECOGNIZED_NAME_ALERT))
                     .addListener(ChannelFutureListener.CLOSE);
         }
     }

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /** Detects from the first byte of a connection whether the peer uses TLS. */
-public final class TlsDoor extends ChannelInboundHandlerAdapter {
+public final class TlsDetector extends ChannelInboundHandlerAdapter {
     /** A pipeline event: this connection is plaintext, but the server requires TLS. */
     public static final Object PLAIN_REFUSED = new Object();
 
@@ -14,7 +14,7 @@ public final class TlsDoor extends ChannelInboundHandlerAdapter {
 
     private final ServerTls tls;
 
-    TlsDoor(ServerTls tls) {
+    TlsDetector(ServerTls tls) {
         this.tls = tls;
     }
 
@@ -22,7 +22,7 @@ public final class TlsDoor extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         if (bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
-            context.pipeline().addAfter(context.name(), null, new Reception(tls));
+            context.pipeline().addAfter(context.name(), null, new CertificateSelector(tls));
         } else if (tls.isRequired()) {
             context.fireUserEventTriggered(PLAIN_REFUSED);
         }

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
  * do not match each other, as in the middle of an update, the old value stays. A valid certificate also stays if the
  * new one has expired.
  */
-public final class ChangingFiles<T extends ChangingFiles.Certified> {
-    private static final Logger LOG = LoggerFactory.getLogger(ChangingFiles.class);
-    private static final int SECONDS_BETWEEN_LOOKS = 10;
+public final class CertificateReloader<T extends CertificateReloader.Certified> {
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
+    private static final int POLL_SECONDS = 10;
 
     /** A loaded value that contains a certificate. */
     public interface Certified {
@@ -30,30 +30,30 @@ public final class ChangingFiles<T extends ChangingFiles.Certified> {
 
     /** Builds the value from the contents of the files, in their order. */
     @FunctionalInterface
-    public interface Maker<T extends Certified> {
-        T make(byte[][] content) throws IOException;
+    public interface CertificateLoader<T extends Certified> {
+        T load(byte[][] content) throws IOException;
     }
 
     private final List<Path> files;
-    private final Maker<T> maker;
+    private final CertificateLoader<T> loader;
     private final ExpiryReminder reminder = new ExpiryReminder();
-    private volatile T present;
+    private volatile T current;
     /** The contents of the files when they were last read, whether or not they were valid. */
-    private byte[][] seen;
+    private byte[][] lastContents;
 
     /** @param files the files to load, with the certificate first */
-    public ChangingFiles(List<Path> files, Maker<T> maker) throws IOException {
+    public CertificateReloader(List<Path> files, CertificateLoader<T> loader) throws IOException {
         this.files = List.copyOf(files);
-        this.maker = maker;
-        this.seen = read();
-        this.present = maker.make(seen);
-        remind();
+        this.loader = loader;
+        this.lastContents = read();
+        this.current = loader.load(lastContents);
+        warnIfExpiring();
     }
 
     /** @param thread polls the files periodically */
     public void watch(ScheduledExecutorService thread) {
         var unused = thread.scheduleWithFixedDelay(
-                this::look, SECONDS_BETWEEN_LOOKS, SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
+                this::reload, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     }
 
     private byte[][] read() throws IOException {
@@ -65,39 +65,39 @@ public final class ChangingFiles<T extends ChangingFiles.Certified> {
     }
 
     /** Reloads the value if the files have changed. */
-    synchronized void look() {
+    synchronized void reload() {
         try {
             byte[][] now = read();
-            if (!Arrays.deepEquals(now, seen)) {
-                seen = now;
-                replaceBy(maker.make(now));
+            if (!Arrays.deepEquals(now, lastContents)) {
+                lastContents = now;
+                replaceBy(loader.load(now));
             }
         } catch (IOException e) {
             LOG.warn("keeps the old certificate: {}", e.getMessage());
         }
-        remind();
+        warnIfExpiring();
     }
 
     private void replaceBy(T changed) {
-        if (hasExpired(changed) && !hasExpired(present)) {
+        if (hasExpired(changed) && !hasExpired(current)) {
             LOG.warn(
                     "keeps the old certificate, which ends at {}: the changed one in {} expired at {};"
                             + " put a valid one there",
-                    present.end(),
+                    current.end(),
                     files.get(0),
                     changed.end());
         } else {
-            present = changed;
+            current = changed;
             LOG.info("new connections get the changed certificate {}", files.get(0));
         }
     }
 
-    private void remind() {
-        if (reminder.isDue(Instant.now(), present.end())) {
+    private void warnIfExpiring() {
+        if (reminder.isDue(Instant.now(), current.end())) {
             LOG.warn(
                     "the certificate for clients {} at {}; renew {}, which needs no restart",
-                    hasExpired(present) ? "has expired" : "expires",
-                    present.end(),
+                    hasExpired(current) ? "has expired" : "expires",
+                    current.end(),
                     files.get(0));
         }
     }
@@ -106,7 +106,7 @@ public final class ChangingFiles<T extends ChangingFiles.Certified> {
         return !Instant.now().isBefore(one.end());
     }
 
-    public T present() {
-        return present;
+    public T current() {
+        return current;
     }
 }

@@ -9,10 +9,10 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.function.Consumer;
 
 /** Delays the {@code channelActive} event for the next handler until the TLS handshake has succeeded. */
-public final class HandshakeWait extends ChannelInboundHandlerAdapter {
+public final class HandshakeGate extends ChannelInboundHandlerAdapter {
     private final Consumer<Throwable> failed;
 
-    private HandshakeWait(Consumer<Throwable> failed) {
+    private HandshakeGate(Consumer<Throwable> failed) {
         this.failed = failed;
     }
 
@@ -21,8 +21,8 @@ public final class HandshakeWait extends ChannelInboundHandlerAdapter {
      *
      * @param failed receives the cause if the handshake fails
      */
-    public static void protect(Channel channel, SslHandler tls, Consumer<Throwable> failed) {
-        channel.pipeline().addLast(tls).addLast(new HandshakeWait(failed));
+    public static void install(Channel channel, SslHandler tls, Consumer<Throwable> failed) {
+        channel.pipeline().addLast(tls).addLast(new HandshakeGate(failed));
     }
 
     @Override
@@ -32,13 +32,13 @@ public final class HandshakeWait extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (!(event instanceof SslHandshakeCompletionEvent end)) {
+        if (!(event instanceof SslHandshakeCompletionEvent completion)) {
             context.fireUserEventTriggered(event);
-        } else if (end.isSuccess()) {
+        } else if (completion.isSuccess()) {
             context.fireChannelActive();
             context.pipeline().remove(this);
         } else {
-            failed.accept(end.cause());
+            failed.accept(completion.cause());
         }
     }
 }

@@ -47,7 +47,7 @@ import javax.crypto.spec.PBEKeySpec;
  * cluster secret alone. Every server can therefore act as the CA and issue its own certificate at each start. No
  * certificate has to be distributed, stored or renewed.
  */
-public final class ClusterAuthority {
+public final class ClusterCa {
     /** The limit of X.509. Hosts are checked against the alternative names, which may be longer. */
     private static final int COMMON_NAME_MAX = 64;
 
@@ -62,32 +62,32 @@ public final class ClusterAuthority {
      */
     private static final byte[] SALT = "ringkv metadata log".getBytes(StandardCharsets.US_ASCII);
 
-    private static final X500Name AUTHORITY = named("RingKV coordinators");
+    private static final X500Name CA_NAME = named("RingKV coordinators");
 
     /** The long validity tolerates wrong clocks. A certificate lives only as long as its process. */
-    private static final Date FROM = Date.from(Instant.parse("2020-01-01T00:00:00Z"));
+    private static final Date NOT_BEFORE = Date.from(Instant.parse("2020-01-01T00:00:00Z"));
 
-    private static final Date TO = Date.from(Instant.parse("2120-01-01T00:00:00Z"));
+    private static final Date NOT_AFTER = Date.from(Instant.parse("2120-01-01T00:00:00Z"));
 
     private final PrivateKey signer;
     private final X509Certificate certificate;
 
-    private ClusterAuthority(KeyPair keys) throws GeneralSecurityException, IOException {
+    private ClusterCa(KeyPair keys) throws GeneralSecurityException, IOException {
         signer = keys.getPrivate();
         certificate = certificate(
-                AUTHORITY, keys, Extension.basicConstraints, new BasicConstraints(true));
+                CA_NAME, keys, Extension.basicConstraints, new BasicConstraints(true));
     }
 
     /** Derives the CA. This is slow on purpose, because people choose weak secrets. */
-    public static ClusterAuthority of(String secret) throws IOException {
+    public static ClusterCa of(String secret) throws IOException {
         try {
-            return new ClusterAuthority(keyOf(seed(secret)));
+            return new ClusterCa(keyOf(seed(secret)));
         } catch (GeneralSecurityException e) {
-            throw cannot(e);
+            throw failure(e);
         }
     }
 
-    private static IOException cannot(Exception cause) {
+    private static IOException failure(Exception cause) {
         return new IOException(
                 "no certificate can be made of the cluster secret: " + cause.getMessage(), cause);
     }
@@ -103,17 +103,17 @@ public final class ClusterAuthority {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec(CURVE));
             KeyPair own = generator.generateKeyPair();
-            X509Certificate made = certificate(
+            X509Certificate issued = certificate(
                     named(host.substring(0, Math.min(host.length(), COMMON_NAME_MAX))),
                     own,
                     Extension.subjectAlternativeName,
                     new GeneralNames(Stream.of(host, KubernetesNames.withoutNamespace(host))
                             .distinct()
-                            .map(ClusterAuthority::alternative)
+                            .map(ClusterCa::alternativeName)
                             .toArray(GeneralName[]::new)));
-            return new Identity(List.of(made), own.getPrivate());
+            return new Identity(List.of(issued), own.getPrivate());
         } catch (GeneralSecurityException e) {
-            throw cannot(e);
+            throw failure(e);
         }
     }
 
@@ -128,23 +128,23 @@ public final class ClusterAuthority {
         AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
         parameters.init(new ECGenParameterSpec(CURVE));
         ECParameterSpec curve = parameters.getParameterSpec(ECParameterSpec.class);
-        BigInteger below = curve.getOrder().subtract(BigInteger.ONE);
-        BigInteger number = new BigInteger(1, seed).mod(below).add(BigInteger.ONE);
-        ECPoint place =
-                CustomNamedCurves.getByName(CURVE).getG().multiply(number).normalize();
-        java.security.spec.ECPoint open = new java.security.spec.ECPoint(
-                place.getAffineXCoord().toBigInteger(), place.getAffineYCoord().toBigInteger());
+        BigInteger orderMinusOne = curve.getOrder().subtract(BigInteger.ONE);
+        BigInteger privateScalar = new BigInteger(1, seed).mod(orderMinusOne).add(BigInteger.ONE);
+        ECPoint point =
+                CustomNamedCurves.getByName(CURVE).getG().multiply(privateScalar).normalize();
+        java.security.spec.ECPoint publicPoint = new java.security.spec.ECPoint(
+                point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());
         KeyFactory keys = KeyFactory.getInstance("EC");
         return new KeyPair(
-                keys.generatePublic(new ECPublicKeySpec(open, curve)),
-                keys.generatePrivate(new ECPrivateKeySpec(number, curve)));
+                keys.generatePublic(new ECPublicKeySpec(publicPoint, curve)),
+                keys.generatePrivate(new ECPrivateKeySpec(privateScalar, curve)));
     }
 
     private static X500Name named(String name) {
         return new X500NameBuilder().addRDN(BCStyle.CN, name).build();
     }
 
-    private static GeneralName alternative(String host) {
+    private static GeneralName alternativeName(String host) {
         boolean literal = host.indexOf(':') >= 0 || host.matches("[0-9]+(\\.[0-9]+){3}");
         return new GeneralName(literal ? GeneralName.iPAddress : GeneralName.dNSName, host);
     }
@@ -153,10 +153,10 @@ public final class ClusterAuthority {
             X500Name subject, KeyPair keys, ASN1ObjectIdentifier extension, ASN1Encodable content)
             throws GeneralSecurityException, IOException {
         JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
-                AUTHORITY,
+                CA_NAME,
                 new BigInteger(120, new SecureRandom()),
-                FROM,
-                TO,
+                NOT_BEFORE,
+                NOT_AFTER,
                 subject,
                 keys.getPublic());
         boolean isCritical = extension.equals(Extension.basicConstraints);
@@ -166,7 +166,7 @@ public final class ClusterAuthority {
                     .getCertificate(builder.build(
                             new JcaContentSignerBuilder("SHA256withECDSA").build(signer)));
         } catch (CertIOException | OperatorCreationException e) {
-            throw cannot(e);
+            throw failure(e);
         }
     }
 }
