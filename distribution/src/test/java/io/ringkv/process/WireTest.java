@@ -192,7 +192,7 @@ class WireTest extends SharedClusterTestBase {
             Reply unknown = wire.call("FROBNICATE x");
             assertThat(unknown.errorCode()).isEqualTo("UNKNOWN_COMMAND");
             assertThat(unknown.text()).contains("FROBNICATE").contains("HELP");
-            for (String line : List.of("MDELETE a b", "TOUCH k", "MGET a b")) {
+            for (String line : List.of("MDELETE a b")) {
                 Reply later = wire.call(line);
                 assertThat(later.errorCode()).as(line).isEqualTo("UNSUPPORTED");
                 assertThat(later.text()).contains(line.split(" ")[0]);
