@@ -33,6 +33,7 @@
     <module>storage-node</module>
     <module>server</module>
     <module>client</module>
+    <module>cli</module>
     <module>grpc</module>
     <module>simulation</module>
     <module>distribution</module>
@@ -228,6 +229,11 @@
       <dependency>
         <groupId>io.ringkv</groupId>
         <artifactId>ringkv-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-client</artifactId>
+      <artifactId>ringkv-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>

@@ -1,7 +1,8 @@
 package io.ringkv.http;
 
+
 import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.LoopStats;
+import io.ringkv.transport.stats.LoopStats;
 
 import java.util.concurrent.CompletionStage;
 

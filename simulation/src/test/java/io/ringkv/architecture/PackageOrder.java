@@ -45,7 +45,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "move",
                             "group",
                             "script",
-                            "serving",
+                            "read", "write", "maintenance", "serving",
                             "scan",
                             "backup",
                             "follow"),

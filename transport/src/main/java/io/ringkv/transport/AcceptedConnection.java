@@ -1,5 +1,16 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.flow.OrderingBarrier;
+
+import io.ringkv.transport.stats.RequestTimes;
+
+import io.ringkv.transport.auth.PasswordRequests;
+
+import io.ringkv.transport.flow.ReadSlice;
+
+import io.ringkv.transport.flow.Pipeline;
+
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.TextCodec;

@@ -1,5 +1,10 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.stats.LoopStats;
+
+import io.ringkv.transport.stats.SlowLog;
+
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,5 +1,24 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.stats.LoopStats;
+
+import io.ringkv.transport.stats.RequestTimes;
+
+import io.ringkv.transport.stats.ClientCounts;
+
+import io.ringkv.transport.auth.PasswordRequests;
+
+import io.ringkv.transport.stats.SlowLog;
+
+import io.ringkv.transport.flow.GlobalInFlightLimit;
+
+import io.ringkv.transport.auth.PasswordWorker;
+
+import io.ringkv.transport.stats.Latencies;
+
+import io.ringkv.transport.stats.RequestCounts;
+
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.netty.buffer.ByteBuf;

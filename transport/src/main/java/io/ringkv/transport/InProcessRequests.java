@@ -1,5 +1,10 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.stats.RequestTimes;
+
+import io.ringkv.transport.auth.PasswordRequests;
+
 import io.ringkv.redis.VerbPermissions;
 
 import io.ringkv.protocol.ErrorCode;

@@ -1,5 +1,16 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.stats.ProcessInfo;
+
+import io.ringkv.transport.stats.ClientCounts;
+
+import io.ringkv.transport.stats.SlowLog;
+
+import io.ringkv.transport.stats.Latencies;
+
+import io.ringkv.transport.auth.PasswordHash;
+
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.RedisCommands;
 

@@ -1,5 +1,8 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.stats.ClientCounts;
+
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.RespCodec;

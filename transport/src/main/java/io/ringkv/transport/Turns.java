@@ -1,5 +1,8 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.flow.ReadSlice;
+
 import io.netty.channel.EventLoop;
 import io.ringkv.protocol.actor.Actor;
 

@@ -1,5 +1,12 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.stats.Latencies;
+
+import io.ringkv.transport.stats.ClientCounts;
+
+import io.ringkv.transport.stats.SlowLog;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.ErrorCode;

@@ -1,5 +1,8 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.auth.PasswordHash;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Limits;

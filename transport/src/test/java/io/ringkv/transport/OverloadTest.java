@@ -1,5 +1,12 @@
 package io.ringkv.transport;
 
+
+import io.ringkv.transport.flow.Pipeline;
+
+import io.ringkv.transport.flow.ReadSlice;
+
+import io.ringkv.transport.flow.GlobalInFlightLimit;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Limits;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+
 import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.node.core.forward.FrameSender;
 
@@ -43,11 +44,11 @@ import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.serving.Evictions;
-import io.ringkv.node.core.serving.Expiries;
-import io.ringkv.node.core.serving.Purges;
-import io.ringkv.node.core.serving.ScriptKill;
-import io.ringkv.node.core.serving.SessionFloors;
+import io.ringkv.node.core.maintenance.Evictions;
+import io.ringkv.node.core.maintenance.Expiries;
+import io.ringkv.node.core.maintenance.Purges;
+import io.ringkv.node.core.write.ScriptKill;
+import io.ringkv.node.core.maintenance.SessionFloors;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.sweep.ReadRepairQueue;

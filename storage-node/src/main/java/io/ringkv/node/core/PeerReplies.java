@@ -1,9 +1,10 @@
 package io.ringkv.node.core;
 
+
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewFetch;
-import io.ringkv.node.core.serving.ReadConfirmation;
+import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.node.core.takeover.TermRecovery;
 import io.ringkv.protocol.Item;

@@ -1,9 +1,10 @@
 package io.ringkv.node.core;
 
+
 import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.Verb;
 
-import io.ringkv.node.core.serving.ScriptKill;
+import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.follow;
 
+
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -7,7 +8,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
-import io.ringkv.node.core.serving.AppendListener;
+import io.ringkv.node.core.write.AppendListener;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.protocol.ErrorCode;

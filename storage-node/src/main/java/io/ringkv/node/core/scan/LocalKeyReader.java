@@ -1,11 +1,12 @@
 package io.ringkv.node.core.scan;
 
+
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.serving.Writes;
+import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;

@@ -1,9 +1,10 @@
 package io.ringkv.node.core.scan;
 
+
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.serving.ReadConfirmation;
+import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;

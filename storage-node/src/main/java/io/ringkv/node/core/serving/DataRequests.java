@@ -1,5 +1,16 @@
 package io.ringkv.node.core.serving;
 
+
+import io.ringkv.node.core.write.ScriptKill;
+
+import io.ringkv.node.core.write.Writes;
+
+import io.ringkv.node.core.write.LongOperations;
+
+import io.ringkv.node.core.read.ReadConfirmation;
+
+import io.ringkv.node.core.write.MultiKeyEvaluator;
+
 import io.ringkv.redis.CallRequests;
 import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.redis.wire.RespException;

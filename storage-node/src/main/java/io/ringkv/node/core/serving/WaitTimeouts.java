@@ -1,5 +1,8 @@
 package io.ringkv.node.core.serving;
 
+
+import io.ringkv.node.core.write.LongOperations;
+
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;

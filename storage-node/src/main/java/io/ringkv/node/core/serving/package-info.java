@@ -1,4 +1,4 @@
-/** Client requests: reads and writes on the primary, forwarding to it, leases and purges. */
+/** Routes the requests of clients: executes them on the primary, forwards or redirects them, or holds them during a failover. */
 @NullMarked
 package io.ringkv.node.core.serving;
 

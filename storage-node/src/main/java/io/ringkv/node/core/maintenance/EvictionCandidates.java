@@ -1,0 +1,150 @@
+package io.ringkv.node.core.maintenance;
+
+
+import io.ringkv.node.core.write.Writes;
+
+import io.ringkv.node.core.config.Eviction;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.port.RowCursor;
+import io.ringkv.node.port.RowSpace;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.SlotSet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The eviction pool: the best candidates among the recently sampled values. A few rows of a slot are sampled at a time.
+ * As in Redis, candidates from one sample compete with those of the next, so that the eviction order approximates the
+ * exact order over all values.
+ */
+final class EvictionCandidates {
+    private static final int POOL_SIZE = 64;
+    private static final int ROWS_PER_SLOT = 32;
+    private static final int BYTES_PER_SLOT = 64 << 10;
+
+    /** @param rank the lowest rank is evicted first */
+    private record Candidate(PrimaryRole role, Key key, Version version, long rank) {}
+
+    /** A value to evict, with its current row. */
+    record Victim(PrimaryRole role, Key key, Row row) {}
+
+    private final Eviction policy;
+    private final int slotRequestIdsMax;
+    private final Rows rows;
+    private final AccessTimes accessTimes;
+    private final Writes writes;
+    /** Sorted so that the best candidate is last. */
+    private final List<Candidate> pool = new ArrayList<>(POOL_SIZE + 1);
+
+    private final byte[] @Nullable [] lastSampledKey = new byte[SlotSet.SLOTS][];
+    private final SampledSlots slots = new SampledSlots(this::mayHaveEvictable);
+
+    EvictionCandidates(NodeConfig config, Rows rows, AccessTimes accessTimes, Writes writes) {
+        this.writes = writes;
+        this.policy = config.storeLimit().eviction();
+        this.slotRequestIdsMax = config.bounds().slotRequestIdsMax();
+        this.rows = rows;
+        this.accessTimes = accessTimes;
+    }
+
+    /**
+     * Reads a sample. Returns the number of rows read; 0 if no slot has an evictable value.
+     *
+     * @param relievesFullNode whether a node that is over its limit stores the slot
+     */
+    int read(
+            long now,
+            long nowMs,
+            List<PrimaryRole> roles,
+            Predicate<PrimaryRole> relievesFullNode,
+            int rowsMax) {
+        slots.startSample(now, roles);
+        int read = 0;
+        PrimaryRole role = slots.next(relievesFullNode);
+        while (role != null) {
+            int rowsRead = read(now, nowMs, role);
+            slots.recordRead(rowsRead);
+            read += rowsRead;
+            role = read < rowsMax ? slots.next(relievesFullNode) : null;
+        }
+        return read;
+    }
+
+    /** An evicted value may leave its request id behind, so a slot with too many request ids is not evicted from. */
+    private boolean mayHaveEvictable(PrimaryRole role) {
+        boolean any = policy == Eviction.ALLKEYS_LRU
+                ? role.slot().counts().keys() > 0
+                : role.slot().counts().firstExpiryMs() != Long.MAX_VALUE;
+        return any && isServed(role) && role.slot().sessions().ids() < slotRequestIdsMax;
+    }
+
+    private boolean isServed(PrimaryRole role) {
+        return role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isLocked(role);
+    }
+
+    private int read(long now, long nowMs, PrimaryRole role) {
+        int slot = role.slot().number();
+        int read = 0;
+        int bytes = 0;
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, lastSampledKey[slot])) {
+            lastSampledKey[slot] = null;
+            while (read < ROWS_PER_SLOT && bytes < BYTES_PER_SLOT && cursor.next()) {
+                Key key = new Key(slot, cursor.key());
+                Row row = Row.of(cursor.row());
+                read++;
+                bytes += row.bytes().length;
+                lastSampledKey[slot] = key.bytes();
+                if (row.isPut()
+                        && (policy == Eviction.ALLKEYS_LRU || row.expiryMs() != Row.NEVER)) {
+                    addToPool(new Candidate(role, key, row.version(), rank(now, nowMs, slot, key, row)));
+                }
+            }
+        }
+        return Math.max(1, read);
+    }
+
+    /** Expired values are evicted before all others. */
+    private long rank(long now, long nowMs, int slot, Key key, Row row) {
+        if (row.expiryMs() != Row.NEVER && row.expiryMs() <= nowMs) {
+            return Long.MIN_VALUE;
+        }
+        return policy == Eviction.VOLATILE_TTL ? row.expiryMs() : accessTimes.of(now, slot, key);
+    }
+
+    private void addToPool(Candidate candidate) {
+        pool.removeIf(one -> one.key.equals(candidate.key));
+        int at = pool.size();
+        while (at > 0 && pool.get(at - 1).rank < candidate.rank) {
+            at--;
+        }
+        pool.add(at, candidate);
+        if (pool.size() > POOL_SIZE) {
+            pool.remove(0);
+        }
+    }
+
+    /** Removes and returns the best candidate that was not written or accessed since it was sampled; null if none. */
+    @Nullable
+    Victim take(long now, long nowMs) {
+        while (!pool.isEmpty()) {
+            Candidate candidate = pool.remove(pool.size() - 1);
+            int slot = candidate.role.slot().number();
+            Row row = isServed(candidate.role) ? rows.find(slot, candidate.key) : null;
+            if (row != null
+                    && row.version().equals(candidate.version)
+                    && rank(now, nowMs, slot, candidate.key, row) <= candidate.rank) {
+                return new Victim(candidate.role, candidate.key, row);
+            }
+        }
+        return null;
+    }
+}

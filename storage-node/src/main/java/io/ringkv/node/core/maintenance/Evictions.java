@@ -1,0 +1,160 @@
+package io.ringkv.node.core.maintenance;
+
+
+import io.ringkv.node.core.write.Writes;
+
+import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.config.Eviction;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.StoreLimit;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.slot.StoreCapacity;
+import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.Row;
+
+/**
+ * Evicts values from the slots that this node leads while a node that stores them is over its limit. Each primary frees
+ * the same fraction of the bytes that it leads, so that values live equally long on every node. Eviction runs at the
+ * end of each event loop turn, so a burst of writes cannot get far ahead of it.
+ */
+public final class Evictions implements StatsSource {
+    private static final int ROWS_PER_TURN = 4_000;
+    private static final int ROWS_PER_SAMPLE = 128;
+    /** One in this many sampled rows may be evicted. */
+    private static final int SAMPLED_PER_EVICTION = 8;
+
+    private static final long MILLION = 1_000_000;
+    /** How long the sum over all slots, and the finding that no value is evictable, are cached. */
+    private static final long CACHE_NANOS = 100_000_000L;
+
+    private final StoreLimit limit;
+    private final StoreCapacity capacity;
+    private final SlotTable slots;
+    private final RoleKeeper roleKeeper;
+    private final Peers peers;
+    private final Writes writes;
+    private final Purges purges;
+    private final AgreedClock clock;
+    private final EvictionCandidates candidates;
+    private long ledBytes;
+    private long ledBytesValidUntil;
+    private long nothingEvictableUntil;
+    private long evicted;
+
+    public Evictions(
+            NodeConfig config,
+            StoreCapacity capacity,
+            SlotTable slots,
+            Rows rows,
+            AccessTimes accessTimes,
+            RoleKeeper roleKeeper,
+            Peers peers,
+            Writes writes,
+            Purges purges,
+            AgreedClock clock) {
+        this.limit = config.storeLimit();
+        this.capacity = capacity;
+        this.slots = slots;
+        this.roleKeeper = roleKeeper;
+        this.peers = peers;
+        this.writes = writes;
+        this.purges = purges;
+        this.clock = clock;
+        this.candidates = new EvictionCandidates(config, rows, accessTimes, writes);
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        boolean limited = limit.bytesMax() != Long.MAX_VALUE;
+        return stats.withItem(StatsSource.count("evicted", evicted))
+                .withItem(StatsSource.count("store-bytes", capacity.usedBytes()))
+                .withItem(StatsSource.count("store-bytes-max", limited ? limit.bytesMax() : 0))
+                .withItem(Item.of("eviction", limit.eviction().optionName()));
+    }
+
+    /**
+     * Frees the space required by this turn's writes and by the excess that other nodes report, in parts per million.
+     */
+    public void endTurn(long now) {
+        capacity.updateFull();
+        if (!capacity.evicts()) {
+            return;
+        }
+        long excess = capacity.excess();
+        for (Peer peer : peers.all()) {
+            excess = Math.max(excess, peer.excess().take());
+        }
+        if (excess > 0 && now >= nothingEvictableUntil) {
+            free(now, 1 + (long) ((double) ledBytes(now) * excess / MILLION));
+        }
+    }
+
+    /** Returns the bytes of the slots that this node leads, from a briefly cached sum. */
+    private long ledBytes(long now) {
+        if (now >= ledBytesValidUntil) {
+            ledBytesValidUntil = now + CACHE_NANOS;
+            ledBytes = 0;
+            for (PrimaryRole role : roleKeeper.all()) {
+                ledBytes += role.slot().bytes();
+            }
+        }
+        return ledBytes;
+    }
+
+    private void free(long now, long bytes) {
+        long nowMs = clock.millis(now);
+        long targetBytes = slots.bytes().sum() - bytes;
+        // Checked before sampling, which flushes this turn's writes and so changes the estimate of
+        // the used space.
+        boolean isOverLimit = capacity.excess() > 0;
+        int rowsLeft = ROWS_PER_TURN;
+        while (rowsLeft > 0 && slots.bytes().sum() > targetBytes) {
+            int read = candidates.read(
+                    now,
+                    nowMs,
+                    roleKeeper.all(),
+                    role -> isOverLimit || hasFullFollower(role),
+                    ROWS_PER_SAMPLE);
+            capacity.nothingEvictable(read == 0 && limit.eviction() != Eviction.ALLKEYS_LRU);
+            if (read == 0) {
+                nothingEvictableUntil = now + CACHE_NANOS;
+                return;
+            }
+            rowsLeft -= read;
+            int evictionsLeft = 1 + read / SAMPLED_PER_EVICTION;
+            while (evictionsLeft > 0 && slots.bytes().sum() > targetBytes && evictNext(now, nowMs)) {
+                evictionsLeft--;
+            }
+        }
+    }
+
+    /** Whether a follower of the slot is over its limit. */
+    private static boolean hasFullFollower(PrimaryRole role) {
+        return role.followers().stream()
+                .anyMatch(follower -> follower.peer().excess().reported() > 0);
+    }
+
+    private boolean evictNext(long now, long nowMs) {
+        EvictionCandidates.Victim next = candidates.take(now, nowMs);
+        if (next == null) {
+            return false;
+        }
+        long expiryMs = next.row().expiryMs();
+        if (expiryMs != Row.NEVER && expiryMs <= nowMs) {
+            writes.expire(next.role(), next.key(), next.row());
+        } else {
+            writes.delete(next.role(), next.key(), next.row());
+            evicted++;
+        }
+        purges.purgeSoon(next.role());
+        return true;
+    }
+}

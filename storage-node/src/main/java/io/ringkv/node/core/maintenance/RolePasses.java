@@ -1,0 +1,41 @@
+package io.ringkv.node.core.maintenance;
+
+
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.takeover.RoleKeeper;
+
+import java.util.List;
+
+/** Iterates repeatedly over all slots that this node leads, a few at a time, for periodic maintenance. */
+final class RolePasses {
+    private static final int STEPS = 64;
+
+    private final RoleKeeper roleKeeper;
+    private final long stepNanos;
+    private int step;
+    private long nextAt;
+
+    /** @param passNanos the duration of one pass over all slots */
+    RolePasses(RoleKeeper roleKeeper, long passNanos) {
+        this.roleKeeper = roleKeeper;
+        this.stepNanos = passNanos / STEPS;
+    }
+
+    /** Returns an iteration that advances on every tick, so that a pass takes a few seconds. */
+    static RolePasses quick(RoleKeeper roleKeeper) {
+        return new RolePasses(roleKeeper, 0);
+    }
+
+    /** Returns the primary roles that are due now; usually none. */
+    List<PrimaryRole> due(long now) {
+        if (now < nextAt) {
+            return List.of();
+        }
+        nextAt = now + stepNanos;
+        step = (step + 1) % STEPS;
+        List<PrimaryRole> all = roleKeeper.all();
+        int from = (int) ((long) all.size() * step / STEPS);
+        int to = (int) ((long) all.size() * (step + 1) / STEPS);
+        return all.subList(from, to);
+    }
+}

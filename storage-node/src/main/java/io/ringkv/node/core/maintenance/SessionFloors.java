@@ -1,0 +1,47 @@
+package io.ringkv.node.core.maintenance;
+
+
+import io.ringkv.node.core.write.Writes;
+
+import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.config.NodeTiming;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.takeover.RoleKeeper;
+
+/**
+ * Raises the session floors of the slots that this node leads (rule I2). Request ids of sessions created before the
+ * floor are dropped, which limits their age. All slots are checked four times per session lifetime, a few at a time.
+ * Only a slot with outdated ids gets a new floor.
+ */
+public final class SessionFloors {
+    private static final int PASSES_PER_LIFETIME = 4;
+
+    private final RolePasses passes;
+    private final Writes writes;
+    private final AgreedClock clock;
+    private final long lifetimeMs;
+
+    public SessionFloors(
+            RoleKeeper roleKeeper, Writes writes, AgreedClock clock, NodeTiming timing) {
+        this.passes = new RolePasses(
+                roleKeeper, timing.housekeeping().sessionLifeNanos() / PASSES_PER_LIFETIME);
+        this.writes = writes;
+        this.clock = clock;
+        this.lifetimeMs = timing.housekeeping().sessionLifeNanos() / 1_000_000;
+    }
+
+    public void tick(long now) {
+        long floor = clock.floorMillis(now) - lifetimeMs;
+        for (PrimaryRole role : passes.due(now)) {
+            // The check is needed because the slot may still count ids below the floor as kept, and
+            // the coordinators' clock may go back a little.
+            boolean isHigher = floor > role.slot().marks().floorMs();
+            if (role.active()
+                    && isHigher
+                    && !writes.isLocked(role)
+                    && role.slot().oldestSessionMs() < floor) {
+                writes.raiseWatermark(role, role.slot().marks().withFloor(floor));
+            }
+        }
+    }
+}

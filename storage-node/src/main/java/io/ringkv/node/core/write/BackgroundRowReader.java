@@ -1,0 +1,45 @@
+package io.ringkv.node.core.write;
+
+
+import io.ringkv.node.core.group.NewestRows;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.port.Background;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The rows of a slot for an operation that is evaluated on a background thread. Each read is delegated to the event
+ * loop. The operation has locked the slot, so the rows are as they were when it started.
+ */
+record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) implements NewestRows {
+    /** The number of rows that are read in one event loop turn. */
+    private static final int ROWS_PER_TURN = 200;
+
+    private static final class RowHolder {
+        @Nullable
+        Row row;
+    }
+
+    @Override
+    public @Nullable Row find(Key key) {
+        RowHolder holder = new RowHolder();
+        core.runOnLoop(() -> holder.row = rows.find(slot, key));
+        return holder.row;
+    }
+
+    @Override
+    public List<@Nullable Row> findWithoutValues(List<Key> keys) {
+        List<@Nullable Row> found = new ArrayList<>(keys.size());
+        for (int from = 0; from < keys.size(); from += ROWS_PER_TURN) {
+            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + ROWS_PER_TURN));
+            NewestRows direct = key -> rows.find(slot, key);
+            core.runOnLoop(() -> found.addAll(direct.findWithoutValues(batch)));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,159 @@
+package io.ringkv.node.core.write;
+
+
+import io.ringkv.protocol.Limits;
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.node.core.group.VerbExecutor;
+
+import io.ringkv.node.core.group.OperationRows;
+import io.ringkv.node.core.group.WatchPosition;
+import io.ringkv.node.core.script.ScriptBudget;
+import io.ringkv.node.core.script.Scripts;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.script.StoppedException;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Evaluates multi-key operations (batches, scripts, Redis commands, COPY and RENAME) on one slot, each atomically and
+ * at one timestamp. An evaluation needs only the operation's own rows and script engine, so it can also run outside the
+ * event loop.
+ */
+public final class MultiKeyEvaluator {
+    /** An operation may produce this multiple of its size limit, counting values that it overwrites again. */
+    private static final int REWRITE_FACTOR_MAX = 4;
+
+    private static final Reply REPLY_TOO_LONG = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "the values are longer than " + (Limits.OPERATION_BYTES_MAX >> 20)
+                    + " MiB together; nothing was written. Read fewer at a time");
+
+    private static final Reply TOO_LARGE = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and " + (Limits.OPERATION_BYTES_MAX >> 20)
+                    + " MiB; nothing was written. Split it");
+
+    /**
+     * The result of evaluating an operation.
+     *
+     * @param rows the operation's writes; they are discarded if the reply is not OK
+     */
+    public record Decision(OperationRows rows, Reply reply) {
+        boolean isRefused() {
+            return !reply.isOk();
+        }
+    }
+
+    private final OperationRows operationRows;
+    private final Scripts scripts;
+    private final ScriptBudget budget;
+
+    private MultiKeyEvaluator(OperationRows operationRows, Scripts scripts, ScriptBudget budget) {
+        this.operationRows = operationRows;
+        this.scripts = scripts;
+        this.budget = budget;
+    }
+
+    public static boolean isMultiKey(Request request) {
+        return switch (request.verb()) {
+            case BATCH, CALL, EVAL, COPY, RENAME -> true;
+            default -> false;
+        };
+    }
+
+    /** Throws {@link StoppedException} if the budget ran out before the evaluation finished. */
+    static Decision evaluate(Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget) {
+        MultiKeyEvaluator evaluator = new MultiKeyEvaluator(operationRows, scripts, new SizeLimitedBudget(operationRows, budget));
+        try {
+            Reply reply =
+                    request.verb() == Verb.BATCH ? evaluator.batch(request) : evaluator.run(request);
+            operationRows.loadReplacedRows();
+            return new Decision(operationRows, reply);
+        } catch (StoppedException e) {
+            if (isTooLarge(operationRows)) {
+                return new Decision(operationRows, TOO_LARGE);
+            }
+            throw e;
+        }
+    }
+
+    /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
+    private record SizeLimitedBudget(OperationRows operationRows, ScriptBudget budget) implements ScriptBudget {
+        @Override
+        public boolean isExhausted() {
+            return budget.isExhausted();
+        }
+
+        @Override
+        public void onCommand(long bytes) {
+            budget.onCommand(bytes);
+            // Check here, because the engine polls the budget only every few thousand steps, in
+            // which a script can write gigabytes.
+            if (isTooLarge(operationRows)) {
+                throw new StoppedException();
+            }
+        }
+    }
+
+    private Reply run(Request request) {
+        Reply reply = switch (request.verb()) {
+            case CALL -> scripts.call(request, operationRows);
+            case EVAL -> scripts.run(request, operationRows, budget);
+            default -> VerbExecutor.execute(request, operationRows);
+        };
+        return isTooLarge(operationRows) ? TOO_LARGE : reply;
+    }
+
+    private Reply batch(Request request) {
+        List<Item> items = new ArrayList<>(request.parts().size());
+        boolean each = request.has(Option.EACH);
+        long replyBytes = 0;
+        for (Request part : request.parts()) {
+            Version since = WatchPosition.of(part);
+            if (since != null) {
+                if (!operationRows.isUnchanged(part.key(), since)) {
+                    return failedAt(Reply.conflict(), items);
+                }
+                items.add(new Item(Reply.ok().line()));
+                continue;
+            }
+            Reply reply = run(part);
+            byte[] block = reply.block();
+            replyBytes += block == null ? 0 : block.length;
+            if (replyBytes > Limits.OPERATION_BYTES_MAX) {
+                return REPLY_TOO_LONG;
+            }
+            String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
+            if (!each && commandError != null) {
+                return failedAt(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);
+            }
+            if (!each && VerbExecutor.hasFailed(part, reply)) {
+                return failedAt(reply, items);
+            }
+            items.add(new Item(reply.line()));
+            if (isTooLarge(operationRows)) {
+                return TOO_LARGE;
+            }
+        }
+        return Reply.ok().withItems(items);
+    }
+
+    /** Adds the position of the failed request to the reply, starting at 1. */
+    private static Reply failedAt(Reply reply, List<Item> before) {
+        return reply.with("at", before.size() + 1L);
+    }
+
+    private static boolean isTooLarge(OperationRows operationRows) {
+        long bytesMax = Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.valueBytesMax());
+        return operationRows.count() > Limits.OPERATION_KEYS_MAX
+                || operationRows.bytes() > bytesMax
+                || operationRows.bytesProduced() > REWRITE_FACTOR_MAX * bytesMax;
+    }
+}

@@ -1,0 +1,228 @@
+package io.ringkv.node.core.write;
+
+
+import io.ringkv.node.core.read.ReadConfirmation;
+
+import java.util.Arrays;
+import java.util.Map;
+import io.ringkv.node.core.config.Rules;
+
+import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.group.OperationRows;
+import io.ringkv.node.core.group.SlotLogPosition;
+import io.ringkv.node.core.primary.PendingWrite;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.RememberedReply;
+import io.ringkv.node.core.request.RequestIds;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.script.TimeSliceBudget;
+import io.ringkv.node.core.script.Scripts;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.RequestResult;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Executes multi-key operations. Each is first evaluated, on the event loop or in the background, and then written as
+ * one entry of the slot's log (rules G1 and G2).
+ */
+public final class MultiKeyWrites {
+    private static final Reply REPLY_TOO_LONG = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "the reply is longer than the " + (RememberedReply.BYTES_MAX >> 10)
+                    + " KiB that are kept under a request id; nothing was written. Read less, or leave out"
+                    + " --request-id");
+
+    private final Rows rows;
+    private final Writes writes;
+    private final RequestIds requestIds;
+    private final SlotLog slotLog;
+    private final WriteAdmission refusals;
+    private final ReadConfirmation reads;
+    private final OperationReplies replies;
+    private final AgreedClock clock;
+    private final NodeBounds bounds;
+    private final Scripts scripts;
+    private final LongOperations longOperations;
+    private final AccessTimes accessTimes;
+
+    public MultiKeyWrites(
+            Rows rows,
+            Writes writes,
+            RequestIds requestIds,
+            SlotLog slotLog,
+            ReadConfirmation reads,
+            OperationReplies replies,
+            AgreedClock clock,
+            NodeBounds bounds,
+            Scripts scripts,
+            LongOperations longOperations,
+            AccessTimes accessTimes) {
+        this.rows = rows;
+        this.writes = writes;
+        this.requestIds = requestIds;
+        this.slotLog = slotLog;
+        this.refusals = writes.admission();
+        this.reads = reads;
+        this.replies = replies;
+        this.clock = clock;
+        this.bounds = bounds;
+        this.scripts = scripts;
+        this.longOperations = longOperations;
+        this.accessTimes = accessTimes;
+    }
+
+    /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
+    void execute(long now, Operation operation, PrimaryRole role) {
+        OperationRows operationRows = rowsAt(now, SlotLogPosition.of(role));
+        MultiKeyEvaluator.Decision decision;
+        try {
+            decision = MultiKeyEvaluator.evaluate(operation.request(), operationRows, scripts, new TimeSliceBudget());
+        } catch (StoppedException e) {
+            if (!longOperations.tryLock(operation, role, operationRows.nowMs())) {
+                replies.overloaded(
+                        operation,
+                        "too many long scripts run on this node; nothing was applied."
+                                + " End them with SCRIPT KILL, or try again later",
+                        "1s");
+            }
+            return;
+        }
+        write(now, operation, role, decision);
+    }
+
+    private OperationRows rowsAt(long now, SlotLogPosition position) {
+        return new OperationRows(key -> rows.find(position.slot(), key), position, clock.millis(now), bounds.limits().valueBytesMax());
+    }
+
+    /** Executes a read-only Redis command on the primary. The reply waits for the read confirmation. */
+    public void read(long now, Operation operation, PrimaryRole role) {
+        OperationRows operationRows = rowsAt(now, SlotLogPosition.of(role));
+        Reply reply = scripts.call(operation.request(), operationRows);
+        operationRows.keys().forEach(key -> accessTimes.recordAccess(now, key));
+        reads.add(operation, role, deleteExpired(role, operationRows), reply);
+    }
+
+    /** Executes a read-only Redis command on this node's replica, for consistency level one. */
+    public Reply readReplica(long now, Operation operation, Rules rules) {
+        return scripts.call(operation.request(), rowsAt(now, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules)));
+    }
+
+    /**
+     * Deletes the expired values that an operation has read, even though the operation itself writes nothing (rule G6).
+     * Returns the sequence that must be committed before its reply is sent.
+     */
+    private long deleteExpired(PrimaryRole role, OperationRows operationRows) {
+        Map<Key, Row> expired = operationRows.expired();
+        expired.forEach((key, row) -> writes.expire(role, key, row));
+        return expired.isEmpty() ? operationRows.highestSequenceRead() : role.lastSequence();
+    }
+
+    /**
+     * Writes the result of an operation that was evaluated in the background, unless the slot can no longer accept the
+     * write.
+     */
+    public void writeIfPossible(
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+        if (!refusals.refuseIfNotAdmitted(now, operation, role)) {
+            write(now, operation, role, decision);
+        }
+    }
+
+    /** Writes the rows of the operation and the row of its request id atomically. */
+    private void write(long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decided) {
+        decided.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
+        RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
+        Reply reply = decided.reply();
+        List<OperationRows.Written> written = List.of();
+        long waitSequence = decided.rows().highestSequenceRead();
+        if (decided.isRefused() && role.rules().isEnabled(Rule.G2)) {
+            waitSequence = deleteExpired(role, decided.rows());
+        } else {
+            written = decided.rows().written();
+        }
+        if (id != null && !refusals.admitRequestId(operation, role)) {
+            return;
+        }
+        boolean overwritesId = false;
+        boolean hasPut = false;
+        for (OperationRows.Written keyWrite : written) {
+            overwritesId |= keyWrite.before() != null && keyWrite.before().requestId() != null;
+            hasPut |= keyWrite.row().isPut();
+        }
+        // A command such as EXPIRE or GETEX may or may not need space, which only its result shows.
+        if (hasPut && refusals.refuseIfFull(operation, role)) {
+            return;
+        }
+        if (overwritesId
+                && refusals.refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax())) {
+            return;
+        }
+        if (written.isEmpty() && id == null) {
+            reads.add(operation, role, role.rules().isEnabled(Rule.G4) ? waitSequence : 0, reply);
+            return;
+        }
+        byte[] storedReply = id == null ? null : RememberedReply.encode(reply);
+        if (storedReply != null && storedReply.length > RememberedReply.BYTES_MAX) {
+            replies.complete(operation, REPLY_TOO_LONG);
+            return;
+        }
+        List<ReplicatedRecord> records = new ArrayList<>(written.size() + 1);
+        for (OperationRows.Written keyWrite : written) {
+            role.nextSequence();
+            records.add(record(role, keyWrite.key(), keyWrite.before(), keyWrite.row()));
+        }
+        if (id != null && storedReply != null) {
+            Version position = new Version(role.term(), role.nextSequence());
+            RememberedId remembered = new RememberedId(id, position, RequestResult.REPLIED, storedReply);
+            records.add(Writes.requestIdRecord(operation, position, remembered));
+            releaseAcknowledgedIds(role, records);
+        }
+        slotLog.append(role, records);
+        Version last = records.get(records.size() - 1).row().version();
+        writes.awaitReplication(role, new PendingWrite(operation, last, last.sequence(), reply));
+    }
+
+    /**
+     * An acknowledged request id is dropped by the next record for its key. A key that is written only once would keep
+     * its id for the life of the session, so each new id adds an empty record for one such key.
+     */
+    private void releaseAcknowledgedIds(PrimaryRole role, List<ReplicatedRecord> records) {
+        Key key = role.hasKeptIds() ? role.keptIds().nextAcknowledgedKey(requestIds::isAcknowledged) : null;
+        if (key != null && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {
+            int slot = role.slotNumber();
+            Row emptyRow = Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
+            records.add(new ReplicatedRecord(slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null));
+        }
+    }
+
+    private ReplicatedRecord record(PrimaryRole role, Key key, @Nullable Row previous, Row row) {
+        return new ReplicatedRecord(
+                role.slot().number(),
+                role.term(),
+                previous == null ? Version.NONE : previous.version(),
+                previous != null && !previous.isTombstone(),
+                key.bytes(),
+                row,
+                previous == null
+                        ? null
+                        : requestIds.rowForOverwritten(previous, role.slot().marks().floorMs()),
+                slotLog.replacedBytesField(previous));
+    }
+}

@@ -1,0 +1,141 @@
+package io.ringkv.node.core.write;
+
+
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.primary.Follower;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.request.RequestIds;
+import io.ringkv.node.core.rows.DurableEffects;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.slot.AppliedRecord;
+import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
+final class SlotLog {
+    /**
+     * From this format on, records carry the length of the row that they replace, and drop acknowledged request ids.
+     */
+    private static final int EXTENDED_RECORDS_FORMAT = 2;
+
+    /** The stream entry of each record of an operation but the last; its acknowledgement alone commits nothing. */
+    private static final Peer.StreamEntry NON_FINAL_RECORD = streamPosition -> {};
+
+    private record LocalWrite(PrimaryRole role, long sequence) {
+        void stored() {
+            role.storedLocally(sequence);
+        }
+    }
+
+    /** An operation in flight to one follower. */
+    private record WriteEntry(Follower follower, long sequence) implements Peer.StreamEntry {
+        @Override
+        public void acknowledged(long streamPosition) {
+            follower.acknowledged(streamPosition, sequence);
+        }
+
+        @Override
+        public long prefetch() {
+            return follower.matchSequence() + follower.role().prefetchForReply();
+        }
+    }
+
+    private final Rows rows;
+    private final ViewKeeper views;
+    private final Predicate<RememberedId> isAcknowledged;
+    private List<LocalWrite> writtenThisTurn = new ArrayList<>();
+    private @Nullable AppendListener listener;
+
+    SlotLog(Rows rows, ViewKeeper views, RequestIds requestIds) {
+        this.rows = rows;
+        this.views = views;
+        this.isAcknowledged = requestIds::isAcknowledged;
+    }
+
+    /** @param newListener null to remove the listener */
+    void setListener(@Nullable AppendListener newListener) {
+        listener = newListener;
+    }
+
+    void endTurn(DurableEffects durableEffects) {
+        if (!writtenThisTurn.isEmpty()) {
+            List<LocalWrite> written = writtenThisTurn;
+            writtenThisTurn = new ArrayList<>(written.size());
+            durableEffects.afterTurn(() -> written.forEach(LocalWrite::stored));
+        }
+    }
+
+    void append(PrimaryRole role, Key key, ReplicatedRecord input) {
+        ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, input);
+        long sequence = record.row().sequence();
+        apply(role, key, record);
+        for (Follower follower : role.followers()) {
+            if (follower.receivesRecords()) {
+                follower.peer().stream(record, new WriteEntry(follower, sequence));
+            }
+        }
+        writtenThisTurn.add(new LocalWrite(role, sequence));
+    }
+
+    /**
+     * Appends the records of one operation. Only the last log position is counted as acknowledged, so that a majority
+     * never commits a part of the operation (rule G1).
+     */
+    void append(PrimaryRole role, List<ReplicatedRecord> input) {
+        List<ReplicatedRecord> records = new ArrayList<>(input.size());
+        int bytes = 0;
+        for (ReplicatedRecord original : input) {
+            Key key = new Key(original.slot(), original.key());
+            ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, original);
+            apply(role, key, record);
+            records.add(records.size() < input.size() - 1 ? record.joinedToNext() : record);
+            bytes += record.wireBytes();
+        }
+        int last = records.size() - 1;
+        long sequence = records.get(last).row().sequence();
+        for (Follower follower : role.followers()) {
+            if (follower.receivesRecords()) {
+                follower.peer().flushIfNoSpaceFor(bytes);
+                for (int i = 0; i < last; i++) {
+                    follower.peer().stream(records.get(i), NON_FINAL_RECORD);
+                }
+                follower.peer().stream(records.get(last), new WriteEntry(follower, sequence));
+            }
+        }
+        writtenThisTurn.add(new LocalWrite(role, sequence));
+    }
+
+    private void apply(PrimaryRole role, Key key, ReplicatedRecord record) {
+        AppliedRecord.apply(rows, role.slot(), key, record, true);
+        if (listener != null) {
+            listener.appended(role, key, record.row());
+        }
+    }
+
+    /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
+    private ReplicatedRecord withAcknowledgedIdsDropped(PrimaryRole role, Key key, ReplicatedRecord record) {
+        List<RememberedId> acknowledgedIds = !role.hasKeptIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
+                ? List.of()
+                : role.keptIds().takeAcknowledged(key, isAcknowledged);
+        if (record.remembered() != null) {
+            role.keptIds().add(key, record.remembered());
+        }
+        return acknowledgedIds.isEmpty() ? record : record.forgetting(acknowledgedIds);
+    }
+
+    /** Returns the length of the replaced row for a record to carry, unless a member of format 1 could not read it. */
+    int replacedBytesField(@Nullable Row replaced) {
+        return replaced == null || views.view().format() < EXTENDED_RECORDS_FORMAT
+                ? ReplicatedRecord.UNTOLD
+                : replaced.length();
+    }
+}

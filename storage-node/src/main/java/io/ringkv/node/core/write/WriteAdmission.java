@@ -1,0 +1,146 @@
+package io.ringkv.node.core.write;
+
+
+import io.ringkv.node.core.read.ReadConfirmation;
+
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
+
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.primary.Follower;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.slot.StoreCapacity;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+/**
+ * Admission control for writes: rejects them when space or replicas are lacking. A rejection always comes before a
+ * version is assigned (rules W3 and W4).
+ */
+public final class WriteAdmission {
+    private final Rows rows;
+    private final StoreCapacity capacity;
+    private final ReadConfirmation reads;
+    private final OperationReplies replies;
+    private final NodeBounds bounds;
+    private boolean diskFull;
+
+    public WriteAdmission(
+            Rows rows, StoreCapacity capacity, ReadConfirmation reads, OperationReplies replies, NodeBounds bounds) {
+        this.rows = rows;
+        this.capacity = capacity;
+        this.reads = reads;
+        this.replies = replies;
+        this.bounds = bounds;
+    }
+
+    /** Starts or stops refusing puts. Deletes are always accepted (rule W4). */
+    public void diskFull(boolean full) {
+        diskFull = full;
+    }
+
+    public boolean diskIsFull() {
+        return diskFull;
+    }
+
+    /** Whether puts are refused because the disk is full or the store's size limit is reached. */
+    public boolean full() {
+        return diskFull || capacity.full();
+    }
+
+    boolean refuseIfNotAdmitted(long now, Operation operation, PrimaryRole role) {
+        if (mayNeedSpace(operation.request()) && refuseIfFull(operation, role)) {
+            return true;
+        }
+        if (!role.followersKeepUp(bounds.peerBacklogBytes() / 2)) {
+            replies.overloaded(
+                    operation,
+                    "the key's replicas are lagging; nothing was written. Slow down and try again",
+                    "50ms");
+            return true;
+        }
+        if (replies.heldBytes() + reads.heldBytes() > bounds.heldValuesBytes()
+                && returnsValues(operation.request())) {
+            replies.overloaded(
+                    operation,
+                    "too many large values are being read on this node; nothing was written. Slow down and try again",
+                    "50ms");
+            return true;
+        }
+        String unreachable = reads.unreachableReason(now, operation.level(), role);
+        if (unreachable != null) {
+            replies.unavailable(operation, unreachable);
+            return true;
+        }
+        return false;
+    }
+
+    /** Refuses the operation if a replica of its slot has no space for more values. */
+    boolean refuseIfFull(Operation operation, PrimaryRole role) {
+        return diskFull || isOverLimit(role) ? refuseAsFull(operation) : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
+    }
+
+    private static boolean returnsValues(Request request) {
+        return request.has(Option.GET) || MultiKeyEvaluator.isMultiKey(request);
+    }
+
+    /** Whether the request may need more space. All requests may, except reads and deletes. */
+    private static boolean mayNeedSpace(Request request) {
+        return switch (request.verb()) {
+            case BATCH -> request.parts().stream().anyMatch(WriteAdmission::mayNeedSpace);
+            case CALL -> Args.of(request).command().has(Flag.DENYOOM);
+            default -> request.writes() && request.verb() != Verb.DELETE;
+        };
+    }
+
+    /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
+    private boolean isOverLimit(PrimaryRole role) {
+        boolean over = capacity.rejectsPutsAt(capacity.excess());
+        for (Follower follower : role.followers()) {
+            over |= capacity.rejectsPutsAt(follower.peer().excess().reported());
+        }
+        return over;
+    }
+
+    /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
+    boolean admitRequestId(Operation operation, PrimaryRole role) {
+        return !refuseIfBelowReserve(operation, bounds.storeReserveBytes() / 2)
+                && !refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
+    }
+
+    /** Refuses the operation if the slot already stores too many unacknowledged request ids. */
+    boolean refuseIfTooManyIds(Operation operation, PrimaryRole role, int idsMax) {
+        if (role.slot().sessions().ids() < idsMax) {
+            return false;
+        }
+        replies.overloaded(
+                operation,
+                "this slot keeps too many request ids; nothing was written. Send"
+                        + " --settled=N with writes to release finished ones, or wait ten minutes",
+                "1s");
+        return true;
+    }
+
+    /**
+     * Refuses the operation if an in-memory store has less free space than the reserve. Deletes and the writes of other
+     * primaries need the reserve.
+     */
+    private boolean refuseIfBelowReserve(Operation operation, long reserveBytes) {
+        return rows.bytesLeft() < reserveBytes && refuseAsFull(operation);
+    }
+
+    private boolean refuseAsFull(Operation operation) {
+        replies.complete(
+                operation,
+                Reply.error(
+                        ErrorCode.DISK_FULL,
+                        "the store of one of the key's nodes is full; nothing was written. Delete keys or add space"));
+        return true;
+    }
+}
