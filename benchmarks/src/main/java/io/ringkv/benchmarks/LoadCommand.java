@@ -1,15 +1,15 @@
 package io.ringkv.benchmarks;
 
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.bench.ReplyLine;
-import io.ringkv.client.bench.LoadStats;
-import io.ringkv.client.bench.LoadGenerator;
-import io.ringkv.client.bench.NumberedKeys;
 import io.ringkv.client.bench.ConnectionSetup;
+import io.ringkv.client.bench.LoadGenerator;
+import io.ringkv.client.bench.LoadStats;
+import io.ringkv.client.bench.LoadTarget;
+import io.ringkv.client.bench.NumberedKeys;
 import io.ringkv.client.bench.Placements;
+import io.ringkv.client.bench.ReplyLine;
 import io.ringkv.client.bench.RequestMix;
 import io.ringkv.client.bench.RingKvWorkload;
-import io.ringkv.client.bench.LoadTarget;
 import io.ringkv.client.bench.Values;
 import io.ringkv.client.core.HostAndPort;
 

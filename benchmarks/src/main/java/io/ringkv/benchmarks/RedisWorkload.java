@@ -1,8 +1,8 @@
 package io.ringkv.benchmarks;
 
-import io.ringkv.client.bench.ReplyLine;
 import io.ringkv.client.bench.NumberedKeys;
 import io.ringkv.client.bench.Operation;
+import io.ringkv.client.bench.ReplyLine;
 import io.ringkv.client.bench.Values;
 import io.ringkv.client.bench.Workload;
 
@@ -92,7 +92,8 @@ final class RedisWorkload extends Workload {
                         kind == Kind.SETS_THEN_ONE_WAIT ? batch : 1,
                         0,
                         second == '0' ? "NO_REPLICA" : null);
-            case '$' -> second == '-' ? ReplyLine.DONE : ReplyLine.value(number(in, in.position() + 1));
+            case '$' ->
+                second == '-' ? ReplyLine.DONE : ReplyLine.value(number(in, in.position() + 1));
             default -> ReplyLine.failed(word(in, end, 0));
         };
     }

@@ -50,7 +50,8 @@ public final class SteadyLoad {
         int seconds = Integer.parseInt(args[2]);
         int keys = Integer.parseInt(args[3]);
         try (RingKvClient client = RingKvClient.connect("steady-load", List.of(server))) {
-            SteadyLoad load = new SteadyLoad(client, keys, rate > 0 ? IN_FLIGHT_MAX : UNTHROTTLED_IN_FLIGHT_MAX);
+            SteadyLoad load = new SteadyLoad(
+                    client, keys, rate > 0 ? IN_FLIGHT_MAX : UNTHROTTLED_IN_FLIGHT_MAX);
             if (rate == 0) {
                 load.fill();
             } else {

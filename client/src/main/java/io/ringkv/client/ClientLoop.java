@@ -41,8 +41,8 @@ final class ClientLoop implements AutoCloseable {
 
     /** Starts a change feed subscription, which uses its own connections. */
     Following follow(Request follow, byte @Nullable [] cursor, ChangeListener listener) {
-        Following following = Following.start(
-                settings, tls, follow, cursor, listener, subscriptions::remove);
+        Following following =
+                Following.start(settings, tls, follow, cursor, listener, subscriptions::remove);
         synchronized (this) {
             if (!closed) {
                 subscriptions.add(following);

@@ -1,9 +1,11 @@
 package io.ringkv.client;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.redis.wire.RespValue;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** The reply to a Redis command: nil, an integer, a string, or a list of replies. See {@link RingKvClient#call(String...)}. */
 public final class CommandReply {
@@ -30,7 +32,8 @@ public final class CommandReply {
      */
     public byte[] bytes() {
         if (isNil() || value.type() == RespValue.Type.ARRAY) {
-            throw new IllegalStateException("the reply is " + (isNil() ? "nil" : "a list") + ", not a string");
+            throw new IllegalStateException(
+                    "the reply is " + (isNil() ? "nil" : "a list") + ", not a string");
         }
         return value.bytes().clone();
     }
@@ -56,7 +59,8 @@ public final class CommandReply {
      */
     public List<CommandReply> list() {
         if (value.type() != RespValue.Type.ARRAY) {
-            throw new IllegalStateException("the reply is " + (isNil() ? "nil" : "a single value") + ", not a list");
+            throw new IllegalStateException(
+                    "the reply is " + (isNil() ? "nil" : "a single value") + ", not a list");
         }
         return value.elements().stream().map(CommandReply::new).toList();
     }

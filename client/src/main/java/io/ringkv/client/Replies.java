@@ -1,12 +1,11 @@
 package io.ringkv.client;
 
-import io.ringkv.redis.TextReplies;
-
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.TextReplies;
 
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +83,8 @@ final class Replies {
     }
 
     static boolean found(Reply reply) {
-        return successful(reply).status() != Status.NOT_FOUND && !"0".equals(reply.field("existed"));
+        return successful(reply).status() != Status.NOT_FOUND
+                && !"0".equals(reply.field("existed"));
     }
 
     /** Returns the results of a batch whose conditions held. */

@@ -1,7 +1,5 @@
 package io.ringkv.client;
 
-import io.ringkv.redis.CallRequests;
-
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.client.core.HostAndPort;
@@ -12,6 +10,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.CallRequests;
 import io.ringkv.transport.tls.Outgoing;
 
 import org.jspecify.annotations.Nullable;
@@ -309,7 +308,8 @@ public final class RingKvClient implements AutoCloseable {
      *     connections; use {@link #apply}, a script or {@link #database} instead
      */
     public CompletableFuture<CommandReply> call(List<byte[]> command, Duration timeout) {
-        return request(CallRequests.forSharedConnection(List.copyOf(command)), timeout).thenApply(Replies::command);
+        return request(CallRequests.forSharedConnection(List.copyOf(command)), timeout)
+                .thenApply(Replies::command);
     }
 
     private static byte[] utf8(String text) {

@@ -9,7 +9,8 @@ import java.util.List;
  * @param words the arguments after {@code kv}
  * @param expectedParts the expected parts of the error message: what is wrong, why, and what to do next
  */
-record BadLine(String subject, Kind kind, int exitCode, List<String> words, List<String> expectedParts) {
+record BadLine(
+        String subject, Kind kind, int exitCode, List<String> words, List<String> expectedParts) {
     static final int USAGE = 2;
 
     /** The kind of mistake. */

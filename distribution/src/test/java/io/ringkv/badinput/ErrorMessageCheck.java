@@ -18,7 +18,10 @@ final class ErrorMessageCheck {
 
     static void check(BadLine line, String message) {
         assertThat(message).as(line.toString()).contains(line.expectedParts());
-        assertThat(line.expectedParts()).as("what, why and what next").hasSize(3).doesNotHaveDuplicates();
+        assertThat(line.expectedParts())
+                .as("what, why and what next")
+                .hasSize(3)
+                .doesNotHaveDuplicates();
         if (line.argument().startsWith("--")) {
             assertThat(message)
                     .as("the option, or the word that it holds")

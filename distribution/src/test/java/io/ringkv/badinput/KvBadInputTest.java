@@ -98,14 +98,19 @@ class KvBadInputTest {
         List<String> words = validArguments(name, command);
         words.addAll(line.words());
         return new BadLine(
-                name + " " + line.argument(), line.kind(), line.exitCode(), words, line.expectedParts());
+                name + " " + line.argument(),
+                line.kind(),
+                line.exitCode(),
+                words,
+                line.expectedParts());
     }
 
     static Stream<BadLine> lines() {
         List<BadLine> all = new ArrayList<>(table());
         commands()
                 .forEach((name, command) -> all.addAll(
-                        new SpecLines(command, name, option -> validArguments(name, command)).all()));
+                        new SpecLines(command, name, option -> validArguments(name, command))
+                                .all()));
         return all.stream().filter(line -> line.kind() != BadLine.Kind.ALONE);
     }
 

@@ -147,8 +147,8 @@ class ServerBadInputTest {
         ErrorMessageCheck.check(line, problem + "\nSee kv " + line.command() + " --help");
     }
 
-    private static void assertRejected(BadLine line, Map<String, String> environment, List<String> words)
-            throws IOException {
+    private static void assertRejected(
+            BadLine line, Map<String, String> environment, List<String> words) throws IOException {
         List<String> problems = problems(line, environment, words);
         assertThat(problems).as(line.toString()).hasSize(1);
         check(line, problems.get(0));

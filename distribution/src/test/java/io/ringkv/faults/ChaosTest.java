@@ -28,7 +28,11 @@ class ChaosTest extends FaultTestBase {
 
     private final Random random = new Random(1);
     private final List<Consumer<RealServer>> faultTypes = List.of(
-            RealServer::kill9, RealServer::pause, this::isolate, this::dropInbound, this::dropOutbound);
+            RealServer::kill9,
+            RealServer::pause,
+            this::isolate,
+            this::dropInbound,
+            this::dropOutbound);
 
     private void isolate(RealServer node) {
         dropInbound(node);

@@ -69,7 +69,8 @@ final class LibraryCaller implements Caller {
         return toResult(client.delete(bytes(key), writes), existed -> CallResult.of(Status.OK));
     }
 
-    private static <T> CallResult toResult(CompletableFuture<T> future, Function<T, CallResult> ok) {
+    private static <T> CallResult toResult(
+            CompletableFuture<T> future, Function<T, CallResult> ok) {
         try {
             return ok.apply(future.join());
         } catch (CompletionException e) {

@@ -47,7 +47,8 @@ class LostRepliesTest extends FaultTestBase {
         });
     }
 
-    private List<Incrementer> runIncrementers(int clients, boolean withRequestIds) throws Exception {
+    private List<Incrementer> runIncrementers(int clients, boolean withRequestIds)
+            throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         try (CuttingProxy proxy = new CuttingProxy(node(0), CUT_PERCENT)) {
             List<Callable<Incrementer>> work = new ArrayList<>();

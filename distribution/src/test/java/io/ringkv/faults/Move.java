@@ -31,7 +31,8 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
     /** Waits until some slots have started a term whose replica set includes the target. */
     void awaitNewReplicaSet() {
         awaitGrowth(
-                "slots of " + target.name(), () -> cluster.rebalanceStatusOf(target).longField("slots", 0));
+                "slots of " + target.name(),
+                () -> cluster.rebalanceStatusOf(target).longField("slots", 0));
     }
 
     /** Waits until the source still stores slots that have moved away. */
@@ -39,7 +40,8 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
         Await.until(
                 "leftovers on " + source.name(),
                 TIMEOUT,
-                () -> source.stat("slots-held") > cluster.rebalanceStatusOf(source).longField("needed", 0));
+                () -> source.stat("slots-held")
+                        > cluster.rebalanceStatusOf(source).longField("needed", 0));
     }
 
     /** Waits until the count exceeds the lowest value seen so far, because a restarted node counts from zero again. */

@@ -25,7 +25,8 @@ final class Network implements RealCluster.Machines {
     private static final String PREFIX = "10.213.0.";
     private static final int FIRST_ADDRESS = 11;
     private static final int NODES_MAX = 10;
-    private static final String NAMESPACE_PREFIX = "rkv-" + ProcessHandle.current().pid() + "-";
+    private static final String NAMESPACE_PREFIX =
+            "rkv-" + ProcessHandle.current().pid() + "-";
 
     private static final Pattern DROPPED = Pattern.compile("packets (\\d+)");
 

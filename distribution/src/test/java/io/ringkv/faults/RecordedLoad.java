@@ -77,8 +77,8 @@ final class RecordedLoad implements AutoCloseable {
 
         private Caller.CallResult execute(Kind kind, String key) {
             String input = kind == Kind.PUT || kind == Kind.CAS ? number + "." + values++ : null;
-            Caller.CallResult last =
-                    lastSeen.getOrDefault(key, new Caller.CallResult(Status.OK, null, Version.NONE));
+            Caller.CallResult last = lastSeen.getOrDefault(
+                    key, new Caller.CallResult(Status.OK, null, Version.NONE));
             long called = System.nanoTime();
             Caller.CallResult answer = switch (kind) {
                 case GET -> caller.get(key);

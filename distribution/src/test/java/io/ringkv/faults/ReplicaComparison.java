@@ -35,7 +35,8 @@ final class ReplicaComparison {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The row spaces that are equal on all replicas. A slot's watermarks are local to each replica. */
-    private static final List<RowSpace> REPLICATED_SPACES = List.of(RowSpace.DATA, RowSpace.REQUEST);
+    private static final List<RowSpace> REPLICATED_SPACES =
+            List.of(RowSpace.DATA, RowSpace.REQUEST);
 
     private record RowId(RowSpace space, int slot, String key) {}
 

@@ -19,7 +19,8 @@ class TurnoverTest {
     private static final int REPLICAS = 3;
 
     @Test
-    void acknowledgedWritesSurviveTheReplacementOfEveryNodeAndAKillOfAllProcesses() throws Exception {
+    void acknowledgedWritesSurviveTheReplacementOfEveryNodeAndAKillOfAllProcesses()
+            throws Exception {
         try (RealCluster cluster =
                         RealCluster.start(REPLICAS, Network.options(), new Network(Map.of()));
                 Writers writers = new Writers(cluster.nodes(), WRITERS, KEYS)) {

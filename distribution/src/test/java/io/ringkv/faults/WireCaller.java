@@ -73,10 +73,13 @@ final class WireCaller implements Caller {
         Version version = Version.parse(String.valueOf(reply.field("v")));
         return switch (reply.status()) {
             case VALUE ->
-                new CallResult(Status.OK, new String(reply.block(), StandardCharsets.UTF_8), version);
+                new CallResult(
+                        Status.OK, new String(reply.block(), StandardCharsets.UTF_8), version);
             case NOT_FOUND -> CallResult.of(Status.OK);
             case OK ->
-                written == null ? CallResult.of(Status.OK) : new CallResult(Status.OK, written, version);
+                written == null
+                        ? CallResult.of(Status.OK)
+                        : new CallResult(Status.OK, written, version);
             case CONFLICT -> CallResult.of(Status.CONFLICT);
             default -> onError(reply);
         };
@@ -84,7 +87,8 @@ final class WireCaller implements Caller {
 
     private CallResult onError(Reply reply) {
         close();
-        return CallResult.of(reply.errorClass() == ErrorClass.UNKNOWN ? Status.UNKNOWN : Status.FAIL);
+        return CallResult.of(
+                reply.errorClass() == ErrorClass.UNKNOWN ? Status.UNKNOWN : Status.FAIL);
     }
 
     @Override

@@ -44,7 +44,8 @@ class BackupTest {
                             .toArray(CompletableFuture[]::new))
                     .join();
         }
-        client.put("lasts", "a day", LONG_TIMEOUT.timeToLive(Duration.ofDays(1))).join();
+        client.put("lasts", "a day", LONG_TIMEOUT.timeToLive(Duration.ofDays(1)))
+                .join();
         client.put(new byte[] {0, -1, '\n'}, new byte[] {-1, 0}).join();
     }
 

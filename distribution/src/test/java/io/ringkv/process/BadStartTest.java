@@ -249,7 +249,9 @@ class BadStartTest {
     void valuesThatTheHeapCannotHold() {
         String[] expected = {"--max-value-bytes=67108864", "448 MiB", "KV_JAVA_OPTS=-Xmx448m"};
         assertRefused(
-                kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--max-value-bytes=67108864"), USAGE, expected);
+                kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--max-value-bytes=67108864"),
+                USAGE,
+                expected);
         Tool.Result two =
                 kv("node", "--data-dir=n", "--max-value-bytes=67108864", "--coordinator=x");
         assertThat(two.exitCode()).isEqualTo(USAGE);
@@ -271,7 +273,11 @@ class BadStartTest {
         Files.writeString(dir.resolve("file"), "x");
         for (String path : List.of("file", "file/below")) {
             assertRefused(
-                    kv("node", UNREACHABLE_COORDINATOR, "--data-dir=" + path), USAGE, path, "file", "directory");
+                    kv("node", UNREACHABLE_COORDINATOR, "--data-dir=" + path),
+                    USAGE,
+                    path,
+                    "file",
+                    "directory");
             assertRefused(
                     kv("coordinator", "--data-dir=" + path), USAGE, path, "file", "directory");
         }
@@ -280,7 +286,10 @@ class BadStartTest {
     @Test
     void aDirectoryThatCannotBeMade() {
         String[] expected = {"/proc/foo cannot be created", "--data-dir", "choose another"};
-        assertRefused(kv("node", "--data-dir=/proc/foo", UNREACHABLE_COORDINATOR, "--port=0"), CANNOT_START, expected);
+        assertRefused(
+                kv("node", "--data-dir=/proc/foo", UNREACHABLE_COORDINATOR, "--port=0"),
+                CANNOT_START,
+                expected);
         assertRefused(
                 kv("coordinator", "--data-dir=/proc/foo", "--port=" + Tool.freePort()),
                 CANNOT_START,
@@ -290,7 +299,10 @@ class BadStartTest {
     @Test
     void aFileThatIsNotThere() {
         String[] expected = {"--secret-file=/nowhere", "there is no such file", "check the path"};
-        assertRefused(kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--secret-file=/nowhere"), USAGE, expected);
+        assertRefused(
+                kv("node", "--data-dir=n", UNREACHABLE_COORDINATOR, "--secret-file=/nowhere"),
+                USAGE,
+                expected);
     }
 
     @Test
@@ -305,11 +317,17 @@ class BadStartTest {
                 "--data-dir=" + dir.resolve("n1"),
                 UNREACHABLE_COORDINATOR);
         awaitReady(node);
-        assertThat(Await.holdsWithin(Duration.ofSeconds(2), () -> !node.isRunning())).isFalse();
+        assertThat(Await.holdsWithin(Duration.ofSeconds(2), () -> !node.isRunning()))
+                .isFalse();
         assertThat(node.stop(Duration.ofSeconds(10))).isZero();
         assertThat(node.logText()).doesNotContain("\tat ");
         assertRefused(
-                kv("node", "--id=other", "--data-dir=" + dir.resolve("n1"), UNREACHABLE_COORDINATOR, "--port=0"),
+                kv(
+                        "node",
+                        "--id=other",
+                        "--data-dir=" + dir.resolve("n1"),
+                        UNREACHABLE_COORDINATOR,
+                        "--port=0"),
                 CANNOT_START,
                 "belongs to node n1, not to other",
                 "start it as n1");

@@ -84,7 +84,8 @@ class BegunAnewTest {
         assertThat(readyLine(first)).startsWith("ready node n1 on 127.0.0.1:" + port);
         assertInReadyLineAndLog(first, "a new, empty directory " + data);
         Tool.delete(data.resolve("store"));
-        assertInReadyLineAndLog(start("node", words), "a new, empty store " + data.resolve("store"));
+        assertInReadyLineAndLog(
+                start("node", words), "a new, empty store " + data.resolve("store"));
     }
 
     @Test

@@ -167,7 +167,8 @@ class BothRolesTest {
                     Await.until(
                             left.name() + " takes a write",
                             TIMEOUT,
-                            () -> replyText(left, "PUT --level=quorum " + key + " v").contains("2/3"));
+                            () -> replyText(left, "PUT --level=quorum " + key + " v")
+                                    .contains("2/3"));
                 }
             }
             lost.start();

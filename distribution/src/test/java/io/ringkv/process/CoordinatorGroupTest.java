@@ -306,7 +306,9 @@ class CoordinatorGroupTest {
         newest.start();
         awaitNewLeader("a leader with the newest log");
         Await.until(
-                "the change", TIMEOUT, () -> request(newest, "STATUS").longField("replicas", 0) == 2);
+                "the change",
+                TIMEOUT,
+                () -> request(newest, "STATUS").longField("replicas", 0) == 2);
         replaced.awaitExit(TIMEOUT);
         assertThat(replaced.logText()).contains("another directory has replaced this one");
     }

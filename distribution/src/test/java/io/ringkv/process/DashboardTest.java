@@ -63,8 +63,7 @@ class DashboardTest {
         assertThat(Tool.kv(cluster.dir(), server, "", "put", key, "v").exitCode())
                 .isZero();
         assertThat(page(node, "dashboard-wide", "--window-size=1200,1700"))
-                .contains(
-                        "Healthy: every key is served", "● up", "reads/s", "RingKV: healthy")
+                .contains("Healthy: every key is served", "● up", "reads/s", "RingKV: healthy")
                 .contains("&lt;img/src=x/onerror=document.title=1&gt;")
                 .doesNotContain("<img");
         assertThat(Tool.kv(cluster.dir(), server, "", "rebalance", "pause").exitCode())

@@ -148,7 +148,10 @@ class FailoverTest {
     void dataIsServedWithoutACoordinatorWhichReturnsWithTheSameState() throws IOException {
         // Primaries that an earlier test displaced return to their preferred nodes in batches, each
         // in a new term.
-        Await.until("every primary to be at home", Duration.ofSeconds(60), this::allPrimariesArePreferred);
+        Await.until(
+                "every primary to be at home",
+                Duration.ofSeconds(60),
+                this::allPrimariesArePreferred);
         Reply before = cluster.status();
         List<String> terms = terms();
         cluster.coordinator().kill9();

@@ -120,7 +120,9 @@ class FollowTest {
                 Matcher gap = GAP.matcher(line);
                 if (gap.matches()) {
                     SlotSet slots = SlotSet.parse(gap.group(1));
-                    replayOutput.keySet().removeIf(key -> slots.contains(Slots.of(key.getBytes(UTF_8))));
+                    replayOutput
+                            .keySet()
+                            .removeIf(key -> slots.contains(Slots.of(key.getBytes(UTF_8))));
                     return;
                 }
                 Matcher event = EVENT.matcher(line);
@@ -203,7 +205,8 @@ class FollowTest {
                 following.close();
                 assertThat(following.ended()).isCompleted();
                 assertThat(Files.readString(dir.resolve("errors"))).contains("resuming at another");
-                System.out.println(written + " writes, and " + storedKeys.size() + " keys in the end");
+                System.out.println(
+                        written + " writes, and " + storedKeys.size() + " keys in the end");
                 subscriber.destroyForcibly().waitFor();
             }
         }

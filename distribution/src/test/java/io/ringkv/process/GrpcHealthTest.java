@@ -32,7 +32,8 @@ class GrpcHealthTest {
     }
 
     @Test
-    void the_health_status_tracks_the_cluster_and_old_tools_can_list_the_service() throws IOException {
+    void the_health_status_tracks_the_cluster_and_old_tools_can_list_the_service()
+            throws IOException {
         try (RealCluster cluster = RealCluster.embedded(1)) {
             int port = Tool.freePort();
             GrpcCommand command = new GrpcCommand();

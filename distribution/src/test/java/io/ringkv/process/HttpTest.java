@@ -109,8 +109,8 @@ class HttpTest {
         send(contacted, "PUT", "/v1/keys/p2", "v");
         Set<String> pages = new LinkedHashSet<>();
         for (String cursor = "a"; !cursor.equals("null"); ) {
-            String[] page =
-                    get(contacted, "/v1/keys?prefix=p;&limit=1&cursor=" + cursor).split(",\"next\":");
+            String[] page = get(contacted, "/v1/keys?prefix=p;&limit=1&cursor=" + cursor)
+                    .split(",\"next\":");
             assertThat(pages.add(page[0])).as("a new page after %s", cursor).isTrue();
             cursor = page[1].replaceAll("[\"}]", "");
         }

@@ -101,7 +101,8 @@ class InputBoundTest {
                 }
                 try (RespWire refused = new RespWire(redisPort);
                         RespWire ended = new RespWire(port)) {
-                    assertThat(refused.readToEnd()).isEqualTo("-ERR max number of clients reached\r\n");
+                    assertThat(refused.readToEnd())
+                            .isEqualTo("-ERR max number of clients reached\r\n");
                     // The codec replies to PING without a request, so the error comes only when the
                     // connection is closed.
                     assertThat(ended.call("PING")).isEqualTo("+PONG\r\n");

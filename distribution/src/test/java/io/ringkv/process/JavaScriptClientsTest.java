@@ -117,7 +117,8 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
         Path out = cluster.dir().resolve("sessions.out");
         List<String> command =
                 new ArrayList<>(List.of("node", HOME.resolve("sessions.js").toString()));
-        cluster.nodes().forEach(each -> command.add(Integer.toString(each.port() + CLUSTER_PORT_OFFSET)));
+        cluster.nodes()
+                .forEach(each -> command.add(Integer.toString(each.port() + CLUSTER_PORT_OFFSET)));
         Process application = Tool.builder(cluster.dir(), command)
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile())
@@ -143,8 +144,10 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     }
 
     private static List<String> sessions() throws IOException {
-        RealServer running =
-                cluster.nodes().stream().filter(RealServer::isRunning).findFirst().orElseThrow();
+        RealServer running = cluster.nodes().stream()
+                .filter(RealServer::isRunning)
+                .findFirst()
+                .orElseThrow();
         try (RespWire wire = new RespWire(running.port())) {
             return wire.call("KEYS", "sess:*")
                     .lines()

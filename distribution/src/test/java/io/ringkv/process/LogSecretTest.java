@@ -57,7 +57,8 @@ class LogSecretTest {
     }
 
     /** Whether the log port responds to the start of an unencrypted gRPC connection. */
-    private static boolean acceptsPlaintext(RealCluster cluster, RealServer coordinator) throws IOException {
+    private static boolean acceptsPlaintext(RealCluster cluster, RealServer coordinator)
+            throws IOException {
         int logPort = cluster.logPortOf(coordinator);
         try (Wire wire = Wire.open(logPort, Duration.ofSeconds(5))) {
             return !wire.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").readToEnd().isEmpty();

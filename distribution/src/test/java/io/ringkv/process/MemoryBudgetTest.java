@@ -1,12 +1,11 @@
 package io.ringkv.process;
 
-import io.ringkv.redis.command.Flag;
-
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.RedisCommands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -111,11 +110,13 @@ class MemoryBudgetTest {
         commands.sort(Comparator.comparing(command -> command.has(Flag.WRITE)));
         fill(KEYS.subList(0, LARGE_KEYS), LARGE);
         for (Command command : commands) {
-            for (Command form : command.subcommands().isEmpty() ? List.of(command) : command.subcommands()) {
+            for (Command form :
+                    command.subcommands().isEmpty() ? List.of(command) : command.subcommands()) {
                 List<String> name = List.of(form.title().split(" "));
                 if (form.arity() != name.size()) {
                     int least = Math.abs(form.arity()) - name.size();
-                    List<String> arguments = new ArrayList<>(List.of("k0", "1").subList(0, Math.max(0, least - 1)));
+                    List<String> arguments =
+                            new ArrayList<>(List.of("k0", "1").subList(0, Math.max(0, least - 1)));
                     arguments.add(LARGE);
                     sendFromAll(name + " with a large argument", command(name, arguments));
                 }
@@ -145,7 +146,9 @@ class MemoryBudgetTest {
     void lists_transactions_and_scripts_with_long_replies() throws Exception {
         fill(KEYS.subList(0, LARGE_KEYS), LARGE);
         fill(KEYS.subList(0, 2_000).stream().map(key -> key + "y".repeat(1_000)).toList(), "v");
-        sendFromAll("MGET of one slot", RespWire.command(List.of("MGET", "k0", "k0", "k0", "k0", "k0", "k0", "k0", "k0")));
+        sendFromAll(
+                "MGET of one slot",
+                RespWire.command(List.of("MGET", "k0", "k0", "k0", "k0", "k0", "k0", "k0", "k0")));
         sendFromAll("typed MGET", "MGET k0 k1 k2 k3\n");
         sendFromAll("KEYS", RespWire.command(List.of("KEYS", "*")));
         sendFromAll("SCAN", "SCAN --values --limit=1000\n");
@@ -153,7 +156,8 @@ class MemoryBudgetTest {
         String get = RespWire.command(List.of("GET", "k0"));
         String multi = RespWire.command(List.of("MULTI"));
         sendFromAll("EXEC", multi + get.repeat(4) + RespWire.command(List.of("EXEC")));
-        sendFromAll("MULTI", multi + RespWire.command(List.of("SET", "k0", LARGE)).repeat(3));
+        sendFromAll(
+                "MULTI", multi + RespWire.command(List.of("SET", "k0", LARGE)).repeat(3));
         String writes = "for i = 1, 1000 do redis.call('setrange', KEYS[1] .. i, 1000000, 'x') end";
         sendFromAll("EVAL that writes", RespWire.command(List.of("EVAL", writes, "1", "{k}")));
         String script =

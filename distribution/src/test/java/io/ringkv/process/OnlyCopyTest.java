@@ -77,7 +77,8 @@ class OnlyCopyTest {
             Files.write(log, Arrays.copyOf(bytes, bytes.length - 300));
             node.start();
             node.awaitExit(TIMEOUT);
-            assertThat(node.logText()).contains("lost the end of its log", "remove its file SYNCED");
+            assertThat(node.logText())
+                    .contains("lost the end of its log", "remove its file SYNCED");
             Files.delete(files.store().resolve("SYNCED"));
             node.start();
             single.awaitHealthy();

@@ -1,8 +1,5 @@
 package io.ringkv.process;
 
-
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.RedisCommands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -12,6 +9,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Command;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,8 +78,10 @@ class PermissionsTest {
                 "SET_USER nothing on nopass ~*")) {
             Await.until(line, Tool.TIMEOUT, () -> admin.call(line).isOk());
         }
-        commands =
-                RedisCommands.TABLE.commands().stream().map(Command::name).filter(name -> !name.equals("quit")).toList();
+        commands = RedisCommands.TABLE.commands().stream()
+                .map(Command::name)
+                .filter(name -> !name.equals("quit"))
+                .toList();
         assertThat(admin.call("AUTH admin x").isOk()).isTrue();
         assertThat(admin.call("SET_USER default off").isOk()).isTrue();
     }
@@ -129,7 +130,10 @@ class PermissionsTest {
                 StringBuilder typed = new StringBuilder(login + "\n");
                 for (String arguments : ARGUMENTS) {
                     String call = "CALL " + command + " " + arguments + "\n";
-                    typed.append(call).append(call.replace("CALL", "CALL --resp=2")).append("BATCH --count=1\n").append(call);
+                    typed.append(call)
+                            .append(call.replace("CALL", "CALL --resp=2"))
+                            .append("BATCH --count=1\n")
+                            .append(call);
                 }
                 check.of("CALL " + command, replies(PORT, typed.toString()));
                 for (String arguments : ARGUMENTS) {
@@ -218,7 +222,8 @@ class PermissionsTest {
     }
 
     @Test
-    void an_empty_node_without_a_coordinator_serves_no_client(@TempDir Path dir) throws IOException {
+    void an_empty_node_without_a_coordinator_serves_no_client(@TempDir Path dir)
+            throws IOException {
         int port = Tool.freePort();
         RealServer empty = new RealServer(
                         "n9",

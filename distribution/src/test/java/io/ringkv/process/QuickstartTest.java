@@ -55,7 +55,8 @@ class QuickstartTest extends QuickstartTestBase {
     }
 
     @Test
-    void twoConcurrentStartsCreateOneClusterWhichIsFoundWithoutItsProcessFiles() throws IOException {
+    void twoConcurrentStartsCreateOneClusterWhichIsFoundWithoutItsProcessFiles()
+            throws IOException {
         String port = Integer.toString(Tool.freePort());
         String[] start = {"start", "--nodes", "1", "--base-port", port};
         CompletableFuture<Tool.Result> other =

@@ -96,8 +96,8 @@ public final class RealCluster implements AutoCloseable {
         for (int i = 1; i <= nodeCount; i++) {
             nodes.add(nextNode());
         }
-        all().forEach(server ->
-                server.withSocketFactory(options.sockets()).embedded(machines.embeds(server.name())));
+        all().forEach(server -> server.withSocketFactory(options.sockets())
+                .embedded(machines.embeds(server.name())));
     }
 
     /** Returns a new node with a name that has not been used before. */
@@ -314,8 +314,10 @@ public final class RealCluster implements AutoCloseable {
     }
 
     public Reply status() throws IOException {
-        return status(
-                coordinators.stream().filter(RealServer::isRunning).findFirst().orElse(coordinator()));
+        return status(coordinators.stream()
+                .filter(RealServer::isRunning)
+                .findFirst()
+                .orElse(coordinator()));
     }
 
     static Reply status(RealServer target) throws IOException {

@@ -147,7 +147,8 @@ public final class RealServer {
 
     /** Stops the running servers as fast as possible. */
     static void abort(List<RealServer> servers) {
-        List<RealServer> running = servers.stream().filter(RealServer::isRunning).toList();
+        List<RealServer> running =
+                servers.stream().filter(RealServer::isRunning).toList();
         for (RealServer server : running) {
             if (server.process instanceof EmbeddedServer) {
                 server.process.destroy();

@@ -1,10 +1,10 @@
 package io.ringkv.process;
 
-import java.util.concurrent.CompletableFuture;
-import java.io.IOException;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
@@ -22,7 +22,8 @@ final class RedisCounter implements AutoCloseable {
 
     RedisCounter(List<RealServer> nodes) {
         this.nodes = nodes;
-        this.running = CompletableFuture.runAsync(this::run, task -> new Thread(task, "redis-counter").start());
+        this.running = CompletableFuture.runAsync(
+                this::run, task -> new Thread(task, "redis-counter").start());
     }
 
     private void run() {
@@ -43,7 +44,9 @@ final class RedisCounter implements AutoCloseable {
         String reply = wire.call("INCR", "counter:" + key);
         if (reply.startsWith(":")) {
             long sum = Long.parseLong(reply.substring(1).strip());
-            assertThat(sum).as("counter %d", key).isBetween(lastSum[key] + 1, lastSum[key] + unknownSince[key]);
+            assertThat(sum)
+                    .as("counter %d", key)
+                    .isBetween(lastSum[key] + 1, lastSum[key] + unknownSince[key]);
             lastSum[key] = sum;
             unknownSince[key] = 0;
             acknowledged.incrementAndGet();
@@ -54,7 +57,10 @@ final class RedisCounter implements AutoCloseable {
 
     void awaitMore(int count) {
         int target = acknowledged.get() + count;
-        Await.until("more increments", Tool.TIMEOUT, () -> acknowledged.get() >= target || running.isDone());
+        Await.until(
+                "more increments",
+                Tool.TIMEOUT,
+                () -> acknowledged.get() >= target || running.isDone());
     }
 
     /** Stops the client, and fails if it has seen a wrong sum or an unexpected error. */

@@ -1,7 +1,5 @@
 package io.ringkv.process;
 
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterAll;
@@ -9,6 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -56,7 +55,8 @@ class RespInProcessTest {
 
     @ParameterizedTest
     @CsvSource({"MULTI, 2", "MULTI, 3", "SCRIPT, 2", "SCRIPT, 3"})
-    void commands_get_the_same_replies_in_a_transaction_and_from_a_script(RespTable.Mode mode, int version) throws IOException {
+    void commands_get_the_same_replies_in_a_transaction_and_from_a_script(
+            RespTable.Mode mode, int version) throws IOException {
         RespTable.check(PORT, "commands", version, mode);
     }
 

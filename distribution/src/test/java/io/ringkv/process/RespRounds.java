@@ -105,7 +105,8 @@ final class RespRounds implements AutoCloseable {
         assertThat(failure).isNull();
         try (RespWire wire = new RespWire(port)) {
             for (String id : done) {
-                assertThat(wire.call("GET", id)).isEqualTo("$" + id.length() + "\r\n" + id + "\r\n");
+                assertThat(wire.call("GET", id))
+                        .isEqualTo("$" + id.length() + "\r\n" + id + "\r\n");
             }
         }
     }

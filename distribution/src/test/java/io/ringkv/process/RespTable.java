@@ -1,7 +1,5 @@
 package io.ringkv.process;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.assertj.core.api.SoftAssertions;
 
 import java.io.IOException;
@@ -103,7 +101,9 @@ final class RespTable {
                         .as(row.line())
                         .isEqualTo(expected);
             }
-            all.assertThat(wrapped.count()).as("rows in this mode").isGreaterThan(mode == Mode.PLAIN ? 0 : rows.size() / 2);
+            all.assertThat(wrapped.count())
+                    .as("rows in this mode")
+                    .isGreaterThan(mode == Mode.PLAIN ? 0 : rows.size() / 2);
         }
         all.assertAll();
     }

@@ -38,7 +38,8 @@ class StoreDamageTest extends StoreDamageTestBase {
     }
 
     @Test
-    void twoDamagedReplicasOfThreeWaitForAnOperatorAndThenContinueWithTheThird() throws IOException {
+    void twoDamagedReplicasOfThreeWaitForAnOperatorAndThenContinueWithTheThird()
+            throws IOException {
         write();
         List<RealServer> damaged = cluster.nodes().subList(0, 2);
         for (RealServer node : cluster.nodes()) {

@@ -61,8 +61,8 @@ final class Terminal implements AutoCloseable {
 
     /** Waits until the text appears after the previous match. */
     Terminal sees(String text) throws IOException {
-        boolean found =
-                Await.holdsWithin(Duration.ofSeconds(20), () -> screen().indexOf(text, searchFrom) >= 0);
+        boolean found = Await.holdsWithin(
+                Duration.ofSeconds(20), () -> screen().indexOf(text, searchFrom) >= 0);
         assertThat(found).as("%s on the screen: %s", text, screen()).isTrue();
         searchFrom = screen().indexOf(text, searchFrom) + text.length();
         return this;

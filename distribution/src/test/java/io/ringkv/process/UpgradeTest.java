@@ -1,6 +1,5 @@
 package io.ringkv.process;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Reply;
@@ -66,7 +65,8 @@ class UpgradeTest {
             throws IOException {
         Machines machines = new Machines(Release.V0_2_0);
         try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines);
-                Writers writers = new Writers(cluster.nodes(), 4, 400); RedisCounter counter = new RedisCounter(cluster.nodes())) {
+                Writers writers = new Writers(cluster.nodes(), 4, 400);
+                RedisCounter counter = new RedisCounter(cluster.nodes())) {
             writers.awaitMore(500);
             for (RealServer server : cluster.all()) {
                 assertThat(version(server)).isEqualTo(Release.V0_2_0.version());
@@ -74,7 +74,8 @@ class UpgradeTest {
                 cluster.awaitHealthy();
                 assertThat(version(server)).isNotEqualTo(Release.V0_2_0.version());
                 if (server == cluster.nodes().get(0)) {
-                    // Two thirds of the keys still have a primary that cannot execute a forwarded command.
+                    // Two thirds of the keys still have a primary that cannot execute a forwarded
+                    // command.
                     RespTable.check(server.port(), "commands", 2);
                 }
                 counter.awaitMore(100);

@@ -42,8 +42,8 @@ class WindowsLauncherTest {
                         "[ \"$*\" != -version ] || exit 0",
                         "path=$(printf %s \"$CLASSPATH\" | tr '\\\\' / | cut -c 3-)",
                         "java='" + System.getProperty("java.home") + "/bin/java'",
-                        "{ CLASSPATH=$path \"$java\" \"$@\" 2>&1; echo \"exit $?\"; } >'" + outputFile
-                                + ".part'",
+                        "{ CLASSPATH=$path \"$java\" \"$@\" 2>&1; echo \"exit $?\"; } >'"
+                                + outputFile + ".part'",
                         "mv '" + outputFile + ".part' '" + outputFile + "'",
                         ""));
         assertThat(java.toFile().setExecutable(true)).isTrue();
@@ -51,7 +51,8 @@ class WindowsLauncherTest {
         // down exits silently.
         Files.createDirectory(dir.resolve(".wine"));
         Tool.runOrFail(dir, "wineserver", "-p");
-        Tool.runOrFail(dir, "env", "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml=", "wineboot");
+        Tool.runOrFail(
+                dir, "env", "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml=", "wineboot");
     }
 
     @AfterAll

@@ -106,7 +106,9 @@ class WireTest extends SharedClusterTestBase {
                 "PUT /k HTTP/1.1\r\nContent-Length: 12\r\n\r\nPUT evil 1\r\n",
                 "\r\nDELETE /others HTTP/1.0\r\n\r\n")) {
             try (Wire wire = node.wire()) {
-                assertThat(wire.send(first).readToEnd()).startsWith("HTTP/1.1 400 ").contains("kv");
+                assertThat(wire.send(first).readToEnd())
+                        .startsWith("HTTP/1.1 400 ")
+                        .contains("kv");
             }
         }
         try (Wire wire = node.wire()) {
@@ -132,7 +134,8 @@ class WireTest extends SharedClusterTestBase {
             assertThat(wire.call("PING").status()).isEqualTo(Status.PONG);
         }
         try (Wire wire = node.wire()) {
-            assertThat(wire.send("PUT --length=99999999999 big\n").readToEnd()).startsWith("ERR FATAL");
+            assertThat(wire.send("PUT --length=99999999999 big\n").readToEnd())
+                    .startsWith("ERR FATAL");
         }
         try (Wire wire = node.wire()) {
             wire.send("PUT --length=-1 big\n");

@@ -1,16 +1,16 @@
 package io.ringkv.process;
 
-
-import java.util.ArrayList;
-import io.ringkv.redis.command.Flag;
-import java.io.IOException;
-import java.util.List;
-import io.ringkv.redis.session.SessionHandler;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.session.SessionHandler;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Sends the commands of a reply table inside {@code MULTI} or from a script, and unwraps their replies. A command that Redis does
@@ -48,8 +48,12 @@ final class WrappedCommands {
             return wire.call(row);
         }
         List<String> words = withSwappedDatabases(row);
-        Command command = RedisCommands.TABLE.find(words.stream().map(word -> word.getBytes(StandardCharsets.ISO_8859_1)).toList());
-        if (inTransaction || command != null && command.has(Flag.STATEFUL) || watching && mode == RespTable.Mode.MULTI) {
+        Command command = RedisCommands.TABLE.find(words.stream()
+                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
+                .toList());
+        if (inTransaction
+                || command != null && command.has(Flag.STATEFUL)
+                || watching && mode == RespTable.Mode.MULTI) {
             return plain(command == null ? "" : command.name(), words);
         }
         return mode == RespTable.Mode.MULTI ? inMulti(words) : fromScript(command, words, expected);
@@ -67,9 +71,12 @@ final class WrappedCommands {
 
     private String plain(String name, List<String> words) throws IOException {
         String reply = wire.call(words);
-        boolean ends = List.of("exec", "discard", "reset").contains(name) && (inTransaction || !reply.startsWith("-"));
+        boolean ends = List.of("exec", "discard", "reset").contains(name)
+                && (inTransaction || !reply.startsWith("-"));
         inTransaction = !ends && (inTransaction || name.equals("multi") && reply.startsWith("+"));
-        watching = !ends && !name.equals("unwatch") && (watching || name.equals("watch") && reply.startsWith("+"));
+        watching = !ends
+                && !name.equals("unwatch")
+                && (watching || name.equals("watch") && reply.startsWith("+"));
         if (reply.equals("+RESET\r\n")) {
             selectDatabase();
         }
@@ -89,13 +96,18 @@ final class WrappedCommands {
         return executed.substring("*1\r\n".length());
     }
 
-    private String fromScript(Command command, List<String> words, String expected) throws IOException {
-        // In RESP3 a nil ends a Lua table, so the script uses RESP3 only for the types that need it.
+    private String fromScript(Command command, List<String> words, String expected)
+            throws IOException {
+        // In RESP3 a nil ends a Lua table, so the script uses RESP3 only for the types that need
+        // it.
         int inScript = version == 3 && expected.matches("(?s)[%~=].*") ? 3 : 2;
-        List<String> eval = new ArrayList<>(List.of("EVAL", "redis.setresp(" + inScript + ") return redis.pcall(unpack(ARGV))", "0"));
+        List<String> eval = new ArrayList<>(List.of(
+                "EVAL", "redis.setresp(" + inScript + ") return redis.pcall(unpack(ARGV))", "0"));
         eval.addAll(words);
         String reply = wire.call(eval);
-        if (command == null || !command.accepts(words.size()) || command.handler() instanceof SessionHandler) {
+        if (command == null
+                || !command.accepts(words.size())
+                || command.handler() instanceof SessionHandler) {
             assertThat(reply).as("%s", words).matches("-ERR .*script.*\r\n");
             return wire.call(words);
         }

@@ -163,8 +163,8 @@ public final class Writers implements AutoCloseable {
         if (known.version.isNone() && reply.status() == Status.NOT_FOUND) {
             return;
         }
-        String description = key + " acknowledged " + known.version + " = " + known.value + ", read "
-                + reply.line() + " " + reply.text();
+        String description = key + " acknowledged " + known.version + " = " + known.value
+                + ", read " + reply.line() + " " + reply.text();
         assertThat(reply.status()).as(description).isEqualTo(Status.VALUE);
         Version version = Version.parse(String.valueOf(reply.field("v")));
         String value = new String(reply.block(), StandardCharsets.UTF_8);

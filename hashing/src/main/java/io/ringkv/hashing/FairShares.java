@@ -22,8 +22,8 @@ final class FairShares {
         }
         primaries = divide(Slots.COUNT, weights, nodeCeilings(weights.length));
         replicas = new double[weights.length];
-        double[] perZone =
-                divide((double) replicaCount * Slots.COUNT, zoneWeights, ceilings(zones, replicaCount));
+        double[] perZone = divide(
+                (double) replicaCount * Slots.COUNT, zoneWeights, ceilings(zones, replicaCount));
         for (int zone = 0; zone < perZone.length; zone++) {
             divideInZone(zones.membersOf(zone), perZone[zone], weights);
         }
@@ -57,7 +57,9 @@ final class FairShares {
             bySize[zone] = (double) size * Slots.COUNT;
             byQuota[zone] = (double) Math.min(zones.quota(), size) * Slots.COUNT;
         }
-        return Arrays.stream(byQuota).sum() < (double) replicaCount * Slots.COUNT ? bySize : byQuota;
+        return Arrays.stream(byQuota).sum() < (double) replicaCount * Slots.COUNT
+                ? bySize
+                : byQuota;
     }
 
     /**

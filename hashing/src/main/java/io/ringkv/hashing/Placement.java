@@ -16,7 +16,8 @@ public final class Placement {
     private final RingSettings settings;
     private final List<List<String>> replicaSets;
 
-    private Placement(List<RingMember> members, RingSettings settings, List<List<String>> replicaSets) {
+    private Placement(
+            List<RingMember> members, RingSettings settings, List<List<String>> replicaSets) {
         this.members = members;
         this.settings = settings;
         this.replicaSets = replicaSets;

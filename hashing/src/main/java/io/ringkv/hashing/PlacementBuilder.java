@@ -98,11 +98,14 @@ final class PlacementBuilder {
                     return member;
                 }
                 firstWithinQuota = firstWithinQuota < 0 && withinQuota ? member : firstWithinQuota;
-                firstWithCapacity = firstWithCapacity < 0 && hasCapacity ? member : firstWithCapacity;
+                firstWithCapacity =
+                        firstWithCapacity < 0 && hasCapacity ? member : firstWithCapacity;
                 any = any < 0 ? member : any;
             }
         }
-        return firstWithinQuota >= 0 ? firstWithinQuota : firstWithCapacity >= 0 ? firstWithCapacity : any;
+        return firstWithinQuota >= 0
+                ? firstWithinQuota
+                : firstWithCapacity >= 0 ? firstWithCapacity : any;
     }
 
     private static int bound(double share, double loadBound) {

@@ -58,8 +58,8 @@ class RingTest {
                 assertThat(Long.compareUnsigned(before, after)).isNegative();
             }
             assertThat(walk)
-                    .allSatisfy(visited ->
-                            assertThat(visited.token()).isEqualTo(Ring.token(visited.node(), visited.index())));
+                    .allSatisfy(visited -> assertThat(visited.token())
+                            .isEqualTo(Ring.token(visited.node(), visited.index())));
         }
     }
 

@@ -18,7 +18,8 @@ final class BasicLogin {
     private BasicLogin() {}
 
     /** Executes a request as the HTTP request's user. The reply is an error if that user lacks the permission. */
-    static CompletableFuture<Reply> executeAsUser(ActorLoop loop, Request request, HttpCall httpRequest) {
+    static CompletableFuture<Reply> executeAsUser(
+            ActorLoop loop, Request request, HttpCall httpRequest) {
         try {
             return loop.submit(request, visitor(httpRequest));
         } catch (IllegalArgumentException invalid) {

@@ -94,7 +94,8 @@ public final class ClusterEndpoint implements Endpoint {
 
     static Reply timeoutReply() {
         return Reply.error(
-                ErrorCode.STARTING, "this process does not answer within " + TIMEOUT_SECONDS + " s");
+                ErrorCode.STARTING,
+                "this process does not answer within " + TIMEOUT_SECONDS + " s");
     }
 
     /** Converts a reply to JSON: its fields, and its items as an array with the given name. */

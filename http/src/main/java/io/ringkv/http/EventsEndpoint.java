@@ -57,7 +57,9 @@ public final class EventsEndpoint implements Endpoint {
         // as the slow log.
         return BasicLogin.executeAsUser(loop, Request.of(Verb.SLOWLOG), httpRequest)
                 .completeOnTimeout(
-                        ClusterEndpoint.timeoutReply(), ClusterEndpoint.TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        ClusterEndpoint.timeoutReply(),
+                        ClusterEndpoint.TIMEOUT_SECONDS,
+                        TimeUnit.SECONDS)
                 .thenApplyAsync(reply -> reply.isError() ? Problem.of(reply) : list());
     }
 

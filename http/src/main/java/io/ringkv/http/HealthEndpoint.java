@@ -28,7 +28,8 @@ public final class HealthEndpoint implements Endpoint {
      * @param readinessProbe the request that probes readiness
      * @param notReadyReason returns why the process is not ready, given the probe's reply; empty if it is ready
      */
-    public HealthEndpoint(ActorLoop loop, Request readinessProbe, Function<Reply, String> notReadyReason) {
+    public HealthEndpoint(
+            ActorLoop loop, Request readinessProbe, Function<Reply, String> notReadyReason) {
         this.loop = loop;
         this.readinessProbe = readinessProbe;
         this.notReadyReason = notReadyReason;
@@ -56,14 +57,13 @@ public final class HealthEndpoint implements Endpoint {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(loop.turnAgeNanos());
         return seconds <= STALL_SECONDS_MAX
                 ? HttpReply.text(200, "live")
-                : HttpReply.text(
-                        503,
-                        "the event loop has been stalled for " + seconds + " s");
+                : HttpReply.text(503, "the event loop has been stalled for " + seconds + " s");
     }
 
     private CompletionStage<HttpReply> ready() {
         if (stopping) {
-            return CompletableFuture.completedStage(HttpReply.text(503, "this process is stopping"));
+            return CompletableFuture.completedStage(
+                    HttpReply.text(503, "this process is stopping"));
         }
         return loop.submit(readinessProbe)
                 .thenApply(notReadyReason)

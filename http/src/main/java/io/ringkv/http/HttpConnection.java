@@ -86,7 +86,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void restartTimeout(ChannelHandlerContext context) {
         cancelTimeout();
-        timeout = context.executor().schedule(() -> close(context), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        timeout = context.executor()
+                .schedule(() -> close(context), TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private void cancelTimeout() {
@@ -125,7 +126,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             port.busy(context.channel());
             restartTimeout(context);
             if (request.decoderResult().isFailure()) {
-                reply(context, request, completed(malformed(request.decoderResult().cause())), false);
+                reply(
+                        context,
+                        request,
+                        completed(malformed(request.decoderResult().cause())),
+                        false);
                 return;
             }
             boolean expectsContinue = HttpUtil.is100ContinueExpected(request);
@@ -164,7 +169,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         reply(context, request, completed(RequestBody.tooLong(port.bodyBytesMax())), false);
     }
 
-    private CompletionStage<HttpReply> dispatch(ChannelHandlerContext context, HttpRequest request) {
+    private CompletionStage<HttpReply> dispatch(
+            ChannelHandlerContext context, HttpRequest request) {
         HttpReply refusal = body.refusal();
         if (refusal != null) {
             return completed(refusal);

@@ -186,7 +186,10 @@ public final class HttpPort implements AutoCloseable {
     private CompletionStage<Metrics> readMetrics() {
         return CompletableFuture.completedStage(new Metrics()
                 .gauge("http_connections", "Open connections to this HTTP port.", connections)
-                .gauge("http_connections_limit", "The maximum number of HTTP connections.", CONNECTIONS_MAX));
+                .gauge(
+                        "http_connections_limit",
+                        "The maximum number of HTTP connections.",
+                        CONNECTIONS_MAX));
     }
 
     /** Makes the readiness probe fail, because this process is stopping. */

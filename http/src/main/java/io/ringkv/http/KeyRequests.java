@@ -31,7 +31,9 @@ final class KeyRequests {
     private KeyRequests() {}
 
     static boolean isKeyPath(String path) {
-        return path.equals(LIST) || path.startsWith(KEY_PREFIX) || path.startsWith(BASE64_KEY_PREFIX);
+        return path.equals(LIST)
+                || path.startsWith(KEY_PREFIX)
+                || path.startsWith(BASE64_KEY_PREFIX);
     }
 
     static Request of(HttpCall httpRequest) {

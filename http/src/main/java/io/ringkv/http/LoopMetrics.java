@@ -1,9 +1,8 @@
 package io.ringkv.http;
 
-
 import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.stats.LoopStats;
 import io.ringkv.transport.process.Version;
+import io.ringkv.transport.stats.LoopStats;
 
 import java.util.concurrent.CompletionStage;
 

@@ -1,6 +1,5 @@
 package io.ringkv.http;
 
-
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.stats.LoopStats;
 
@@ -33,10 +32,7 @@ public final class RequestMetrics implements MetricSource {
             durations.with(command.buckets(), command.nanos() / NANOS, COMMAND, command.name());
         }
         return new Metrics()
-                .counter(
-                        "requests",
-                        "Client requests for keys, by command and outcome.",
-                        requests)
+                .counter("requests", "Client requests for keys, by command and outcome.", requests)
                 .durations(
                         "request_duration_seconds",
                         "Time from reading a key request to its reply.",

@@ -171,8 +171,7 @@ class FollowEndpointTest {
             long most = 0;
             while (most < 10 * VALUE_BYTES) {
                 push(Push.of("END").withText("x".repeat(VALUE_BYTES)));
-                loop.execute(
-                        actor -> unsent.add(feed.network.unsentBytes(feed.connection)));
+                loop.execute(actor -> unsent.add(feed.network.unsentBytes(feed.connection)));
                 most = unsent.take();
             }
             loop.execute(actor -> feed.network.close(feed.connection));

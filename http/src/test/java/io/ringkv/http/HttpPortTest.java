@@ -365,7 +365,8 @@ class HttpPortTest {
     }
 
     @Test
-    void a_request_over_the_body_budget_is_rejected_after_the_earlier_responses() throws IOException {
+    void a_request_over_the_body_budget_is_rejected_after_the_earlier_responses()
+            throws IOException {
         List<Socket> slow = new ArrayList<>();
         byte[] most = new byte[VALUE_BYTES_MAX - 1];
         String head = "PUT /v1/keys/slow HTTP/1.1\r\nHost: n\r\nContent-Length: " + VALUE_BYTES_MAX

@@ -67,7 +67,8 @@ public record Line(
     private static String oneLine(String text) {
         String cut = text;
         if (text.length() > TEXT_CHARS_MAX) {
-            boolean splitsSurrogatePair = Character.isHighSurrogate(text.charAt(TEXT_CHARS_MAX - 1));
+            boolean splitsSurrogatePair =
+                    Character.isHighSurrogate(text.charAt(TEXT_CHARS_MAX - 1));
             cut = text.substring(0, splitsSurrogatePair ? TEXT_CHARS_MAX - 1 : TEXT_CHARS_MAX);
         }
         for (int i = 0; i < cut.length(); i++) {

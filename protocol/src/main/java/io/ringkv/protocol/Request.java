@@ -1,7 +1,5 @@
 package io.ringkv.protocol;
 
-import java.util.Objects;
-import java.util.Locale;
 import io.ringkv.hashing.Slots;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 
 /**
  * One request, as decoded or to be sent. Immutable: the returned arrays are not defensive copies, and callers must not
@@ -57,7 +57,8 @@ public final class Request implements Inbound {
 
     /** Returns a {@link Verb#CALL} request without options. */
     public static Request call(Invocation invocation) {
-        return new Request(null, Verb.CALL, Options.NONE, NO_ARGUMENTS, null, List.of(), invocation);
+        return new Request(
+                null, Verb.CALL, Options.NONE, NO_ARGUMENTS, null, List.of(), invocation);
     }
 
     /**
@@ -106,7 +107,9 @@ public final class Request implements Inbound {
         if (invocation != null) {
             return !invocation.keys().isEmpty();
         }
-        return verb.shape().keyed() ? arguments.length > 0 : !parts.isEmpty() && parts.get(0).hasKey();
+        return verb.shape().keyed()
+                ? arguments.length > 0
+                : !parts.isEmpty() && parts.get(0).hasKey();
     }
 
     /** Returns the key: the first argument of a verb with a key. The key of a batch is that of its first request. */
@@ -235,7 +238,13 @@ public final class Request implements Inbound {
 
     public Request withTag(@Nullable String newTag) {
         return new Request(
-                newTag == null ? null : Tags.check(newTag), verb, options, arguments, value, parts, invocation);
+                newTag == null ? null : Tags.check(newTag),
+                verb,
+                options,
+                arguments,
+                value,
+                parts,
+                invocation);
     }
 
     /** Returns this request, which has no options, with the options of another request; the verb must accept them. */
@@ -265,7 +274,7 @@ public final class Request implements Inbound {
                 && Arrays.deepEquals(arguments, that.arguments)
                 && Arrays.equals(value, that.value)
                 && parts.equals(that.parts)
-&& Objects.equals(invocation, that.invocation);
+                && Objects.equals(invocation, that.invocation);
     }
 
     @Override
@@ -298,7 +307,8 @@ public final class Request implements Inbound {
         StringBuilder text = new StringBuilder(tag == null ? "" : "@" + tag + " ");
         text.append(verb).append(options).append(invocation == null ? "" : " " + invocation);
         for (int i = 0; i < arguments.length; i++) {
-            text.append(' ').append(verb.secret() || verb == Verb.CALL && i > 0 ? "***" : argument(i));
+            text.append(' ')
+                    .append(verb.secret() || verb == Verb.CALL && i > 0 ? "***" : argument(i));
         }
         parts.forEach(part -> text.append(" (").append(part).append(')'));
         return text.append(value == null ? "" : " [" + value.length + " bytes]").toString();

@@ -1,7 +1,5 @@
 package io.ringkv.protocol;
 
-
-
 /**
  * The help text of a verb, for HELP on a connection and offline: its syntax, a summary, and one example with its reply.
  * Every syntax error quotes the syntax. A verb without help does not compile.
@@ -369,8 +367,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                                 + " may stay.",
                         "DELETE_ALL session:",
                         "OK deleted=2");
-            case STATS ->
-                help("STATS", "Returns this node's counters.", "STATS", "* reads 12\nOK");
+            case STATS -> help("STATS", "Returns this node's counters.", "STATS", "* reads 12\nOK");
             case REPAIR ->
                 help(
                         "REPAIR STATUS|START",

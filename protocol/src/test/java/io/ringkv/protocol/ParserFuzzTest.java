@@ -1,6 +1,5 @@
 package io.ringkv.protocol;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 

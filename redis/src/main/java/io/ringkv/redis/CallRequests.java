@@ -1,18 +1,18 @@
 package io.ringkv.redis;
 
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.Flag;
-import io.ringkv.protocol.codec.RespArray;
-
-import io.ringkv.redis.command.Args;
-import java.util.ArrayList;
-import io.ringkv.redis.wire.CommandReader;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
-import java.util.List;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.wire.CommandReader;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Looks up the Redis commands in {@code CALL} requests. On the wire such a command is typed words, or one block in RESP. */
 public final class CallRequests {
@@ -47,9 +47,12 @@ public final class CallRequests {
      */
     public static Request resolve(Request request, Limits limits) throws RespException {
         if (request.verb() == Verb.CALL) {
-            return request.invocation() == null ? resolve(request, words(request), limits) : request;
+            return request.invocation() == null
+                    ? resolve(request, words(request), limits)
+                    : request;
         }
-        if (request.parts().isEmpty() || request.parts().stream().noneMatch(part -> part.verb() == Verb.CALL)) {
+        if (request.parts().isEmpty()
+                || request.parts().stream().noneMatch(part -> part.verb() == Verb.CALL)) {
             return request;
         }
         List<Request> parts = new ArrayList<>();
@@ -58,8 +61,8 @@ public final class CallRequests {
         }
         Request batch = request.toBuilder().parts(parts).build();
         if (batch.keys().size() > 2 * Limits.OPERATION_KEYS_MAX) {
-            throw new RespException("ERR the commands of one operation name up to " + 2 * Limits.OPERATION_KEYS_MAX
-                    + " keys; nothing was applied. Split it");
+            throw new RespException("ERR the commands of one operation name up to "
+                    + 2 * Limits.OPERATION_KEYS_MAX + " keys; nothing was applied. Split it");
         }
         return batch;
     }
@@ -67,7 +70,8 @@ public final class CallRequests {
     static Request resolve(Request call, List<byte[]> words, Limits limits) throws RespException {
         Args args = RedisCommands.TABLE.parse(words);
         if (!args.command().isData()) {
-            throw new RespException("ERR " + args.command() + " is not a command on keys, so it cannot be part of a BATCH");
+            throw new RespException("ERR " + args.command()
+                    + " is not a command on keys, so it cannot be part of a BATCH");
         }
         requireValueLengths(words, limits);
         args.validateKeys(limits);
@@ -95,7 +99,9 @@ public final class CallRequests {
         }
         Command command = RedisCommands.TABLE.find(words);
         if (command != null && command.has(Flag.STATEFUL)) {
-            throw new IllegalArgumentException(command + " needs a connection of its own, so nothing was sent; use a Redis client, or netcat");
+            throw new IllegalArgumentException(
+                    command
+                            + " needs a connection of its own, so nothing was sent; use a Redis client, or netcat");
         }
         if (command != null && command.accepts(words.size())) {
             return Request.call(new Args(command, words));

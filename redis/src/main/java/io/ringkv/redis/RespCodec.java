@@ -1,22 +1,24 @@
 package io.ringkv.redis;
 
 import io.netty.buffer.ByteBuf;
-import io.ringkv.protocol.codec.ClientCodec;
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.wire.CommandReader;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
-import java.util.List;
-import io.ringkv.protocol.access.Login;
-import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.protocol.codec.ClientCodec;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.Session;
+import io.ringkv.redis.wire.CommandReader;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespProtocolException;
-import io.ringkv.redis.session.Session;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
-import io.ringkv.protocol.actor.WallClock;
+import java.util.List;
+import java.util.function.LongPredicate;
 
 /** The server's side of a connection that speaks RESP: parses commands for a {@link Session}, and writes their replies. */
 public final class RespCodec implements ClientCodec {
@@ -29,16 +31,27 @@ public final class RespCodec implements ClientCodec {
     private boolean closed;
 
     /** @param mayHold sets the memory that the connection holds, or returns false if the server cannot spare that much */
-    public RespCodec(ClientState client, Login login, Limits limits, LongPredicate mayHold, WallClock clock) {
+    public RespCodec(
+            ClientState client,
+            Login login,
+            Limits limits,
+            LongPredicate mayHold,
+            WallClock clock) {
         this.login = login;
         this.reader = new CommandReader(limits, bytes -> mayHold.test(bytes + sessionBytes()));
         this.session = new Session(
-                RedisCommands.TABLE, client, login, limits, bytes -> mayHold.test(bytes + reader.heldBytes()), clock);
+                RedisCommands.TABLE,
+                client,
+                login,
+                limits,
+                bytes -> mayHold.test(bytes + reader.heldBytes()),
+                clock);
     }
 
     /** Returns a codec for a program that translates commands itself, and leaves permissions and memory to the servers. */
     public static RespCodec forClient(Limits limits, WallClock clock) {
-        return new RespCodec(new ClientState(1, "", false), Login.ofServer(), limits, any -> true, clock);
+        return new RespCodec(
+                new ClientState(1, "", false), Login.ofServer(), limits, any -> true, clock);
     }
 
     private long sessionBytes() {
@@ -70,7 +83,8 @@ public final class RespCodec implements ClientCodec {
                     return null;
                 }
                 if (isNamed(words.get(0), POST) || isNamed(words.get(0), HOST)) {
-                    // A web page can make a browser send HTTP here, whose body would run as commands.
+                    // A web page can make a browser send HTTP here, whose body would run as
+                    // commands.
                     close();
                     return Refusal.raw(new byte[0], true);
                 }
@@ -124,7 +138,8 @@ public final class RespCodec implements ClientCodec {
     @Override
     public Refusal closeOutOfMemory() {
         close();
-        return session.closeWith("ERR too many incomplete requests and open transactions on this server; nothing was applied");
+        return session.closeWith(
+                "ERR too many incomplete requests and open transactions on this server; nothing was applied");
     }
 
     @Override

@@ -1,31 +1,32 @@
 package io.ringkv.redis;
 
-
-import io.ringkv.redis.command.Args;
-import java.util.ArrayDeque;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.ringkv.protocol.codec.ClientCodec;
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.command.Command;
-import java.util.Deque;
+import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
-import java.util.List;
-import io.ringkv.protocol.access.Login;
-import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.codec.RequestDecoder;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.session.Session;
-import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.protocol.codec.ClientCodec;
+import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.Session;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * The server's side of a connection that speaks the text protocol. It checks permissions, and runs typed Redis commands in a
@@ -67,13 +68,19 @@ public final class TextCodec implements ClientCodec {
     private @Nullable Request delayed;
 
     /** @param mayHold sets the memory that the connection holds, or returns false if the server cannot spare that much */
-    public TextCodec(ClientState client, Login login, Limits limits, LongPredicate mayHold, WallClock clock) {
+    public TextCodec(
+            ClientState client,
+            Login login,
+            Limits limits,
+            LongPredicate mayHold,
+            WallClock clock) {
         this.client = client;
         this.login = login;
         this.limits = limits;
         this.mayHold = mayHold;
         this.clock = clock;
-        this.decoder = new RequestDecoder(limits, bytes -> mayHold.test(bytes + sessionBytes()), RedisCommands::has);
+        this.decoder = new RequestDecoder(
+                limits, bytes -> mayHold.test(bytes + sessionBytes()), RedisCommands::has);
     }
 
     @Override
@@ -132,7 +139,9 @@ public final class TextCodec implements ClientCodec {
 
     private Inbound authorized(Request request) {
         Reply refusal = VerbPermissions.refusal(login, request);
-        return refusal == null ? login.withPermissions(request).in(client.database()) : refusal(request, refusal);
+        return refusal == null
+                ? login.withPermissions(request).in(client.database())
+                : refusal(request, refusal);
     }
 
     private static Refusal refusal(Request request, Reply error) {
@@ -144,15 +153,24 @@ public final class TextCodec implements ClientCodec {
         boolean raw = call.argumentCount() == 0 || call.has(Option.RESP);
         int database = call.has(Option.DB) ? call.database() : client.database();
         Command command = RedisCommands.TABLE.find(words);
-        if (raw && !inTransaction && command != null && command.isData() && command.accepts(words.size())
+        if (raw
+                && !inTransaction
+                && command != null
+                && command.isData()
+                && command.accepts(words.size())
                 && new Args(command, words).isInOneSlot(database)) {
-            // The primary's reply needs no translation, so the request keeps its tag and may overtake others.
+            // The primary's reply needs no translation, so the request keeps its tag and may
+            // overtake others.
             return authorized(CallRequests.resolve(call, words, limits));
         }
         CallRequests.requireValueLengths(words, limits);
-        transactions.checkCommand(command, inTransaction, inTransaction && database != client.database());
+        transactions.checkCommand(
+                command, inTransaction, inTransaction && database != client.database());
         current = new TypedCommand(call.tag(), Request.of(Verb.CALL).withOptionsOf(call), raw);
-        run(words, database, call.has(Option.RESP) ? call.longOption(Option.RESP, 2) == 3 : client.resp3());
+        run(
+                words,
+                database,
+                call.has(Option.RESP) ? call.longOption(Option.RESP, 2) == 3 : client.resp3());
         return null;
     }
 
@@ -160,7 +178,12 @@ public final class TextCodec implements ClientCodec {
     private void run(List<byte[]> words, int database, boolean resp3) {
         if (session == null) {
             session = new Session(
-                    RedisCommands.TABLE, client, login, limits, bytes -> mayHold.test(bytes + decoder.heldBytes()), clock);
+                    RedisCommands.TABLE,
+                    client,
+                    login,
+                    limits,
+                    bytes -> mayHold.test(bytes + decoder.heldBytes()),
+                    clock);
         }
         int selected = client.database();
         boolean selectedResp3 = client.resp3();
@@ -199,7 +222,8 @@ public final class TextCodec implements ClientCodec {
         }
         ByteBuf resp = Unpooled.buffer();
         if (session.write(reply, resp)) {
-            ReplyEncoder.encode(TextReplies.of(ByteBufUtil.getBytes(resp), owner.raw).withTag(owner.tag), out);
+            ReplyEncoder.encode(
+                    TextReplies.of(ByteBufUtil.getBytes(resp), owner.raw).withTag(owner.tag), out);
         }
     }
 

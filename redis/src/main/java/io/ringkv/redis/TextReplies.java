@@ -1,16 +1,15 @@
 package io.ringkv.redis;
 
-
-
-import java.util.ArrayList;
-import java.util.Arrays;
 import io.ringkv.protocol.ErrorCode;
-import java.util.stream.IntStream;
 import io.ringkv.protocol.Item;
-import java.util.List;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.wire.RespValue;
+
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** Translates the reply of a Redis command into a reply of the text protocol. */
 public final class TextReplies {
@@ -29,7 +28,9 @@ public final class TextReplies {
             return error(error);
         }
         try {
-            return raw || countLines(resp) > 2 * ELEMENTS_MAX && resp[0] != '$' ? Reply.ok().withBlock(resp) : readable(RespValue.parse(resp));
+            return raw || countLines(resp) > 2 * ELEMENTS_MAX && resp[0] != '$'
+                    ? Reply.ok().withBlock(resp)
+                    : readable(RespValue.parse(resp));
         } catch (IllegalArgumentException tooDeeplyNested) {
             return Reply.ok().withBlock(resp);
         }
@@ -46,7 +47,9 @@ public final class TextReplies {
         if (error != null) {
             return error(error);
         }
-        boolean isNil = resp != null && resp.length > 1 && (resp[0] == '_' || (resp[0] == '$' || resp[0] == '*') && resp[1] == '-');
+        boolean isNil = resp != null
+                && resp.length > 1
+                && (resp[0] == '_' || (resp[0] == '$' || resp[0] == '*') && resp[1] == '-');
         return isNil ? Reply.notFound() : reply;
     }
 
@@ -95,20 +98,24 @@ public final class TextReplies {
                 addElements(element, number + ".", items);
                 continue;
             }
-            items.add(switch (element.type()) {
-                case NIL -> Item.of(number).withText("nil");
-                case ARRAY -> Item.of(number).withText("empty array");
-                case ERROR -> Item.of(number).withText(element.text());
-                case SIMPLE, INTEGER, BULK -> isWord(element.bytes())
-                        ? Item.of(number, element.text())
-                        : Item.of(number).withBlock(element.bytes());
-            });
+            items.add(
+                    switch (element.type()) {
+                        case NIL -> Item.of(number).withText("nil");
+                        case ARRAY -> Item.of(number).withText("empty array");
+                        case ERROR -> Item.of(number).withText(element.text());
+                        case SIMPLE, INTEGER, BULK ->
+                            isWord(element.bytes())
+                                    ? Item.of(number, element.text())
+                                    : Item.of(number).withBlock(element.bytes());
+                    });
         }
     }
 
     /** Whether the bytes are short, and survive the conversion to a string. */
     private static boolean isWord(byte[] bytes) {
         return bytes.length <= WORD_BYTES_MAX
-                && Arrays.equals(bytes, new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
+                && Arrays.equals(
+                        bytes,
+                        new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
     }
 }

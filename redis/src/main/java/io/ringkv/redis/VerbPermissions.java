@@ -1,22 +1,24 @@
 package io.ringkv.redis;
 
-import io.ringkv.protocol.access.AclCommand;
-import io.ringkv.redis.server.AdminPermissions;
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.Command;
-import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.redis.command.KeySpec;
-import java.util.List;
-import java.util.Locale;
-import io.ringkv.protocol.access.Login;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.AclCommand;
+import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.User;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.KeySpec;
+import io.ringkv.redis.server.AdminPermissions;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 
 /** Authorizes requests of the text protocol. A verb needs the permissions of the Redis command that does the same. */
 public final class VerbPermissions {
@@ -40,9 +42,12 @@ public final class VerbPermissions {
                 ErrorCode.NOT_AUTHORIZED,
                 denial.key() == null
                         ? "user " + user + " lacks the permission " + rule
-                                + "; nothing was applied. An administrator can give it with SET_USER " + user + " " + rule
-                        : "no key pattern of user " + user + " allows this with the key, or with every key of the prefix; nothing was"
-                                + " applied. An administrator can add one with SET_USER " + user + " ~PATTERN");
+                                + "; nothing was applied. An administrator can give it with SET_USER "
+                                + user + " " + rule
+                        : "no key pattern of user " + user
+                                + " allows this with the key, or with every key of the prefix; nothing was"
+                                + " applied. An administrator can add one with SET_USER " + user
+                                + " ~PATTERN");
     }
 
     private static @Nullable Denial denial(User user, Request request) {
@@ -70,9 +75,12 @@ public final class VerbPermissions {
             return keyDenial(user, request, command);
         }
         if (request.verb() == Verb.DELETE_ALL) {
-            return user.mayUsePrefix(prefix(request), false, true) ? null : new Denial(acl, prefix(request));
+            return user.mayUsePrefix(prefix(request), false, true)
+                    ? null
+                    : new Denial(acl, prefix(request));
         }
-        boolean showsValues = request.verb() == Verb.FOLLOW || request.verb() == Verb.SCAN && request.has(Option.VALUES);
+        boolean showsValues = request.verb() == Verb.FOLLOW
+                || request.verb() == Verb.SCAN && request.has(Option.VALUES);
         return showsValues ? readDenial(user, prefix(request)) : null;
     }
 
@@ -81,7 +89,8 @@ public final class VerbPermissions {
         List<byte[]> keys = request.arguments();
         for (int i = 0; i < keys.size(); i++) {
             KeySpec.Access access = specs.get(Math.min(i, specs.size() - 1)).access();
-            if (!user.mayUse(keys.get(i), access.reads() || request.has(Option.GET), access.writes())) {
+            if (!user.mayUse(
+                    keys.get(i), access.reads() || request.has(Option.GET), access.writes())) {
                 return new Denial(command.acl(), keys.get(i));
             }
         }
@@ -90,7 +99,8 @@ public final class VerbPermissions {
 
     /** Returns why the user may not read every value with this prefix, or null. */
     private static @Nullable Denial readDenial(User user, byte[] prefix) {
-        AclCommand get = Objects.requireNonNull(RedisCommands.TABLE.named("get")).acl();
+        AclCommand get =
+                Objects.requireNonNull(RedisCommands.TABLE.named("get")).acl();
         if (!user.may(get)) {
             return new Denial(get, null);
         }
@@ -162,7 +172,8 @@ public final class VerbPermissions {
                     DIGEST,
                     FETCH_SLOT,
                     SYNC_SLOT,
-                    GOSSIP, FORWARD -> null;
+                    GOSSIP,
+                    FORWARD -> null;
         };
     }
 }

@@ -1,7 +1,5 @@
 package io.ringkv.redis;
 
-import io.ringkv.redis.session.ClientState;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -22,6 +20,7 @@ import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
+import io.ringkv.redis.session.ClientState;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,11 @@ class ClusterModeTest {
     private static final String N2 = "40243476fcaaf8dca4d9eda7fde4232c5c18f75d";
 
     private final RespCodec codec = new RespCodec(
-            new ClientState(7, "127.0.0.1:5", true), Login.ofServer(), Limits.DEFAULT, size -> true, () -> 0);
+            new ClientState(7, "127.0.0.1:5", true),
+            Login.ofServer(),
+            Limits.DEFAULT,
+            size -> true,
+            () -> 0);
     private final ByteBuf in = Unpooled.buffer();
     private final ByteBuf out = Unpooled.buffer();
     private final List<Request> requests = new ArrayList<>();
@@ -258,7 +261,8 @@ class ClusterModeTest {
                 new ClientState(8, "127.0.0.1:6", false),
                 Login.ofServer(),
                 Limits.DEFAULT,
-                size -> true, () -> 0);
+                size -> true,
+                () -> 0);
         assertThat(replies(usual, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
                 .isEqualTo(slots("*0"));
         requests.clear();

@@ -1,14 +1,15 @@
 package io.ringkv.redis;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import java.util.HashMap;
-import io.ringkv.redis.command.Keyspace;
 import io.ringkv.protocol.Limits;
+import io.ringkv.redis.command.Keyspace;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /** A keyspace in a map, whose clock stands still. */
@@ -21,7 +22,9 @@ final class MapKeyspace implements Keyspace {
     private int changes;
 
     static List<byte[]> words(String command) {
-        return Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
+        return Stream.of(command.split(" "))
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList();
     }
 
     /** Returns how often a key was written or deleted. */
@@ -64,7 +67,8 @@ final class MapKeyspace implements Keyspace {
     public void set(byte[] key, byte[] value, long expiryMs) {
         changes++;
         boolean expired = expiryMs != NO_EXPIRY && expiryMs <= NOW_MS;
-        entries.compute(ByteBuffer.wrap(key), (any, old) -> expired ? null : new Entry(value, expiryMs));
+        entries.compute(
+                ByteBuffer.wrap(key), (any, old) -> expired ? null : new Entry(value, expiryMs));
     }
 
     @Override

@@ -1,39 +1,62 @@
 package io.ringkv.redis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.AclNames;
-import java.util.Arrays;
 import io.ringkv.protocol.access.BadRuleException;
-import java.util.stream.Collectors;
+import io.ringkv.protocol.access.User;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.Flag;
-import java.io.IOException;
-import io.ringkv.protocol.Limits;
-import java.util.List;
-import java.util.Locale;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptExecutor;
 import io.ringkv.redis.wire.RespCursor;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
-import io.ringkv.redis.command.ScriptCall;
-import io.ringkv.redis.command.ScriptExecutor;
-import io.ringkv.hashing.Slots;
-import java.util.SplittableRandom;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.ringkv.protocol.access.User;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import static org.assertj.core.api.Assertions.catchThrowable;
-import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** What must hold for every command of the table, so that a new declaration is checked without a change here. */
 class RedisCommandsTest {
     private static final List<String> ARGUMENTS = List.of(
-            "a", "b", "text", "0", "1", "-1", "1.5", "2000000", "9223372036854775807", "-9223372036854775808",
-            "ex", "px", "pxat", "nx", "xx", "gt", "get", "keepttl", "persist", "db", "replace", "samples");
+            "a",
+            "b",
+            "text",
+            "0",
+            "1",
+            "-1",
+            "1.5",
+            "2000000",
+            "9223372036854775807",
+            "-9223372036854775808",
+            "ex",
+            "px",
+            "pxat",
+            "nx",
+            "xx",
+            "gt",
+            "get",
+            "keepttl",
+            "persist",
+            "db",
+            "replace",
+            "samples");
 
     private final MapKeyspace keys = new MapKeyspace();
     private final CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
@@ -47,17 +70,23 @@ class RedisCommandsTest {
     }
 
     private String run(String command) throws RespException {
-        return new String(executor.execute(RedisCommands.TABLE.parse(MapKeyspace.words(command)), keys, false), StandardCharsets.UTF_8);
+        return new String(
+                executor.execute(
+                        RedisCommands.TABLE.parse(MapKeyspace.words(command)), keys, false),
+                StandardCharsets.UTF_8);
     }
 
     @Test
     void every_command_is_found_documented_and_known_to_acl_rules() {
         assertThat(all()).allSatisfy(command -> {
-            assertThat(RedisCommands.TABLE.named(command.name().toUpperCase(Locale.ROOT))).isSameAs(command);
+            assertThat(RedisCommands.TABLE.named(command.name().toUpperCase(Locale.ROOT)))
+                    .isSameAs(command);
             assertThat(command.summary()).matches("[A-Z].*\\.");
             assertThat(AclNames.isCommand(command.name())).as("%s", command).isTrue();
             assertThat(AclNames.CATEGORIES).containsAll(command.acl().categories());
-            assertThat(command.isData() && command.keySpecs().isEmpty()).as("%s has no key", command).isFalse();
+            assertThat(command.isData() && command.keySpecs().isEmpty())
+                    .as("%s has no key", command)
+                    .isFalse();
         });
         assertThat(RedisCommands.has("config|get")).isFalse();
         assertThat(RedisCommands.TABLE.named("get|x")).isNull();
@@ -65,8 +94,11 @@ class RedisCommandsTest {
 
     @Test
     void every_command_is_in_the_manual() throws IOException {
-        String manual = Files.readString(Path.of(System.getProperty("ringkv.root"), "docs/REDIS.md"));
-        assertThat(RedisCommands.TABLE.commands()).allSatisfy(command -> assertThat(manual).containsPattern("`" + command.title() + "[` ]"));
+        String manual =
+                Files.readString(Path.of(System.getProperty("ringkv.root"), "docs/REDIS.md"));
+        assertThat(RedisCommands.TABLE.commands())
+                .allSatisfy(command ->
+                        assertThat(manual).containsPattern("`" + command.title() + "[` ]"));
     }
 
     /** A transaction or a script keeps what an earlier command changed, even if that command then failed. */
@@ -79,7 +111,8 @@ class RedisCommandsTest {
             StringBuilder line = new StringBuilder(command.title());
             int count = Math.abs(command.arity()) + (command.arity() < 0 ? random.nextInt(4) : 0);
             for (int i = command.title().split(" ").length; i < count; i++) {
-                line.append(' ').append(ARGUMENTS.get(random.nextInt(i < 2 ? 3 : ARGUMENTS.size())));
+                line.append(' ')
+                        .append(ARGUMENTS.get(random.nextInt(i < 2 ? 3 : ARGUMENTS.size())));
             }
             int before = keys.changes();
             byte[] reply = run(line.toString()).getBytes(StandardCharsets.UTF_8);
@@ -96,44 +129,65 @@ class RedisCommandsTest {
         run("set a v px 1500");
         assertThat(run("ttl a") + run("pttl a")).isEqualTo(":2\r\n:1500\r\n");
         run("pexpire a 1499");
-        assertThat(run("expiretime a") + run("pexpiretime a")).isEqualTo(":1700000001\r\n:1700000001499\r\n");
+        assertThat(run("expiretime a") + run("pexpiretime a"))
+                .isEqualTo(":1700000001\r\n:1700000001499\r\n");
     }
 
     @Test
     void a_reply_above_the_limit_of_an_operation_is_an_error() throws RespException {
         run("setrange a 1000000 x");
-        assertThat(run("mget" + " a".repeat(17))).startsWith("-ERR the values are longer").hasLineCount(1);
+        assertThat(run("mget" + " a".repeat(17)))
+                .startsWith("-ERR the values are longer")
+                .hasLineCount(1);
         assertThat(run("strlen a")).isEqualTo(":1000001\r\n");
     }
 
     @Test
-    void a_script_needs_the_permission_for_the_command_that_it_calls() throws BadRuleException, RespException {
-        ScriptExecutor script = new ScriptExecutor(RedisCommands.TABLE, executor, keys, Slots.ofDatabase(1), false, User.forScript("~* +msetnx"));
-        assertThat(script.call(MapKeyspace.words("MSETNX a 1 a 2"), false)).asString().isEqualTo(":1\r\n");
-        assertThat(script.call(MapKeyspace.words("MSET a 3"), false)).asString().contains("can't run this command");
+    void a_script_needs_the_permission_for_the_command_that_it_calls()
+            throws BadRuleException, RespException {
+        ScriptExecutor script = new ScriptExecutor(
+                RedisCommands.TABLE,
+                executor,
+                keys,
+                Slots.ofDatabase(1),
+                false,
+                User.forScript("~* +msetnx"));
+        assertThat(script.call(MapKeyspace.words("MSETNX a 1 a 2"), false))
+                .asString()
+                .isEqualTo(":1\r\n");
+        assertThat(script.call(MapKeyspace.words("MSET a 3"), false))
+                .asString()
+                .contains("can't run this command");
         assertThat(run("get a")).isEqualTo("$1\r\n2\r\n");
     }
 
     @Test
     void command_reports_flags_keys_categories_and_arguments() throws RespException {
         assertThat(flattened(run("command info mset")))
-                .startsWith("mset -3 write denyoom 1 -1 2 @string @write @slow request_policy:multi_shard")
+                .startsWith(
+                        "mset -3 write denyoom 1 -1 2 @string @write @slow request_policy:multi_shard")
                 .endsWith("find_keys type range spec lastkey -1 keystep 2 limit 0");
-        assertThat(flattened(run("command info eval"))).contains("movablekeys 0 0 0", "type keynum spec keynumidx 0 firstkey 1");
+        assertThat(flattened(run("command info eval")))
+                .contains("movablekeys 0 0 0", "type keynum spec keynumidx 0 firstkey 1");
         assertThat(flattened(run("command getkeys eval s 2 a b c"))).isEqualTo("a b");
         assertThat(flattened(run("command docs copy")))
-                .endsWith("name source type key name destination type key name database type string token DB flags optional"
-                        + " name replace type pure-token token REPLACE flags optional");
-        assertThat(RespValue.parse(run("command docs").getBytes(StandardCharsets.UTF_8)).elements())
+                .endsWith(
+                        "name source type key name destination type key name database type string token DB flags optional"
+                                + " name replace type pure-token token REPLACE flags optional");
+        assertThat(RespValue.parse(run("command docs").getBytes(StandardCharsets.UTF_8))
+                        .elements())
                 .hasSize(2 * RedisCommands.TABLE.commands().size());
     }
 
     private static String flattened(String reply) {
-        return leaves(RespValue.parse(reply.getBytes(StandardCharsets.UTF_8))).collect(Collectors.joining(" "));
+        return leaves(RespValue.parse(reply.getBytes(StandardCharsets.UTF_8)))
+                .collect(Collectors.joining(" "));
     }
 
     private static Stream<String> leaves(RespValue value) {
-        return value.type() == RespValue.Type.ARRAY ? value.elements().stream().flatMap(RedisCommandsTest::leaves) : Stream.of(value.text());
+        return value.type() == RespValue.Type.ARRAY
+                ? value.elements().stream().flatMap(RedisCommandsTest::leaves)
+                : Stream.of(value.text());
     }
 
     @Test
@@ -144,10 +198,14 @@ class RedisCommandsTest {
         SplittableRandom random = new SplittableRandom(1);
         for (int round = 0; round < 20_000; round++) {
             byte[] damaged = Arrays.copyOf(intact, 1 + random.nextInt(intact.length + 2));
-            damaged[random.nextInt(damaged.length)] = (byte) "*$-%0129\r\nx".charAt(random.nextInt(11));
-            for (Runnable parser : List.<Runnable>of(() -> ScriptCall.decode(damaged), () -> RespValue.parse(damaged))) {
+            damaged[random.nextInt(damaged.length)] =
+                    (byte) "*$-%0129\r\nx".charAt(random.nextInt(11));
+            for (Runnable parser : List.<Runnable>of(
+                    () -> ScriptCall.decode(damaged), () -> RespValue.parse(damaged))) {
                 Throwable thrown = catchThrowable(parser::run);
-                assertThat(thrown == null || thrown instanceof IllegalArgumentException).as("%s", thrown).isTrue();
+                assertThat(thrown == null || thrown instanceof IllegalArgumentException)
+                        .as("%s", thrown)
+                        .isTrue();
             }
         }
     }

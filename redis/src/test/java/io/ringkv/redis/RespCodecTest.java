@@ -1,10 +1,5 @@
 package io.ringkv.redis;
 
-
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.session.Session;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -20,6 +15,9 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.Session;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +50,8 @@ class RespCodecTest {
             new ClientState(7, "127.0.0.1:5", false),
             Login.ofServer(),
             Limits.DEFAULT,
-            size -> size <= memoryBytes, () -> 0);
+            size -> size <= memoryBytes,
+            () -> 0);
     private final ByteBuf in = Unpooled.buffer();
     private final ByteBuf out = Unpooled.buffer();
     private final Deque<Inbound> pending = new ArrayDeque<>();
@@ -136,7 +135,8 @@ class RespCodecTest {
         send("GET a", "MGET b c", "HELLO 3", "GET a", "MGET b c", "HELLO 2", "GET a");
         String replies = replies(request -> Reply.notFound());
         assertThat(replies)
-                .startsWith("$-1\r\n*2\r\n$-1\r\n$-1\r\n" + HELLO_3 + "_\r\n*2\r\n_\r\n_\r\n*14\r\n")
+                .startsWith(
+                        "$-1\r\n*2\r\n$-1\r\n$-1\r\n" + HELLO_3 + "_\r\n*2\r\n_\r\n_\r\n*14\r\n")
                 .endsWith("$-1\r\n");
     }
 

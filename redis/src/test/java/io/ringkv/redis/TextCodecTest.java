@@ -1,37 +1,40 @@
 package io.ringkv.redis;
 
+import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.redis.command.Args;
-import java.util.ArrayList;
-import io.ringkv.protocol.access.BadRuleException;
 import io.netty.buffer.ByteBuf;
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.command.CommandExecutor;
+import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Item;
-import io.ringkv.redis.command.Keyspace;
 import io.ringkv.protocol.Limits;
-import java.util.List;
-import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.Option;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.session.ClientState;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Redis commands typed on a connection of the text protocol, against a node that executes them on a map. */
 class TextCodecTest {
     private final MapKeyspace keys = new MapKeyspace();
     private final CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
     private final Login login = new Login(Users.NONE);
-    private final TextCodec codec = new TextCodec(new ClientState(1, "", false), login, Limits.DEFAULT, any -> true, () -> 0);
+    private final TextCodec codec = new TextCodec(
+            new ClientState(1, "", false), login, Limits.DEFAULT, any -> true, () -> 0);
     private final List<Request> received = new ArrayList<>();
 
     /** Returns the lines of the replies. */
@@ -51,9 +54,19 @@ class TextCodecTest {
 
     private Reply execute(Request request) {
         return switch (request.verb()) {
-            case CALL -> Reply.ok().withBlock(executor.execute(Args.of(request), keys, request.has(Option.RESP)));
-            case BATCH -> Reply.ok().withItems(request.parts().stream().map(part -> new Item(execute(part).line())).toList());
-            case GET -> keys.exists(request.key()) ? Reply.value(keys.get(request.key())) : Reply.notFound();
+            case CALL ->
+                Reply.ok()
+                        .withBlock(
+                                executor.execute(Args.of(request), keys, request.has(Option.RESP)));
+            case BATCH ->
+                Reply.ok()
+                        .withItems(request.parts().stream()
+                                .map(part -> new Item(execute(part).line()))
+                                .toList());
+            case GET ->
+                keys.exists(request.key())
+                        ? Reply.value(keys.get(request.key()))
+                        : Reply.notFound();
             case PUT -> {
                 keys.set(request.key(), request.requiredValue(), Keyspace.NO_EXPIRY);
                 yield Reply.ok();
@@ -64,27 +77,52 @@ class TextCodecTest {
 
     @Test
     void each_type_of_reply_is_readable() {
-        assertThat(type("SET a \"b c\"", "strlen a", "TYPE a", "GETRANGE a 0 0", "GETDEL none", "MGET a none", "INCRBY a 1"))
-                .containsExactly("OK", "OK value=3", "OK string", "VALUE 1", "b", "NOT_FOUND", "* 1 \"b c\"", "* 2 : nil", "OK count=2",
+        assertThat(type(
+                        "SET a \"b c\"",
+                        "strlen a",
+                        "TYPE a",
+                        "GETRANGE a 0 0",
+                        "GETDEL none",
+                        "MGET a none",
+                        "INCRBY a 1"))
+                .containsExactly(
+                        "OK",
+                        "OK value=3",
+                        "OK string",
+                        "VALUE 1",
+                        "b",
+                        "NOT_FOUND",
+                        "* 1 \"b c\"",
+                        "* 2 : nil",
+                        "OK count=2",
                         "ERR FATAL COMMAND_FAILED : ERR value is not an integer or out of range");
     }
 
     @Test
     void a_verb_keeps_its_meaning_and_call_reaches_the_command_of_its_name() {
         type("EXISTS a", "CALL EXISTS a", "TOUCH a");
-        assertThat(received).extracting(Request::toString).containsExactly("EXISTS a", "CALL EXISTS a", "CALL TOUCH a");
+        assertThat(received)
+                .extracting(Request::toString)
+                .containsExactly("EXISTS a", "CALL EXISTS a", "CALL TOUCH a");
     }
 
     @Test
     void a_block_is_the_last_argument() {
-        assertThat(type("SET --length=3 a", "x\ny", "STRLEN a")).containsExactly("OK", "OK value=3");
+        assertThat(type("SET --length=3 a", "x\ny", "STRLEN a"))
+                .containsExactly("OK", "OK value=3");
     }
 
     @Test
     void the_tag_and_the_options_of_a_line_reach_every_request_of_its_command() {
-        assertThat(type("@7 DEL --level=all --request-id=1-a-1 a b", "UNLINK --db=3 a b", "TTL a")).containsExactly("@7 OK value=0", "OK value=0", "OK value=-2");
-        assertThat(received).extracting(Request::toString).containsExactly(
-                "CALL --level=all --request-id=1-a-1 DEL a", "CALL --level=all --request-id=1-a-1 DEL b", "CALL --db=3 UNLINK a", "CALL TTL a");
+        assertThat(type("@7 DEL --level=all --request-id=1-a-1 a b", "UNLINK --db=3 a b", "TTL a"))
+                .containsExactly("@7 OK value=0", "OK value=0", "OK value=-2");
+        assertThat(received)
+                .extracting(Request::toString)
+                .containsExactly(
+                        "CALL --level=all --request-id=1-a-1 DEL a",
+                        "CALL --level=all --request-id=1-a-1 DEL b",
+                        "CALL --db=3 UNLINK a",
+                        "CALL TTL a");
     }
 
     @Test
@@ -95,8 +133,20 @@ class TextCodecTest {
 
     @Test
     void a_program_sends_resp_and_gets_resp() {
-        assertThat(type("@1 CALL --length=21", "*2\r\n$4\r\nINCR\r\n$1\r\na\r\n", "@2 CALL --resp=2 ECHO x", "CALL --length=3", "GET"))
-                .containsExactly("@1 OK len=4", ":1", "", "@2 OK len=7", "$1", "x", "",
+        assertThat(type(
+                        "@1 CALL --length=21",
+                        "*2\r\n$4\r\nINCR\r\n$1\r\na\r\n",
+                        "@2 CALL --resp=2 ECHO x",
+                        "CALL --length=3",
+                        "GET"))
+                .containsExactly(
+                        "@1 OK len=4",
+                        ":1",
+                        "",
+                        "@2 OK len=7",
+                        "$1",
+                        "x",
+                        "",
                         "ERR FATAL COMMAND_FAILED : ERR the block is not exactly one command in RESP");
         assertThat(received).extracting(Request::tag).containsExactly("1");
     }
@@ -109,13 +159,29 @@ class TextCodecTest {
         ByteBuf out = Unpooled.buffer();
         codec.write(Reply.notFound().withTag("9"), out);
         codec.write(execute(typed), out);
-        assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly("@9 NOT_FOUND", "OK value=0");
+        assertThat(out.toString(StandardCharsets.UTF_8).lines())
+                .containsExactly("@9 NOT_FOUND", "OK value=0");
     }
 
     @Test
     void a_transaction_can_be_typed() {
-        assertThat(type("CALL WATCH {t}a", "MULTI", "SET {t}a 1", "CALL INCR {t}a", "MGET {t}a", "EXEC"))
-                .containsExactly("OK", "OK", "OK QUEUED", "OK QUEUED", "OK QUEUED", "* 1 OK", "* 2 2", "* 3.1 2", "OK count=3");
+        assertThat(type(
+                        "CALL WATCH {t}a",
+                        "MULTI",
+                        "SET {t}a 1",
+                        "CALL INCR {t}a",
+                        "MGET {t}a",
+                        "EXEC"))
+                .containsExactly(
+                        "OK",
+                        "OK",
+                        "OK QUEUED",
+                        "OK QUEUED",
+                        "OK QUEUED",
+                        "* 1 OK",
+                        "* 2 2",
+                        "* 3.1 2",
+                        "OK count=3");
     }
 
     @ParameterizedTest
@@ -136,9 +202,18 @@ class TextCodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SET b 1", "CALL --resp=2 SET b 1", "MSET a 1 b 1", "BATCH --count=1\nSET b 1", "FLUSHALL"})
+    @ValueSource(
+            strings = {
+                "SET b 1",
+                "CALL --resp=2 SET b 1",
+                "MSET a 1 b 1",
+                "BATCH --count=1\nSET b 1",
+                "FLUSHALL"
+            })
     void permissions_apply_however_a_command_is_sent(String line) throws BadRuleException {
-        assertThat(login.updateUsers(Users.NONE.with(User.DEFAULT, List.of("resetkeys", "~a", "-flushall")))).isTrue();
+        assertThat(login.updateUsers(
+                        Users.NONE.with(User.DEFAULT, List.of("resetkeys", "~a", "-flushall"))))
+                .isTrue();
         assertThat(type(line)).singleElement().asString().startsWith("ERR AUTH NOT_AUTHORIZED");
         assertThat(received).isEmpty();
     }

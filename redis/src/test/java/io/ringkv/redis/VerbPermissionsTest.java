@@ -1,13 +1,5 @@
 package io.ringkv.redis;
 
-import io.ringkv.protocol.access.BadRuleException;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.ringkv.protocol.access.Login;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.ErrorCode;
@@ -15,8 +7,15 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.redis.wire.RespException;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -64,8 +63,7 @@ class VerbPermissionsTest {
     }
 
     @Test
-    void an_anonymous_connection_loses_access_once_a_login_is_required()
-            throws BadRuleException {
+    void an_anonymous_connection_loses_access_once_a_login_is_required() throws BadRuleException {
         Login login = new Login(Users.NONE);
         assertThat(login.isUnrestricted()).isTrue();
         assertThat(login.updateUsers(with(Users.NONE, User.DEFAULT, "off"))).isTrue();
@@ -103,7 +101,8 @@ class VerbPermissionsTest {
                 Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
         String permissions = login.withPermissions(script).option(Option.RIGHTS);
         assertThat(permissions).isEqualTo("~a +@all -@admin");
-        assertThat(User.forScript(String.valueOf(permissions)).commandRules()).isEqualTo("+@all -@admin");
+        assertThat(User.forScript(String.valueOf(permissions)).commandRules())
+                .isEqualTo("+@all -@admin");
         assertThat(new Login(Users.NONE).withPermissions(script)).isSameAs(script);
     }
 
@@ -155,8 +154,8 @@ class VerbPermissionsTest {
             -config|get +config ; config get x        ; true
             +@all -@admin       ; slowlog len         ; false
             """)
-    void a_call_needs_the_permission_for_its_command_and_its_keys(String rules, String command, boolean allowed)
-            throws BadRuleException, RespException {
+    void a_call_needs_the_permission_for_its_command_and_its_keys(
+            String rules, String command, boolean allowed) throws BadRuleException, RespException {
         Users users = with(Users.NONE, "app", rules.split(" "));
         Login login = new Login(users);
         login.logInAs(users.find("app"));

@@ -2,11 +2,11 @@ package io.ringkv.script;
 
 import io.ringkv.script.library.BaseLibrary;
 import io.ringkv.script.library.BitLibrary;
-import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.library.CoroutineLibrary;
 import io.ringkv.script.library.JsonLibrary;
 import io.ringkv.script.library.JsonOptions;
 import io.ringkv.script.library.Library;
+import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.library.MathLibrary;
 import io.ringkv.script.library.PackLibrary;
 import io.ringkv.script.library.StringLibrary;
@@ -42,8 +42,9 @@ final class Globals {
                 .set("ARGV", new Table(memory))
                 .set("_G", globals.table());
         globals.table()
-                .setMetatable(
-                        new Library(memory).add("__index", Globals::undefinedGlobal).table());
+                .setMetatable(new Library(memory)
+                        .add("__index", Globals::undefinedGlobal)
+                        .table());
         makeReadOnly(globals.table());
         makeReadOnly(textMetatable);
         return globals.table();

@@ -1,7 +1,7 @@
 package io.ringkv.script;
 
-import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.library.JsonOptions;
+import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.lua.Function;
 import io.ringkv.script.lua.LuaError;
 import io.ringkv.script.lua.Machine;

@@ -44,7 +44,8 @@ class ScriptEngineTest {
         InMemoryCommands commands = new InMemoryCommands();
         engine.run(
                 engine.compile(
-                        ScriptCase.bytes("redis.log(redis.LOG_WARNING,'one',2,{},3.5)"), () -> false),
+                        ScriptCase.bytes("redis.log(redis.LOG_WARNING,'one',2,{},3.5)"),
+                        () -> false),
                 List.of(),
                 List.of(),
                 commands,
@@ -55,7 +56,8 @@ class ScriptEngineTest {
 
     @Test
     void a_script_may_compile_once_and_run_often() {
-        Script script = engine.compile(ScriptCase.bytes("local n=(ARGV[1] or 0)+1 return n"), () -> false);
+        Script script =
+                engine.compile(ScriptCase.bytes("local n=(ARGV[1] or 0)+1 return n"), () -> false);
         for (int i = 0; i < 3; i++) {
             byte[] reply = engine.run(
                     script,

@@ -31,8 +31,9 @@ import java.util.function.Consumer;
 @Command(
         name = "kv server",
         sortOptions = false,
-        description = "Runs a coordinator and a storage node in one process. One such server is a"
-                + " whole cluster, for development. Three of them, each with the same --peers, survive the loss of any one.")
+        description =
+                "Runs a coordinator and a storage node in one process. One such server is a"
+                        + " whole cluster, for development. Three of them, each with the same --peers, survive the loss of any one.")
 public final class BothRolesCommand implements ServerCommand {
     private static final String FIRST_ID = "s1";
     private static final int REPLICAS_MAX = 3;
@@ -81,7 +82,8 @@ public final class BothRolesCommand implements ServerCommand {
                 process.dataDir(),
                 coordinator.read(
                         problems,
-                        new CoordinatorOptions.ProcessIdentity(id, all, process, coordinatorListen, replicaCount(all.size()))),
+                        new CoordinatorOptions.ProcessIdentity(
+                                id, all, process, coordinatorListen, replicaCount(all.size()))),
                 node.read(
                         problems,
                         id,
@@ -109,7 +111,9 @@ public final class BothRolesCommand implements ServerCommand {
         int port = port(problems, process.port());
         Address advertised = process.advertise();
         return process.forRole(
-                "coordinator", port, advertised == null ? null : new Address(advertised.host(), port));
+                "coordinator",
+                port,
+                advertised == null ? null : new Address(advertised.host(), port));
     }
 
     private int port(Problems problems, int processPort) {
@@ -134,7 +138,8 @@ public final class BothRolesCommand implements ServerCommand {
         ServerDirectory.prepareForBoth(checked.dataDir());
         boolean needsSecret =
                 !listen.hasSecretFile() && checked.coordinator().peers().isEmpty();
-        Optional<Path> secret = needsSecret ? OwnSecret.loadOrCreate(checked.dataDir()) : Optional.empty();
+        Optional<Path> secret =
+                needsSecret ? OwnSecret.loadOrCreate(checked.dataDir()) : Optional.empty();
         return BothRoles.start(secret.map(this::withSecret).orElse(checked), onFailure);
     }
 

@@ -25,8 +25,7 @@ final class CoordinatorOrder {
     static List<Endpoint> of(Listen local, List<Peer> all, @Nullable Peer self) {
         List<Endpoint> ordered = new ArrayList<>();
         ordered.add(new Endpoint(
-                Address.isWildcard(local.host()) ? Address.LOOPBACK : local.host(),
-                local.port()));
+                Address.isWildcard(local.host()) ? Address.LOOPBACK : local.host(), local.port()));
         for (Peer peer : all) {
             if (!peer.equals(self)) {
                 ordered.add(new Endpoint(

@@ -73,7 +73,8 @@ final class Convergence {
     }
 
     private boolean hasNoSuspectSlots() {
-        return cluster.nodes().stream().allMatch(node -> cluster.core(node).suspectSlotCount() == 0);
+        return cluster.nodes().stream()
+                .allMatch(node -> cluster.core(node).suspectSlotCount() == 0);
     }
 
     private boolean hasNoBacklog() {
@@ -101,7 +102,8 @@ final class Convergence {
     /** Throws {@link ReplicaMismatch} if a scrub repaired anything, because no injected fault corrupts rows silently. */
     void requireNothingRepaired() {
         if (cluster.mismatches() > 0) {
-            throw new ReplicaMismatch("scrubs found " + cluster.mismatches() + " replicas that differ");
+            throw new ReplicaMismatch(
+                    "scrubs found " + cluster.mismatches() + " replicas that differ");
         }
     }
 
@@ -157,7 +159,8 @@ final class Convergence {
             diagnosis.append("\n    ").append(node.name());
             if (node.running()) {
                 NodeCore core = cluster.core(node);
-                diagnosis.append(" epoch ")
+                diagnosis
+                        .append(" epoch ")
                         .append(core.epoch())
                         .append(", recovering ")
                         .append(core.recovering())

@@ -57,8 +57,8 @@ final class InferredOperations {
             }
             if (evicts) {
                 stored.deleted(key)
-                        .forEach(value -> operations.add(
-                                compareAndSet(NO_CLIENT, key, value.value(), null, 0, Long.MAX_VALUE)));
+                        .forEach(value -> operations.add(compareAndSet(
+                                NO_CLIENT, key, value.value(), null, 0, Long.MAX_VALUE)));
             }
         }
         additions.forEach(addition -> add(addition, operations));

@@ -20,8 +20,9 @@ final class ScaleOptions {
 
     @Option(
             names = "--gossip",
-            description = "Measure gossip alone, without data: how fast a new view spreads among --nodes "
-                    + "(default: 1000), and its cost, over --seconds.")
+            description =
+                    "Measure gossip alone, without data: how fast a new view spreads among --nodes "
+                            + "(default: 1000), and its cost, over --seconds.")
     private boolean gossip;
 
     @Option(

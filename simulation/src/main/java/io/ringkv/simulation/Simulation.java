@@ -1,7 +1,5 @@
 package io.ringkv.simulation;
 
-import io.ringkv.simulation.client.RespAsker;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
@@ -12,17 +10,18 @@ import io.ringkv.simulation.check.Invariant;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;
 import io.ringkv.simulation.client.Addition;
-import io.ringkv.simulation.client.RequestSender;
 import io.ringkv.simulation.client.LibrarySender;
 import io.ringkv.simulation.client.RandomNodeSender;
+import io.ringkv.simulation.client.RequestSender;
+import io.ringkv.simulation.client.RespAsker;
 import io.ringkv.simulation.client.SimBackup;
 import io.ringkv.simulation.client.SimClient;
-import io.ringkv.simulation.client.SimExpirer;
-import io.ringkv.simulation.client.SimSubscriber;
-import io.ringkv.simulation.client.SimLocker;
-import io.ringkv.simulation.client.SimTransferClient;
 import io.ringkv.simulation.client.SimCounterPair;
+import io.ringkv.simulation.client.SimExpirer;
+import io.ringkv.simulation.client.SimLocker;
 import io.ringkv.simulation.client.SimScanner;
+import io.ringkv.simulation.client.SimSubscriber;
+import io.ringkv.simulation.client.SimTransferClient;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.fault.FaultInjector;
 import io.ringkv.simulation.history.GaveUpException;
@@ -167,28 +166,38 @@ public final class Simulation {
                 keys.add(key);
             }
         }
-        SimHost scannerHost = new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
-        RequestSender anyNode = new RandomNodeSender(scannerHost, network, cluster, 0, world.stream("asker"));
+        SimHost scannerHost =
+                new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
+        RequestSender anyNode =
+                new RandomNodeSender(scannerHost, network, cluster, 0, world.stream("asker"));
         scanner = new SimScanner(world, anyNode, keys, this::record);
         scannerHost.boot(anyNode);
-        SimHost expirerHost = new SimHost(world, "expirer", 1, settings.cluster().driftPpm());
-        RequestSender library = new LibrarySender(expirerHost, network, cluster, world.stream("library"));
+        SimHost expirerHost =
+                new SimHost(world, "expirer", 1, settings.cluster().driftPpm());
+        RequestSender library =
+                new LibrarySender(expirerHost, network, cluster, world.stream("library"));
         expirer = new SimExpirer(world, library, keys, this::record);
         expirerHost.boot(library);
         SimHost lockerHost = new SimHost(world, "locker", 1, settings.cluster().driftPpm());
-        RequestSender lockSender = new RandomNodeSender(lockerHost, network, cluster, 0, world.stream("locks"));
+        RequestSender lockSender =
+                new RandomNodeSender(lockerHost, network, cluster, 0, world.stream("locks"));
         locker = new SimLocker(world, lockSender, keys.get(0), this::record);
         lockerHost.boot(lockSender);
         SimHost counterHost = new SimHost(world, "pair", 1, settings.cluster().driftPpm());
-        RequestSender counterSender = new RandomNodeSender(counterHost, network, cluster, 0, world.stream("pair"));
-        pair = evicts ? null : new SimCounterPair(world, counterSender, cluster.coordinators().slots());
+        RequestSender counterSender =
+                new RandomNodeSender(counterHost, network, cluster, 0, world.stream("pair"));
+        pair = evicts
+                ? null
+                : new SimCounterPair(
+                        world, counterSender, cluster.coordinators().slots());
         counterHost.boot(counterSender);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
-        backup =
-                new SimBackup(world, network.of(backupHost), cluster.nodes(), keys, pair, this::record);
+        backup = new SimBackup(
+                world, network.of(backupHost), cluster.nodes(), keys, pair, this::record);
         backupHost.boot(backup);
         int database = world.stream("databases").nextInt(2);
-        SimHost subscriberHost = new SimHost(world, "follower", 1, settings.cluster().driftPpm());
+        SimHost subscriberHost =
+                new SimHost(world, "follower", 1, settings.cluster().driftPpm());
         subscriber = new SimSubscriber(
                 world,
                 network.of(subscriberHost),
@@ -201,11 +210,18 @@ public final class Simulation {
             SplittableRandom random = world.stream("moves" + i);
             RequestSender sender = switch (i % 3) {
                 case 0 -> new LibrarySender(host, network, cluster, random);
-                case 1 -> new RandomNodeSender(host, network, cluster, workload.duplicatePercent(), random);
+                case 1 ->
+                    new RandomNodeSender(
+                            host, network, cluster, workload.duplicatePercent(), random);
                 default -> new RespAsker(host, network, cluster.nodes(), random);
             };
             transferClients.add(new SimTransferClient(
-                    FIRST_TRANSFER_CLIENT_ID + i, world, sender, keys.get(0), database, this::record));
+                    FIRST_TRANSFER_CLIENT_ID + i,
+                    world,
+                    sender,
+                    keys.get(0),
+                    database,
+                    this::record));
             host.boot(sender);
         }
     }
@@ -372,8 +388,8 @@ public final class Simulation {
         while (!condition.getAsBoolean()) {
             if (world.now() >= until) {
                 convergence.requireEqualInSync();
-                throw new IllegalStateException(
-                        "waited too long for " + subject + "; " + convergence.diagnosis() + describeWaiting());
+                throw new IllegalStateException("waited too long for " + subject + "; "
+                        + convergence.diagnosis() + describeWaiting());
             }
             world.runUntil(world.now() + 50_000_000L);
         }

@@ -42,7 +42,8 @@ record Ban(String what, Predicate<Use> matches, String instead) {
      * Bans the overloads with at most this many parameters. The longer overloads let the caller pass what the short
      * ones choose nondeterministically.
      */
-    static Ban shortOverloads(String type, List<String> members, int parametersMax, String instead) {
+    static Ban shortOverloads(
+            String type, List<String> members, int parametersMax, String instead) {
         return new Ban(
                 String.format(
                         Locale.ROOT,

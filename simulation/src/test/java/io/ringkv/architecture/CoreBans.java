@@ -1,6 +1,5 @@
 package io.ringkv.architecture;
 
-
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -83,7 +82,11 @@ final class CoreBans {
 
     static final ArchRule RULE = ArchRuleDefinition.classes()
             .that()
-            .resideInAnyPackage("io.ringkv..core..", "io.ringkv.hashing..", "io.ringkv.protocol..", "io.ringkv.redis..")
+            .resideInAnyPackage(
+                    "io.ringkv..core..",
+                    "io.ringkv.hashing..",
+                    "io.ringkv.protocol..",
+                    "io.ringkv.redis..")
             .should(useNothingBanned());
 
     private CoreBans() {}

@@ -1,6 +1,5 @@
 package io.ringkv.architecture;
 
-
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -42,7 +41,8 @@ final class Layers {
                     "simulation",
                     "hashing",
                     "protocol",
-                    "redis", "transport.text",
+                    "redis",
+                    "transport.text",
                     "coordinator",
                     "node",
                     "client"),
@@ -93,13 +93,15 @@ final class Layers {
         return onlyIn(List.of(allowedPackage), library);
     }
 
-    private static ArchRule onlyIn(List<String> allowedPackages, DescribedPredicate<JavaClass> library) {
+    private static ArchRule onlyIn(
+            List<String> allowedPackages, DescribedPredicate<JavaClass> library) {
         return noClasses()
                 .that()
                 .resideOutsideOfPackages(allowedPackages.toArray(String[]::new))
                 .should()
                 .dependOnClassesThat(library)
-                .as("only " + String.join(" and ", allowedPackages) + " see " + library.getDescription());
+                .as("only " + String.join(" and ", allowedPackages) + " see "
+                        + library.getDescription());
     }
 
     private static String packagesOf(String module) {

@@ -1,6 +1,5 @@
 package io.ringkv.architecture;
 
-
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -38,14 +37,17 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "gossip",
                             "replica",
                             "forward",
-"request",
+                            "request",
                             "primary",
                             "sweep",
                             "takeover",
                             "move",
                             "group",
                             "script",
-                            "read", "write", "maintenance", "serving",
+                            "read",
+                            "write",
+                            "maintenance",
+                            "serving",
                             "scan",
                             "backup",
                             "follow"),
@@ -84,8 +86,12 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     "io.ringkv.node",
                     List.of("port", "store", "directory", "core", "server"),
                     List.of("port", "store", "core", "server")),
-            new PackageOrder("io.ringkv.redis", List.of("wire", "command", "types", "session", "server", "upgrade"), List.of("wire", "command", "session", "upgrade")),
-            new PackageOrder("io.ringkv.simulation",
+            new PackageOrder(
+                    "io.ringkv.redis",
+                    List.of("wire", "command", "types", "session", "server", "upgrade"),
+                    List.of("wire", "command", "session", "upgrade")),
+            new PackageOrder(
+                    "io.ringkv.simulation",
                     List.of(
                             "settings",
                             "history",

@@ -21,7 +21,8 @@ class ApartScenarioTest extends Scenario {
         script.put(isolated, KEY, "first");
         cutOffFromTheOtherNodes();
         double cut = script.now();
-        script.waitFor("a write", () -> script.put(replicas.get(1), KEY, "second").isOk());
+        script.waitFor(
+                "a write", () -> script.put(replicas.get(1), KEY, "second").isOk());
         assertThat(script.now() - cut).isLessThan(5);
         assertThat(value()).isEqualTo("second");
         assertThat(script.memberOf(isolated).state()).isEqualTo(MemberState.UP);

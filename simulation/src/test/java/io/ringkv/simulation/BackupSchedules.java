@@ -41,7 +41,8 @@ final class BackupSchedules {
             Supplier<@Nullable Reply> second = script.begin(stage.third, put(late, value));
             script.seconds(0.1);
             script.heal();
-            script.waitFor("both answers", () -> pendingBackup.get() != null && second.get() != null);
+            script.waitFor(
+                    "both answers", () -> pendingBackup.get() != null && second.get() != null);
             Reply backup = pendingBackup.get();
             if (backup != null && !backup.isError()) {
                 Map<String, String> values = read(script, backup);

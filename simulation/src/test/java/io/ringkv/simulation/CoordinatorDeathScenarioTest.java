@@ -56,8 +56,10 @@ class CoordinatorDeathScenarioTest {
                     cluster.startNode(node, StoreHealth.EMPTY);
                 },
                 view -> isOn("n1", view)),
-        ONE_COPY_MORE_IS_KEPT(operatorRequest(Verb.SET_REPLICAS, "4"), view -> hasReplicaCount(view, 4)),
-        ONE_COPY_LESS_IS_KEPT(operatorRequest(Verb.SET_REPLICAS, "2"), view -> hasReplicaCount(view, 2));
+        ONE_COPY_MORE_IS_KEPT(
+                operatorRequest(Verb.SET_REPLICAS, "4"), view -> hasReplicaCount(view, 4)),
+        ONE_COPY_LESS_IS_KEPT(
+                operatorRequest(Verb.SET_REPLICAS, "2"), view -> hasReplicaCount(view, 2));
 
         private final Consumer<SimCluster> begin;
         private final Predicate<View> isComplete;
@@ -133,7 +135,8 @@ class CoordinatorDeathScenarioTest {
         });
         change.begin.accept(cluster);
         Convergence convergence = new Convergence(FOUR_NODES, cluster);
-        BooleanSupplier converged = () -> change.isComplete.test(cluster.view()) && convergence.reached();
+        BooleanSupplier converged =
+                () -> change.isComplete.test(cluster.view()) && convergence.reached();
         String what = change + " with a death after entry " + last;
         script.waitFor(what, converged);
         // The last entries are only cleanup, and the coordinator may crash after these as well.

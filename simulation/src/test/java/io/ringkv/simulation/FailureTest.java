@@ -51,7 +51,8 @@ class FailureTest {
                 .contains("1 clients", "faults: none", "last events:", "acknowledged version");
         List<String> command = List.of(parts[parts.length - 1].strip().split(" "));
         assertThat(command).startsWith("bin/kv", "sim", "--seed", "1");
-        CommandRun again = CommandRun.of(SimCommand::commandLine, command.subList(2, command.size()));
+        CommandRun again =
+                CommandRun.of(SimCommand::commandLine, command.subList(2, command.size()));
         assertThat(again.output()).contains(minimal);
     }
 }

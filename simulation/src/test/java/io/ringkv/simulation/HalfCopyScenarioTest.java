@@ -67,7 +67,8 @@ class HalfCopyScenarioTest extends Scenario {
      * The follower is unreachable while many keys are written, followed by {@code others}. It then restarts and
      * receives the first chunk.
      */
-    private void startTransferAfterMissedWrites(SimHost follower, Script.Connection client, Request... others) {
+    private void startTransferAfterMissedWrites(
+            SimHost follower, Script.Connection client, Request... others) {
         script.seconds(0.05);
         script.cut(replicas.get(0), follower);
         for (int i = 10; i < 70; i++) {

@@ -39,7 +39,8 @@ class HandOverScenarioTest extends Scenario {
     void a_stopping_node_hands_off_and_no_request_fails() {
         SimHost leaver = replicas.get(0);
         script.cluster().stop(leaver);
-        List<Reply> puts = putsWhile(leaver::running, OVERLAPPING_INTERVAL, replicas.get(1), replicas.get(2));
+        List<Reply> puts =
+                putsWhile(leaver::running, OVERLAPPING_INTERVAL, replicas.get(1), replicas.get(2));
         assertThat(puts).hasSizeGreaterThan(20).allMatch(Reply::isOk);
         assertThat(script.primaryOf(KEY)).isNotEqualTo(leaver);
     }
@@ -47,7 +48,8 @@ class HandOverScenarioTest extends Scenario {
     @Test
     void requests_of_one_connection_take_effect_in_order_during_a_handoff() {
         SimHost leaver = replicas.get(0);
-        List<Script.Connection> connections = replicas.stream().map(script::connect).toList();
+        List<Script.Connection> connections =
+                replicas.stream().map(script::connect).toList();
         script.cluster().stop(leaver);
         int sent = 0;
         while (leaver.running()) {

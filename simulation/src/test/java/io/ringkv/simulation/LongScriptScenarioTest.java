@@ -1,7 +1,5 @@
 package io.ringkv.simulation;
 
-import io.ringkv.redis.command.ScriptCall;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -14,6 +12,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
@@ -79,7 +78,9 @@ class LongScriptScenarioTest extends Scenario {
         script.waitFor("the digest", () -> loading.get() != null);
         assertThat(Objects.requireNonNull(loading.get()).field("sha1"))
                 .isEqualTo(io.ringkv.script.Script.digest(source));
-        assertThat(script.call(replicas.get(1), evalSha(source)).block()).asString().isEqualTo(":7\r\n");
+        assertThat(script.call(replicas.get(1), evalSha(source)).block())
+                .asString()
+                .isEqualTo(":7\r\n");
         assertThat(script.call(node, load(broken)).text()).contains("ERR Error compiling script");
         assertThat(script.call(node, evalSha(broken)).isError(ErrorCode.NO_SCRIPT))
                 .isTrue();
@@ -103,8 +104,10 @@ class LongScriptScenarioTest extends Scenario {
         int done = 0;
         for (int round = 0; round < 12; round++) {
             SimHost primary = script.primaryOf(KEY);
-            SimHost entryNode =
-                    replicas.stream().filter(node -> node != primary).findFirst().orElseThrow();
+            SimHost entryNode = replicas.stream()
+                    .filter(node -> node != primary)
+                    .findFirst()
+                    .orElseThrow();
             Supplier<@Nullable Reply> running = script.begin(entryNode, eval(BOTH));
             script.seconds(0.06 * round);
             script.cluster().kill(primary);

@@ -54,7 +54,8 @@ class LostDiskScenarioTest extends Scenario {
         startWiped(replicas.get(0));
         startWiped(replicas.get(1));
         script.seconds(8);
-        assertThat(acceptLoss().text()).contains(survivor.name() + " may still have the lost writes");
+        assertThat(acceptLoss().text())
+                .contains(survivor.name() + " may still have the lost writes");
         script.cluster().startNode(survivor, StoreHealth.WHOLE);
         script.seconds(8);
         assertThat(script.get(survivor, KEY).isError())

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class MeasuresTest {
     @Test
     void gossip_is_deterministic_for_a_seed() {
-        assertThat(GossipMeasurement.measure(3, 20, 5, 10)).isEqualTo(GossipMeasurement.measure(3, 20, 5, 10));
+        assertThat(GossipMeasurement.measure(3, 20, 5, 10))
+                .isEqualTo(GossipMeasurement.measure(3, 20, 5, 10));
     }
 
     @Test

@@ -65,7 +65,9 @@ final class MultiKeySchedules {
         script.waitFor(
                 "it to have its old state",
                 () -> stage.cluster().core(stage.successor).syncedTerm(SLOT) != 0);
-        for (int i = 0; i < 10_000 && stage.cluster().core(stage.successor).syncedTerm(SLOT) != 0; i++) {
+        for (int i = 0;
+                i < 10_000 && stage.cluster().core(stage.successor).syncedTerm(SLOT) != 0;
+                i++) {
             script.seconds(0.0002);
         }
         stage.cluster().kill(stage.primary);
@@ -118,7 +120,8 @@ final class MultiKeySchedules {
     static void anOperationIsRefusedInItsMiddle(Stage stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        Request both = batch(put(SAME_SLOT_KEY, "half"), put(KEY, "second").option(Option.IF, "absent"));
+        Request both =
+                batch(put(SAME_SLOT_KEY, "half"), put(KEY, "second").option(Option.IF, "absent"));
         Reply refused = script.call(stage.primary, both);
         Reply half = script.get(stage.primary, SAME_SLOT_KEY);
         if (!refused.isOk() && half.block() != null) {
@@ -149,7 +152,8 @@ final class MultiKeySchedules {
         Script script = stage.script;
         script.call(stage.primary, put(KEY, "first").option(Option.TTL, "1s").build());
         script.seconds(1.1);
-        Request take = batch(put(SAME_SLOT_KEY, "second"), Request.builder(Verb.GET).argument(KEY));
+        Request take =
+                batch(put(SAME_SLOT_KEY, "second"), Request.builder(Verb.GET).argument(KEY));
         Item lock = script.call(stage.primary, take).items().get(1);
         stage.cluster().stop(stage.primary);
         stage.waitForPrimaryOtherThan(stage.primary);

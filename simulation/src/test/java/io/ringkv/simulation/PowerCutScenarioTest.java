@@ -142,7 +142,8 @@ class PowerCutScenarioTest extends Scenario {
                 () -> cluster.view().shares().stream()
                         .allMatch(share -> share.assignment().next().isEmpty()
                                 && share.assignment().voters().size() == 3
-                                && cluster.core(downNode).epoch() == cluster.view().epoch()));
+                                && cluster.core(downNode).epoch()
+                                        == cluster.view().epoch()));
         four.seconds(2);
         String key = keyOn(four, served);
         String stuck = keyOn(four, waiting);

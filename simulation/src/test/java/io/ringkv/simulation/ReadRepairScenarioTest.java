@@ -29,7 +29,9 @@ class ReadRepairScenarioTest extends Scenario {
     @BeforeEach
     void theKeyIsEverywhere() {
         script.put(primary, KEY, "first");
-        script.waitFor("it to be everywhere", () -> matchesPrimary(replicas.get(1)) && matchesPrimary(replica));
+        script.waitFor(
+                "it to be everywhere",
+                () -> matchesPrimary(replicas.get(1)) && matchesPrimary(replica));
     }
 
     private void read(SimHost node, Verb verb, String level) {

@@ -1,20 +1,18 @@
 package io.ringkv.simulation;
 
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Reply;
-import io.ringkv.hashing.Slots;
-
-import io.ringkv.redis.RespCodec;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.RespCodec;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
@@ -116,12 +114,15 @@ class RedisRepliesScenarioTest {
                     .option(Option.REQUEST_ID, session + i)
                     .argument("INCR")
                     .argument("{t}" + i);
-            Reply reply = script.call(node, (i == 1 ? call : call.option(Option.SETTLED, i - 1)).build());
+            Reply reply =
+                    script.call(node, (i == 1 ? call : call.option(Option.SETTLED, i - 1)).build());
             assertThat(reply.block()).asString().isEqualTo(":1\r\n");
         }
         script.seconds(1);
         int slot = Slots.of("{t}".getBytes(StandardCharsets.US_ASCII));
-        assertThat(script.replicasOf("{t}")).allSatisfy(replica -> assertThat(script.cluster().core(replica).requestIds(slot)).isEqualTo(1));
+        assertThat(script.replicasOf("{t}"))
+                .allSatisfy(replica -> assertThat(script.cluster().core(replica).requestIds(slot))
+                        .isEqualTo(1));
         assertThat(script.broken()).isEmpty();
     }
 }

@@ -259,7 +259,8 @@ class RuleScheduleTest {
         stage.put(stage.primary, "third");
         stage.cluster().kill(stage.primary);
         script.waitFor("the heir to be primary", () -> script.primaryOf(KEY) == stage.successor);
-        script.waitFor("an answer", () -> !script.get(stage.successor, SAME_SLOT_KEY).isError());
+        script.waitFor(
+                "an answer", () -> !script.get(stage.successor, SAME_SLOT_KEY).isError());
     }
 
     private static void aPrimaryIsAloneWithAWrite(Stage stage) {

@@ -94,7 +94,8 @@ class ScenarioTest extends Scenario {
         SimHost node = replicas.get(1);
         script.cluster().kill(node);
         script.waitFor("it to be down", () -> script.memberOf(node).state() == MemberState.DOWN);
-        MetadataRecord upRecord = new MetadataRecord.MemberStateChanged(node.name(), MemberState.UP);
+        MetadataRecord upRecord =
+                new MetadataRecord.MemberStateChanged(node.name(), MemberState.UP);
         List<LogEntry> lost = new ArrayList<>();
         script.cluster().coordinators().log().setOutcomes(bytes -> {
             LogEntry entry = LogEntry.decode(bytes);

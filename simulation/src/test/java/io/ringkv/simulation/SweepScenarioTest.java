@@ -206,7 +206,8 @@ class SweepScenarioTest extends Scenario {
         script.cluster().kill(replicas.get(0));
         script.heal();
         script.waitFor(
-                "the heir to serve", () -> script.primaryOf(KEY) == successor && script.serves(successor));
+                "the heir to serve",
+                () -> script.primaryOf(KEY) == successor && script.serves(successor));
         assertThat(value()).isEqualTo("first");
     }
 
@@ -219,7 +220,10 @@ class SweepScenarioTest extends Scenario {
         keys.forEach(key -> script.put(replicas.get(0), key, "first"));
         awaitEverywhere();
         List<byte[]> older = keys.stream()
-                .map(key -> script.cluster().disks().of(survivors.get(0)).row(SLOT, key.getBytes(UTF_8)))
+                .map(key -> script.cluster()
+                        .disks()
+                        .of(survivors.get(0))
+                        .row(SLOT, key.getBytes(UTF_8)))
                 .toList();
         keys.forEach(key -> script.put(replicas.get(0), key, "second"));
         script.put(replicas.get(0), "{" + KEY + "}c", "the newest row of both");
@@ -232,9 +236,11 @@ class SweepScenarioTest extends Scenario {
         survivors.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
         script.waitFor("them to serve", () -> survivors.stream().allMatch(script::serves));
         for (String key : keys) {
-            assertThat(script.get(survivors.get(0), key).block()).isEqualTo("second".getBytes(UTF_8));
+            assertThat(script.get(survivors.get(0), key).block())
+                    .isEqualTo("second".getBytes(UTF_8));
         }
-        script.waitFor("them to be equal", () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
+        script.waitFor(
+                "them to be equal", () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
         script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
         awaitEverywhere();
     }

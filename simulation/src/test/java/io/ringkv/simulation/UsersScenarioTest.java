@@ -121,7 +121,8 @@ class UsersScenarioTest {
     void a_node_with_an_empty_disk_lets_nobody_in() {
         assertThat(disableAnonymousAccess().isOk()).isTrue();
         replaceDisk(other);
-        assertNeverServesAnonymously(other, Request.builder(Verb.GET).argument("a").build());
+        assertNeverServesAnonymously(
+                other, Request.builder(Verb.GET).argument("a").build());
     }
 
     @Test
@@ -149,7 +150,8 @@ class UsersScenarioTest {
     @Test
     void operators_are_told_that_users_need_a_cluster_secret() {
         assertThat(disableAnonymousAccess().field("secret")).isEqualTo("none");
-        Reply status = script.call(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
+        Reply status =
+                script.call(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
         assertThat(status.items())
                 .anyMatch(item -> item.line().text().equals(Users.NO_SECRET_WARNING));
     }

@@ -1,20 +1,5 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.flow.OrderingBarrier;
-
-import io.ringkv.transport.stats.RequestTimes;
-
-import io.ringkv.transport.auth.PasswordRequests;
-
-import io.ringkv.transport.flow.ReadSlice;
-
-import io.ringkv.transport.flow.Pipeline;
-
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.RespCodec;
-import io.ringkv.redis.TextCodec;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -28,6 +13,14 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.PushEncoder;
+import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.TextCodec;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.transport.auth.PasswordRequests;
+import io.ringkv.transport.flow.OrderingBarrier;
+import io.ringkv.transport.flow.Pipeline;
+import io.ringkv.transport.flow.ReadSlice;
+import io.ringkv.transport.stats.RequestTimes;
 import io.ringkv.transport.tls.CertifiedUser;
 import io.ringkv.transport.tls.TlsDetector;
 
@@ -93,7 +86,12 @@ final class AcceptedConnection extends Connection {
         this.admission = new Admission(owner.users());
         this.passwordRequests = owner.secretRequests();
         this.negotiator = new ProtocolNegotiator(
-                new TextCodec(new ClientState(id, clientAddress, false), admission.login(), limits, inputShare::tryHold, System::currentTimeMillis),
+                new TextCodec(
+                        new ClientState(id, clientAddress, false),
+                        admission.login(),
+                        limits,
+                        inputShare::tryHold,
+                        System::currentTimeMillis),
                 () -> respCodec(false),
                 owner.clientCounts());
         this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
@@ -120,7 +118,8 @@ final class AcceptedConnection extends Connection {
                 new ClientState(id(), clientAddress, onClusterPort),
                 admission.login(),
                 limits,
-                inputShare::tryHold, System::currentTimeMillis);
+                inputShare::tryHold,
+                System::currentTimeMillis);
     }
 
     /**
@@ -182,7 +181,8 @@ final class AcceptedConnection extends Connection {
         ReadSlice slice = turns().slice();
         slice.begin();
         while (!draining && !closing() && !mustPause()) {
-            Inbound found = barrier.hasWaitingRequest() ? barrier.release() : negotiator.next(bytes);
+            Inbound found =
+                    barrier.hasWaitingRequest() ? barrier.release() : negotiator.next(bytes);
             if (found == null && negotiator.codec().isPaused()) {
                 break;
             }
@@ -194,7 +194,8 @@ final class AcceptedConnection extends Connection {
             if (slice.isExhausted(isServer)) {
                 yieldLoop();
             }
-            if (found instanceof Request request && barrier.tryStart(request, pipeline.keepsOrder())) {
+            if (found instanceof Request request
+                    && barrier.tryStart(request, pipeline.keepsOrder())) {
                 serve(now, actor, request);
             } else if (found instanceof Refusal refusal) {
                 refuse(refusal);
@@ -212,8 +213,9 @@ final class AcceptedConnection extends Connection {
      * stream.
      */
     private boolean mustPause() {
-        boolean waits =
-                barrier.hasWaitingRequest() ? !pipeline.isEmpty() : negotiator.codec().isPaused();
+        boolean waits = barrier.hasWaitingRequest()
+                ? !pipeline.isEmpty()
+                : negotiator.codec().isPaused();
         if (readBlockers > 0 || waits) {
             return true;
         }
@@ -297,7 +299,8 @@ final class AcceptedConnection extends Connection {
         passwordRequests.handle(admission.login(), request, host, next -> {
             readBlockers--;
             if (next instanceof Request hashedRequest && !closing()) {
-                turns().input(actor -> actor.request(System.nanoTime(), id(), sequence, hashedRequest));
+                turns().input(actor ->
+                        actor.request(System.nanoTime(), id(), sequence, hashedRequest));
             } else if (next instanceof Refusal refusal && refusal.reply() != null) {
                 answer(sequence, refusal.reply());
             }
@@ -341,7 +344,8 @@ final class AcceptedConnection extends Connection {
 
     /** Handles the end of the input. A truncated request gets an error reply, because its client may be waiting. */
     private void finishInput() {
-        Refusal truncated = draining || closing() ? null : negotiator.codec().onEndOfInput(received());
+        Refusal truncated =
+                draining || closing() ? null : negotiator.codec().onEndOfInput(received());
         if (truncated != null) {
             refuse(truncated);
         }
@@ -393,7 +397,8 @@ final class AcceptedConnection extends Connection {
         if (closing() || to == null) {
             return;
         }
-        if (!push.event().equals(Push.FORWARDED_REPLIES) && backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
+        if (!push.event().equals(Push.FORWARDED_REPLIES)
+                && backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
             closeNow("it does not read the pushes that it subscribed to");
         } else {
             PushEncoder.encode(push, out(to));

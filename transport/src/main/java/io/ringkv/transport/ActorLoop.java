@@ -1,10 +1,5 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.stats.LoopStats;
-
-import io.ringkv.transport.stats.SlowLog;
-
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -16,6 +11,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.transport.stats.LoopStats;
+import io.ringkv.transport.stats.SlowLog;
 import io.ringkv.transport.tls.Outgoing;
 import io.ringkv.transport.tls.ServerTls;
 
@@ -247,8 +244,8 @@ public final class ActorLoop implements AutoCloseable {
     /** Returns this loop's metrics; callable from any thread. The caller must set a timeout, as for {@link #submit}. */
     public CompletableFuture<LoopStats> stats() {
         CompletableFuture<LoopStats> stats = new CompletableFuture<>();
-        execute(actor -> stats.complete(connections.stats(
-                ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime())));
+        execute(actor -> stats.complete(
+                connections.stats(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime())));
         return stats;
     }
 

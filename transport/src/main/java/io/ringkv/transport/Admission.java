@@ -1,13 +1,12 @@
 package io.ringkv.transport;
 
-import io.ringkv.redis.VerbPermissions;
-
 import io.netty.channel.Channel;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.ClusterSecret;
+import io.ringkv.redis.VerbPermissions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +58,8 @@ final class Admission {
                 login.waitForUsers(false);
                 resume.run();
             };
-            Future<?> unused =
-                    channel.eventLoop().schedule(stopWaiting, USERS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            Future<?> unused = channel.eventLoop()
+                    .schedule(stopWaiting, USERS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -82,6 +81,7 @@ final class Admission {
 
     /** Applies a changed user list. Returns false if the user was deleted, or may no longer run its FOLLOW. */
     boolean updateUsers(Users users) {
-        return login.updateUsers(users) && (followRequest == null || VerbPermissions.refusal(login, followRequest) == null);
+        return login.updateUsers(users)
+                && (followRequest == null || VerbPermissions.refusal(login, followRequest) == null);
     }
 }

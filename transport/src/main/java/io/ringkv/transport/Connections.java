@@ -1,24 +1,5 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.stats.LoopStats;
-
-import io.ringkv.transport.stats.RequestTimes;
-
-import io.ringkv.transport.stats.ClientCounts;
-
-import io.ringkv.transport.auth.PasswordRequests;
-
-import io.ringkv.transport.stats.SlowLog;
-
-import io.ringkv.transport.flow.GlobalInFlightLimit;
-
-import io.ringkv.transport.auth.PasswordWorker;
-
-import io.ringkv.transport.stats.Latencies;
-
-import io.ringkv.transport.stats.RequestCounts;
-
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.netty.buffer.ByteBuf;
@@ -36,6 +17,15 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.transport.auth.PasswordRequests;
+import io.ringkv.transport.auth.PasswordWorker;
+import io.ringkv.transport.flow.GlobalInFlightLimit;
+import io.ringkv.transport.stats.ClientCounts;
+import io.ringkv.transport.stats.Latencies;
+import io.ringkv.transport.stats.LoopStats;
+import io.ringkv.transport.stats.RequestCounts;
+import io.ringkv.transport.stats.RequestTimes;
+import io.ringkv.transport.stats.SlowLog;
 import io.ringkv.transport.tls.Outgoing;
 import io.ringkv.transport.tls.ServerTls;
 
@@ -117,7 +107,8 @@ final class Connections implements Network {
         this.passwordWorker =
                 new PasswordWorker(work -> loop.execute(() -> turns.input(actor -> work.run())));
         this.secretRequests = new PasswordRequests(passwordWorker);
-        this.subscriptions = new InProcessSubscriptions(input -> loop.execute(() -> turns.input(input)));
+        this.subscriptions =
+                new InProcessSubscriptions(input -> loop.execute(() -> turns.input(input)));
         this.own = new InProcessRequests(
                 nextId++, localAnswers, requestTimes("the HTTP port"), secretRequests);
     }

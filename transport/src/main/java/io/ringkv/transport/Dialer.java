@@ -13,8 +13,8 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
-import io.ringkv.transport.tls.HandshakeProblem;
 import io.ringkv.transport.tls.HandshakeGate;
+import io.ringkv.transport.tls.HandshakeProblem;
 import io.ringkv.transport.tls.Outgoing;
 
 import org.jspecify.annotations.Nullable;
@@ -101,7 +101,8 @@ final class Dialer implements AutoCloseable {
         });
     }
 
-    private void tryNext(Deque<InetSocketAddress> remaining, String host, OutboundConnection connection) {
+    private void tryNext(
+            Deque<InetSocketAddress> remaining, String host, OutboundConnection connection) {
         tlsPolicy.protectionTo(host, remaining.element().getPort()).whenComplete((tls, failure) -> {
             ChannelHandler first = tls == null ? connection : tlsInitializer(tls, host, connection);
             loop.execute(() -> {
@@ -114,7 +115,8 @@ final class Dialer implements AutoCloseable {
         });
     }
 
-    private ChannelHandler tlsInitializer(SslHandler tls, String host, OutboundConnection connection) {
+    private ChannelHandler tlsInitializer(
+            SslHandler tls, String host, OutboundConnection connection) {
         return new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {

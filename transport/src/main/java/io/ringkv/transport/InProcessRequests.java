@@ -1,12 +1,5 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.stats.RequestTimes;
-
-import io.ringkv.transport.auth.PasswordRequests;
-
-import io.ringkv.redis.VerbPermissions;
-
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
@@ -14,6 +7,9 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.redis.VerbPermissions;
+import io.ringkv.transport.auth.PasswordRequests;
+import io.ringkv.transport.stats.RequestTimes;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -56,7 +52,8 @@ final class InProcessRequests {
     }
 
     /** Authenticates an HTTP caller, and checks whether its user is allowed to send the request. */
-    void authorize(Request request, HttpCaller caller, Consumer<Login> allowed, Consumer<Reply> refused) {
+    void authorize(
+            Request request, HttpCaller caller, Consumer<Login> allowed, Consumer<Reply> refused) {
         Login login = new Login(users);
         login.logInByCertificate(caller.certificateUser());
         Request auth = caller.auth();
@@ -93,7 +90,8 @@ final class InProcessRequests {
         if (pending.size() >= PENDING_MAX) {
             onReply.complete(Reply.error(
                             ErrorCode.OVERLOADED,
-                            PENDING_MAX + " requests of the HTTP port are in flight; try again soon")
+                            PENDING_MAX
+                                    + " requests of the HTTP port are in flight; try again soon")
                     .with("retry-after", "1s"));
             return;
         }

@@ -1,13 +1,12 @@
 package io.ringkv.transport;
 
-import io.ringkv.redis.VerbPermissions;
-
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.redis.VerbPermissions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +58,8 @@ final class InProcessSubscriptions {
     void updateUsers(Users users) {
         for (Map.Entry<Long, ActiveSubscription> entry : List.copyOf(byConnection.entrySet())) {
             ActiveSubscription open = entry.getValue();
-            if (!open.login.updateUsers(users) || VerbPermissions.refusal(open.login, open.request) != null) {
+            if (!open.login.updateUsers(users)
+                    || VerbPermissions.refusal(open.login, open.request) != null) {
                 open.subscriber.pushed(Push.of("END").withText("this user may no longer follow"));
                 open.subscriber.ended();
                 scheduler.accept(actor -> disconnect(actor, entry.getKey()));

@@ -63,7 +63,8 @@ final class InputBudget {
      */
     private boolean closeSlowest(Share requester, long extraBytes, long now) {
         List<Share> slow = holders.stream()
-                .filter(share -> share != requester && share.isSlow(now) && !share.isBackpressured())
+                .filter(share ->
+                        share != requester && share.isSlow(now) && !share.isBackpressured())
                 .sorted(Comparator.comparingLong(share -> share.since))
                 .toList();
         if (bytes - slow.stream().mapToLong(share -> share.held).sum() + extraBytes > bytesMax) {

@@ -1,25 +1,18 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.stats.ProcessInfo;
-
-import io.ringkv.transport.stats.ClientCounts;
-
-import io.ringkv.transport.stats.SlowLog;
-
-import io.ringkv.transport.stats.Latencies;
-
-import io.ringkv.transport.auth.PasswordHash;
-
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.RedisCommands;
-
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.VerbHelp;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Command;
+import io.ringkv.transport.auth.PasswordHash;
+import io.ringkv.transport.stats.ClientCounts;
+import io.ringkv.transport.stats.Latencies;
+import io.ringkv.transport.stats.ProcessInfo;
+import io.ringkv.transport.stats.SlowLog;
 
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +98,8 @@ final class LocalReplies {
         }
         String name = request.argument(0);
         Verb verb = Verb.named(name);
-        Command command = verb == null || !verb.supported() ? RedisCommands.TABLE.named(name) : null;
+        Command command =
+                verb == null || !verb.supported() ? RedisCommands.TABLE.named(name) : null;
         if (command != null) {
             return help(command);
         }
@@ -114,7 +108,9 @@ final class LocalReplies {
             return Reply.error(
                     ErrorCode.UNKNOWN_COMMAND,
                     "there is no such command"
-                            + (suggestion == null ? "; HELP lists them all" : "; HELP " + suggestion + "?"));
+                            + (suggestion == null
+                                    ? "; HELP lists them all"
+                                    : "; HELP " + suggestion + "?"));
         }
         VerbHelp help = verb.help();
         List<Item> items = new ArrayList<>();
@@ -123,14 +119,18 @@ final class LocalReplies {
         items.add(Item.of("EXAMPLE").withText(help.example()));
         help.reply().lines().forEach(line -> items.add(Item.of("REPLY").withText(line)));
         if (verb == Verb.CALL) {
-            RedisCommands.TABLE.commands().forEach(each -> items.add(Item.of("COMMAND", each.title()).withText(each.summary())));
+            RedisCommands.TABLE
+                    .commands()
+                    .forEach(each ->
+                            items.add(Item.of("COMMAND", each.title()).withText(each.summary())));
         }
         return Reply.ok().withItems(items);
     }
 
     private static Reply help(Command command) {
         List<Item> items = new ArrayList<>();
-        for (Command each : command.subcommands().isEmpty() ? List.of(command) : command.subcommands()) {
+        for (Command each :
+                command.subcommands().isEmpty() ? List.of(command) : command.subcommands()) {
             items.add(Item.of("SYNTAX").withText(each.syntax()));
             items.add(Item.of("DOES").withText(each.summary()));
         }

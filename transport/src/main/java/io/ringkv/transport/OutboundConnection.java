@@ -75,7 +75,10 @@ final class OutboundConnection extends Connection {
                 opened(actor);
             }
             if (!closing() && replayBuffer != null && !replayBuffer.isEmpty()) {
-                deliver(System.nanoTime(), actor, errorReply.withTag(replayBuffer.get(0).tag()));
+                deliver(
+                        System.nanoTime(),
+                        actor,
+                        errorReply.withTag(replayBuffer.get(0).tag()));
             }
         });
         terminate(actor -> actor.disconnected(System.nanoTime(), id()));

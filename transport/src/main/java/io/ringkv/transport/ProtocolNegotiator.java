@@ -1,13 +1,5 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.stats.ClientCounts;
-
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.redis.RespCodec;
-import io.ringkv.redis.TextCodec;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -17,8 +9,13 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.codec.ClientCodec;
 import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.TextCodec;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.transport.stats.ClientCounts;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,7 +69,12 @@ final class ProtocolNegotiator {
 
     /** Switches to the codec for connections between servers. */
     void useServerCodec(Limits limits) {
-        codec = new TextCodec(new ClientState(0, "", false), Login.ofServer(), limits, any -> true, System::currentTimeMillis);
+        codec = new TextCodec(
+                new ClientState(0, "", false),
+                Login.ofServer(),
+                limits,
+                any -> true,
+                System::currentTimeMillis);
         isCounted = false;
         counts.wasServer();
     }
@@ -122,7 +124,8 @@ final class ProtocolNegotiator {
             return codec.next(bytes);
         } catch (RuntimeException bug) {
             LOG.error(
-                    "cannot decode a request, so its connection is closed; please report this", bug);
+                    "cannot decode a request, so its connection is closed; please report this",
+                    bug);
             codec.close();
             return Refusal.raw(new byte[0], true);
         }

@@ -1,10 +1,8 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.flow.ReadSlice;
-
 import io.netty.channel.EventLoop;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.transport.flow.ReadSlice;
 
 import org.jspecify.annotations.Nullable;
 

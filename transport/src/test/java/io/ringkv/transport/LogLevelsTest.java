@@ -1,18 +1,14 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.stats.Latencies;
-
-import io.ringkv.transport.stats.ClientCounts;
-
-import io.ringkv.transport.stats.SlowLog;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.transport.stats.ClientCounts;
+import io.ringkv.transport.stats.Latencies;
+import io.ringkv.transport.stats.SlowLog;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -75,6 +71,7 @@ class LogLevelsTest {
         Reply refused = handler.replyTo(wrong, false);
         assertThat(refused).isNotNull();
         assertThat(refused.isError(ErrorCode.BAD_ARGUMENT)).isTrue();
-        assertThat(handler.replyTo(Request.of(Verb.SLOWLOG), false)).hasToString("OK slow-after-ms=0");
+        assertThat(handler.replyTo(Request.of(Verb.SLOWLOG), false))
+                .hasToString("OK slow-after-ms=0");
     }
 }

@@ -1,13 +1,11 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.auth.PasswordHash;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.PasswordRule;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.transport.auth.PasswordHash;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,17 +1,13 @@
 package io.ringkv.transport;
 
-
-import io.ringkv.transport.flow.Pipeline;
-
-import io.ringkv.transport.flow.ReadSlice;
-
-import io.ringkv.transport.flow.GlobalInFlightLimit;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.transport.flow.GlobalInFlightLimit;
+import io.ringkv.transport.flow.Pipeline;
+import io.ringkv.transport.flow.ReadSlice;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +65,8 @@ class OverloadTest {
         allGet("later");
 
         assertThat(actor.mostHeld.get())
-                .isLessThanOrEqualTo(GlobalInFlightLimit.IN_FLIGHT_MAX + CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE);
+                .isLessThanOrEqualTo(GlobalInFlightLimit.IN_FLIGHT_MAX
+                        + CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE);
     }
 
     @Test
@@ -101,7 +98,8 @@ class OverloadTest {
         // A client may get one slice of requests for the rest of its last read, and one for the
         // next read.
         assertThat(most.get())
-                .isLessThanOrEqualTo(ReadSlice.TURN_REQUESTS_MAX + 2 * CLIENTS * ReadSlice.REQUESTS_MIN);
+                .isLessThanOrEqualTo(
+                        ReadSlice.TURN_REQUESTS_MAX + 2 * CLIENTS * ReadSlice.REQUESTS_MIN);
     }
 
     @Test

@@ -145,8 +145,8 @@ public final class BenchCommand extends InspectCommand {
             warn("only " + bench.connections() + " of " + nodes
                     + " nodes get requests; give each one with --connections=" + nodes);
         }
-        try (LoadGenerator generator =
-                new LoadGenerator(targets.apply(view), bench.pipeline(), options().requestTimeout())) {
+        try (LoadGenerator generator = new LoadGenerator(
+                targets.apply(view), bench.pipeline(), options().requestTimeout())) {
             requireConnections(generator);
             Measurement measurement =
                     new Measurement(options(), client, generator, view.epoch(), targets);
@@ -196,7 +196,8 @@ public final class BenchCommand extends InspectCommand {
         settings.put("database", options().database());
         settings.put("prefix", keys.prefix());
         write(BenchReport.of(stats, run, settings, format()));
-        return checkBottleneck(run.busy() > SATURATED, stats.errors().getOrDefault(StatsCollector.NOT_SENT, 0L));
+        return checkBottleneck(
+                run.busy() > SATURATED, stats.errors().getOrDefault(StatsCollector.NOT_SENT, 0L));
     }
 
     /** Warns if the generator or its connections limited the result, and returns the exit code. */
@@ -207,7 +208,9 @@ public final class BenchCommand extends InspectCommand {
             return ExitCode.BUSY;
         }
         if (notSent > 0) {
-            warn(notSent + " requests were due and not sent, because their connections were busy or disconnected; lower --rate, or try more --connections");
+            warn(
+                    notSent
+                            + " requests were due and not sent, because their connections were busy or disconnected; lower --rate, or try more --connections");
         } else if (isBusy) {
             warn("this client was busy all the time, so the cluster may be faster than these"
                     + " figures; run it on several machines at once");

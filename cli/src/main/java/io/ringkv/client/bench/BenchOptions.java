@@ -44,14 +44,15 @@ final class BenchOptions {
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "Requests per second, open loop. Latency counts from each request's scheduled time (default: each connection waits for its replies).")
+            description =
+                    "Requests per second, open loop. Latency counts from each request's scheduled time (default: each connection waits for its replies).")
     private @Nullable Integer rate;
 
     @Option(
             names = "--reads",
             paramLabel = "PERCENT",
-            description = "Percentage of requests that are GETs; the others are PUTs "
-                    + "(default: 50).")
+            description =
+                    "Percentage of requests that are GETs; the others are PUTs " + "(default: 50).")
     private int reads = 50;
 
     @Option(
@@ -104,7 +105,8 @@ final class BenchOptions {
         if (inFlightBytes > budget) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "--connections, --pipeline and " + VALUE_BYTES + " make " + (inFlightBytes >> 20)
+                    "--connections, --pipeline and " + VALUE_BYTES + " make "
+                            + (inFlightBytes >> 20)
                             + " MiB of values at a time, and this command has memory for "
                             + (budget >> 20)
                             + " MiB; lower one of them, or set KV_JAVA_OPTS=-Xmx2g");
@@ -117,7 +119,9 @@ final class BenchOptions {
 
     private int valueBytesMax() {
         return Integer.parseInt(valueBytes.substring(
-                valueBytes.contains(RANGE_SEPARATOR) ? valueBytes.indexOf(RANGE_SEPARATOR) + RANGE_SEPARATOR.length() : 0));
+                valueBytes.contains(RANGE_SEPARATOR)
+                        ? valueBytes.indexOf(RANGE_SEPARATOR) + RANGE_SEPARATOR.length()
+                        : 0));
     }
 
     Duration duration() {

@@ -41,7 +41,9 @@ final class BenchReport {
             report.field("errors-by-code", stats.errors())
                     .field("client-busy", decimal(run.busy(), 2))
                     .field("settings", settings)
-                    .field("latencies", buckets.stream().map(BenchReport::document).toList());
+                    .field(
+                            "latencies",
+                            buckets.stream().map(BenchReport::document).toList());
         }
         for (Operation operation : Operation.values()) {
             Histogram micros = stats.micros(operation);

@@ -15,8 +15,8 @@ final class HistogramChart {
         long reads = buckets.stream().mapToLong(LatencyBucket::reads).sum();
         long writes = buckets.stream().mapToLong(LatencyBucket::writes).sum();
         double maxShare = buckets.stream()
-                .mapToDouble(
-                        bucket -> Math.max(share(bucket.reads(), reads), share(bucket.writes(), writes)))
+                .mapToDouble(bucket ->
+                        Math.max(share(bucket.reads(), reads), share(bucket.writes(), writes)))
                 .max()
                 .orElse(0);
         List<String> lines = new ArrayList<>();

@@ -51,7 +51,12 @@ final class LoadConnection {
     private int completed;
     private boolean refused;
 
-    LoadConnection(int number, LoadTarget target, int pipeline, Selector selector, StatsCollector collector) {
+    LoadConnection(
+            int number,
+            LoadTarget target,
+            int pipeline,
+            Selector selector,
+            StatsCollector collector) {
         this.number = number;
         this.target = target;
         this.selector = selector;
@@ -124,7 +129,8 @@ final class LoadConnection {
         } catch (IOException e) {
             onConnectionLost(String.valueOf(e.getMessage()), now);
         } catch (UnresolvedAddressException e) {
-            onConnectionLost("the name " + target.server().getHostString() + " cannot be resolved", now);
+            onConnectionLost(
+                    "the name " + target.server().getHostString() + " cannot be resolved", now);
         }
     }
 

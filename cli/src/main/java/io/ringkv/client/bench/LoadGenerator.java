@@ -47,8 +47,8 @@ public final class LoadGenerator implements AutoCloseable {
     private final long timeoutNanos;
     private final List<LoadConnection> connections = new ArrayList<>();
     /** Connections without in-flight requests, ordered by when their next request is due. */
-    private final Queue<LoadConnection> idle =
-            new PriorityQueue<>(Comparator.comparingLong(connection -> connection.schedule().next()));
+    private final Queue<LoadConnection> idle = new PriorityQueue<>(
+            Comparator.comparingLong(connection -> connection.schedule().next()));
 
     private volatile List<LoadTarget> targets;
     private volatile boolean stopped;
@@ -60,7 +60,8 @@ public final class LoadGenerator implements AutoCloseable {
      * @param pipeline the pipeline depth
      * @param timeout how long a request may take before its connection is closed
      */
-    public LoadGenerator(List<LoadTarget> targets, int pipeline, Duration timeout) throws IOException {
+    public LoadGenerator(List<LoadTarget> targets, int pipeline, Duration timeout)
+            throws IOException {
         this.targets = targets;
         this.timeoutNanos = timeout.toNanos();
         for (LoadTarget target : targets) {
@@ -169,7 +170,9 @@ public final class LoadGenerator implements AutoCloseable {
 
     /** Returns how many requests are due at the given time and not sent yet. */
     private long due(long now) {
-        return connections.stream().mapToLong(connection -> connection.schedule().due(now)).sum();
+        return connections.stream()
+                .mapToLong(connection -> connection.schedule().due(now))
+                .sum();
     }
 
     /** Sends the requests that are due by the time {@code due}. */

@@ -1,7 +1,5 @@
 package io.ringkv.client.command;
 
-import io.ringkv.client.command.keys.CallCommand;
-
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
@@ -38,6 +36,7 @@ import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.keys.AppendCommand;
 import io.ringkv.client.command.keys.BatchCommand;
+import io.ringkv.client.command.keys.CallCommand;
 import io.ringkv.client.command.keys.DeleteCommand;
 import io.ringkv.client.command.keys.ExistsCommand;
 import io.ringkv.client.command.keys.ExpireCommand;

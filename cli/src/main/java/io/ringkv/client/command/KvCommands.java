@@ -1,9 +1,5 @@
 package io.ringkv.client.command;
 
-import java.util.ArrayList;
-import io.ringkv.client.command.keys.CallCommand;
-
-import io.ringkv.redis.RedisCommands;
 import io.ringkv.client.command.help.ServerPrograms;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -11,10 +7,12 @@ import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
+import io.ringkv.client.command.keys.CallCommand;
 import io.ringkv.client.command.line.Commands;
 import io.ringkv.client.command.line.LineOptions;
 import io.ringkv.client.command.output.Output;
 import io.ringkv.client.command.redis.RedisOptions;
+import io.ringkv.redis.RedisCommands;
 import io.ringkv.transport.process.UsageProblem;
 
 import picocli.CommandLine;
@@ -26,6 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,7 +110,9 @@ public final class KvCommands implements Commands {
         while (first < args.length && args[first].startsWith("-")) {
             first += args[first].contains("=") || args[first].equals("--tls") ? 1 : 2;
         }
-        if (first >= args.length || byName().containsKey(args[first]) || !RedisCommands.has(args[first])) {
+        if (first >= args.length
+                || byName().containsKey(args[first])
+                || !RedisCommands.has(args[first])) {
             return args;
         }
         List<String> words = new ArrayList<>(List.of(args));

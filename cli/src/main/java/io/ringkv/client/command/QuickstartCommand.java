@@ -37,7 +37,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "quickstart",
         mixinStandardHelpOptions = true,
-        description = "Starts a cluster on this machine, and shows that a write survives a node failure.",
+        description =
+                "Starts a cluster on this machine, and shows that a write survives a node failure.",
         footer = {
             "",
             "start    Starts the servers in the background.",
@@ -224,7 +225,9 @@ final class QuickstartCommand implements Callable<Integer> {
         }
         int existingCoordinators = existing.coordinators();
         rejectIfConflicting(
-                coordinators != null && existingCoordinators > 0 && existingCoordinators != wantedCoordinators(),
+                coordinators != null
+                        && existingCoordinators > 0
+                        && existingCoordinators != wantedCoordinators(),
                 "has " + count(existingCoordinators, "coordinator"),
                 "--coordinators");
         int existingNodes = existing.nodes();
@@ -251,7 +254,8 @@ final class QuickstartCommand implements Callable<Integer> {
 
     private static int status(Quickstart quickstart, CommonOptions common) throws IOException {
         LocalStatus status = quickstart.status();
-        new LocalStatusWriter(common.streams().out()).write(status, common.output(OutputFormat.table));
+        new LocalStatusWriter(common.streams().out())
+                .write(status, common.output(OutputFormat.table));
         return status.health().exitCode();
     }
 

@@ -12,8 +12,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "shell",
         mixinStandardHelpOptions = true,
-        description =
-                "Runs kv commands and text protocol requests; interactive on a terminal.")
+        description = "Runs kv commands and text protocol requests; interactive on a terminal.")
 final class ShellCommand implements Callable<Integer> {
     @ParentCommand
     private @Nullable Kv kv;

@@ -124,7 +124,8 @@ final class CallerConnection {
 
     private void notConnected(Actor actor, String reason) {
         close();
-        loop.notifyClosed(actor, this, notified -> notified.notConnected(System.nanoTime(), id, reason));
+        loop.notifyClosed(
+                actor, this, notified -> notified.notConnected(System.nanoTime(), id, reason));
     }
 
     private void disconnected(Actor actor) {

@@ -64,7 +64,8 @@ public final class TlsBuffers {
 
     private boolean encrypt(ByteBuf from) throws SSLException {
         encryptedOut.ensureWritable(engine.getSession().getPacketBufferSize());
-        ByteBuffer to = encryptedOut.nioBuffer(encryptedOut.writerIndex(), encryptedOut.writableBytes());
+        ByteBuffer to =
+                encryptedOut.nioBuffer(encryptedOut.writerIndex(), encryptedOut.writableBytes());
         SSLEngineResult result = engine.wrap(from.nioBuffer(), to);
         from.skipBytes(result.bytesConsumed());
         encryptedOut.writerIndex(encryptedOut.writerIndex() + result.bytesProduced());

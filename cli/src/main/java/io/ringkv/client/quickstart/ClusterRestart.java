@@ -60,7 +60,8 @@ final class ClusterRestart {
             nodesHaveData |= !Trees.isEmptyOrGone(launcher.data(node.name()));
         }
         for (ServerProcess coordinator : known.coordinators()) {
-            if (coordinator.isRunning() || !Trees.isEmptyOrGone(launcher.data(coordinator.name()))) {
+            if (coordinator.isRunning()
+                    || !Trees.isEmptyOrGone(launcher.data(coordinator.name()))) {
                 return false;
             }
         }

@@ -15,7 +15,9 @@ public record LocalStatus(Health health, List<String> reasons, List<Server> serv
     public record Server(String name, String address, long process) {
         static Server of(ServerProcess server) {
             return new Server(
-                    server.name(), server.address().toString(), server.isRunning() ? server.pid() : 0);
+                    server.name(),
+                    server.address().toString(),
+                    server.isRunning() ? server.pid() : 0);
         }
 
         public boolean runs() {

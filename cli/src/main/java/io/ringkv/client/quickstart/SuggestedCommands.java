@@ -34,7 +34,8 @@ final class SuggestedCommands {
                 dir);
     }
 
-    static SuggestedCommands of(String invokedAs, Path workingDir, Map<String, String> env, Path dir) {
+    static SuggestedCommands of(
+            String invokedAs, Path workingDir, Map<String, String> env, Path dir) {
         String given = dir.equals(DIR_DEFAULT) ? "" : " --dir " + quoted(dir.toString());
         return new SuggestedCommands(
                 quoted(program(invokedAs, workingDir, env.getOrDefault("PATH", ""))), given);

@@ -63,7 +63,8 @@ public final class HealthPrompt implements AutoCloseable {
     /** Always starts a health check, and waits briefly for its result. */
     public void refreshAndWait() {
         try {
-            CompletableFuture.runAsync(this::check, executor).get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+            CompletableFuture.runAsync(this::check, executor)
+                    .get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // The next prompt shows the result.
         } catch (InterruptedException e) {

@@ -1,19 +1,20 @@
 package io.ringkv.client.shell;
 
-import java.util.Collection;
-import io.ringkv.redis.command.Flag;
-import io.ringkv.redis.command.KeySpec;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import io.ringkv.protocol.Verb;
-
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.command.KeySpec;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Completion and hints for a line that is a Redis command, derived from the command table. */
 final class RedisVocabulary {
@@ -33,16 +34,23 @@ final class RedisVocabulary {
         if (!isCommand && verb != Verb.CALL) {
             return null;
         }
-        List<String> words = line.stream().skip(isCommand ? 0 : 1).filter(word -> !word.startsWith("--")).toList();
+        List<String> words = line.stream()
+                .skip(isCommand ? 0 : 1)
+                .filter(word -> !word.startsWith("--"))
+                .toList();
         return words.isEmpty() ? null : new RedisVocabulary(words);
     }
 
     static List<String> names(boolean upperCase) {
-        return RedisCommands.TABLE.commands().stream().map(command -> upperCase ? command.title() : command.name()).toList();
+        return RedisCommands.TABLE.commands().stream()
+                .map(command -> upperCase ? command.title() : command.name())
+                .toList();
     }
 
     private @Nullable Command command(List<String> complete) {
-        return RedisCommands.TABLE.find(complete.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
+        return RedisCommands.TABLE.find(complete.stream()
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList());
     }
 
     /** Whether the arguments may contain a password. */
@@ -64,14 +72,23 @@ final class RedisVocabulary {
         }
         int index = words.size() - 1;
         boolean isKey = command.keySpecs().stream()
-                .anyMatch(spec -> index == spec.first() || index > spec.first() && spec.last() == KeySpec.TO_END && (index - spec.first()) % spec.step() == 0);
+                .anyMatch(spec -> index == spec.first()
+                        || index > spec.first()
+                                && spec.last() == KeySpec.TO_END
+                                && (index - spec.first()) % spec.step() == 0);
         if (isKey) {
             return List.copyOf(keys);
         }
         Stream<String> keywords = command.subcommands().isEmpty()
-                ? KEYWORD.matcher(command.arguments()).results().map(MatchResult::group).filter(any -> index >= Math.abs(command.arity()))
-                : command.subcommands().stream().map(subcommand -> subcommand.title().substring(command.title().length() + 1));
-        return keywords.map(word -> upperCase ? word : word.toLowerCase(Locale.ROOT)).toList();
+                ? KEYWORD.matcher(command.arguments())
+                        .results()
+                        .map(MatchResult::group)
+                        .filter(any -> index >= Math.abs(command.arity()))
+                : command.subcommands().stream()
+                        .map(subcommand ->
+                                subcommand.title().substring(command.title().length() + 1));
+        return keywords.map(word -> upperCase ? word : word.toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     /** Returns the part of the syntax that has not been typed yet. */
@@ -82,6 +99,7 @@ final class RedisVocabulary {
             return "";
         }
         List<String> syntax = List.of(command.syntax().split(" ", -1));
-        return String.join(" ", syntax.subList(Math.min(typed.size(), syntax.size()), syntax.size()));
+        return String.join(
+                " ", syntax.subList(Math.min(typed.size(), syntax.size()), syntax.size()));
     }
 }

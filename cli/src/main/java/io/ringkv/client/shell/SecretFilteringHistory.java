@@ -1,7 +1,5 @@
 package io.ringkv.client.shell;
 
-import java.util.List;
-
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Verb;
 
@@ -9,6 +7,7 @@ import org.jline.reader.impl.history.DefaultHistory;
 
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,8 +30,10 @@ final class SecretFilteringHistory extends DefaultHistory {
     static boolean containsSecret(String line) {
         String[] words = line.strip().split("\\s+", -1);
         Stream<String> first = Arrays.stream(words).limit(2);
-        RedisVocabulary redis = RedisVocabulary.of(List.of(words).subList(words.length > 1 && words[0].startsWith("@") ? 1 : 0, words.length));
-        return redis != null && redis.isSecret() || first.map(Verb::named).anyMatch(verb -> verb != null && verb.secret())
+        RedisVocabulary redis = RedisVocabulary.of(List.of(words)
+                .subList(words.length > 1 && words[0].startsWith("@") ? 1 : 0, words.length));
+        return redis != null && redis.isSecret()
+                || first.map(Verb::named).anyMatch(verb -> verb != null && verb.secret())
                 || Arrays.stream(words).anyMatch(SecretFilteringHistory::isSecretOption)
                 || REDIS.matcher(line).find()
                 || USERS.matcher(line).find();

@@ -1,6 +1,5 @@
 package io.ringkv.client.shell;
 
-
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Verb;
@@ -78,7 +77,9 @@ public final class Vocabulary {
         boolean upper = !prefix.isEmpty() && prefix.equals(prefix.toUpperCase(Locale.ROOT));
         List<String> all = new ArrayList<>(verbs(upper));
         commands.keySet().stream().filter(word -> !all.contains(word)).forEach(all::add);
-        RedisVocabulary.names(upper).stream().filter(word -> !all.contains(word)).forEach(all::add);
+        RedisVocabulary.names(upper).stream()
+                .filter(word -> !all.contains(word))
+                .forEach(all::add);
         return all;
     }
 

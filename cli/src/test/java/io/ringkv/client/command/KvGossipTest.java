@@ -83,7 +83,8 @@ class KvGossipTest extends InProcessKv {
 
     @Test
     void ofSeveralAddressesTheFirstResponsiveNodeIsQueried() throws IOException {
-        try (ScriptedServer coordinator = ScriptedServer.coordinator(KvGossipTest::rejectAsCoordinator);
+        try (ScriptedServer coordinator =
+                        ScriptedServer.coordinator(KvGossipTest::rejectAsCoordinator);
                 ScriptedServer second = ScriptedServer.node(request -> tableOf("n2"));
                 ScriptedServer third = ScriptedServer.node(request -> tableOf("n3"))) {
             server = coordinator.address() + "," + second.address() + "," + third.address();
@@ -97,9 +98,11 @@ class KvGossipTest extends InProcessKv {
     void givenACoordinatorANodeThatWasNotRemovedIsQueried() throws IOException {
         try (ScriptedServer removed = ScriptedServer.node(request -> tableOf("n0"));
                 ScriptedServer node = ScriptedServer.node(request -> tableOf("n1"));
-                ScriptedServer coordinator = ScriptedServer.coordinator(KvGossipTest::rejectAsCoordinator)) {
+                ScriptedServer coordinator =
+                        ScriptedServer.coordinator(KvGossipTest::rejectAsCoordinator)) {
             coordinator.withMembers(
-                    removed.asMember("n0", MemberState.REMOVED), node.asMember("n1", MemberState.UP));
+                    removed.asMember("n0", MemberState.REMOVED),
+                    node.asMember("n1", MemberState.UP));
             server = coordinator.address().toString();
             assertThat(kv("gossip", "--output=json")).isZero();
         }

@@ -150,7 +150,8 @@ class KvMovesTest extends RebalanceTestBase {
             assertThat(kvWithReply(refused, command, "n9")).isEqualTo(ExitCode.USAGE);
             assertThat(err()).contains("there is no node n9; see: kv nodes, which has n1\n");
         }
-        assertThat(kvWithReply(Reply.error(ErrorCode.BAD_ARGUMENT, "too few others"), "drain", "n1"))
+        assertThat(kvWithReply(
+                        Reply.error(ErrorCode.BAD_ARGUMENT, "too few others"), "drain", "n1"))
                 .isEqualTo(ExitCode.REJECTED);
         assertThat(err()).contains("too few others (BAD_ARGUMENT)");
     }
@@ -178,8 +179,7 @@ class KvMovesTest extends RebalanceTestBase {
     }
 
     @Test
-    void aForcedRemovalIsRetriedInANewEpochUnlessMoreSlotsAreAtRisk()
-            throws IOException {
+    void aForcedRemovalIsRetriedInANewEpochUnlessMoreSlotsAreAtRisk() throws IOException {
         AtomicLong epoch = new AtomicLong(24);
         try (ScriptedServer coordinator =
                 ScriptedServer.coordinator(request -> removal(request, epoch))) {
@@ -253,8 +253,7 @@ class KvMovesTest extends RebalanceTestBase {
         assertThat(received(Verb.REBALANCE).option(Option.THROTTLE)).isEqualTo("0");
         kvWithSuccess("rebalance", "pause");
         assertThat(received(Verb.REBALANCE).has(Option.THROTTLE)).isFalse();
-        assertThat(kvWithSuccess("rebalance", "pause", "--throttle=1MB"))
-                .isEqualTo(ExitCode.USAGE);
+        assertThat(kvWithSuccess("rebalance", "pause", "--throttle=1MB")).isEqualTo(ExitCode.USAGE);
         assertThat(err()).contains("--throttle goes with plan, start and resume");
     }
 

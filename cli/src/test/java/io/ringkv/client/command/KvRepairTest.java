@@ -27,7 +27,8 @@ class KvRepairTest extends InProcessKv {
     private final List<String> actions = new ArrayList<>();
     private String underReplicated = "0";
 
-    private static Reply scrubReply(String state, int number, int checked, int repaired, int notComparable) {
+    private static Reply scrubReply(
+            String state, int number, int checked, int repaired, int notComparable) {
         Reply reply = Reply.ok()
                 .with("state", state)
                 .with("sweep", Integer.toString(number))
@@ -123,7 +124,8 @@ class KvRepairTest extends InProcessKv {
     @Test
     void aClusterWhoseSlotsAllMatchIsVerified() throws IOException {
         startReplies.add(scrubReply("running", 2, 0, 0, 0));
-        statusReplies.addAll(List.of(scrubReply("running", 2, 5, 0, 0), scrubReply("idle", 2, 16384, 0, 0)));
+        statusReplies.addAll(
+                List.of(scrubReply("running", 2, 5, 0, 0), scrubReply("idle", 2, 16384, 0, 0)));
         assertThat(kvAgainstCluster("verify")).isZero();
         assertThat(out())
                 .contains("slots=16384  match=32768  repaired=0  not-comparable=0")
@@ -152,14 +154,16 @@ class KvRepairTest extends InProcessKv {
     @Test
     void uncomparedSlotsAreRetriedAndThenCountAsAProblem() throws IOException {
         startReplies.add(scrubReply("running", 2, 0, 0, 0));
-        statusReplies.addAll(List.of(scrubReply("idle", 2, 16384, 0, 3), scrubReply("idle", 2, 16384, 0, 0)));
+        statusReplies.addAll(
+                List.of(scrubReply("idle", 2, 16384, 0, 3), scrubReply("idle", 2, 16384, 0, 0)));
         assertThat(kvAgainstCluster("verify")).isZero();
         assertThat(err()).contains("not every slot could be compared").contains("trying again");
         statusReplies.clear();
         statusReplies.add(scrubReply("idle", 2, 16384, 0, 3));
         assertThat(kvAgainstCluster("verify")).isEqualTo(ExitCode.FOUND_PROBLEMS);
         assertThat(out()).contains("could not be compared: 3;");
-        assertThat(actions).containsExactly("START", "STATUS", "START", "STATUS", "START", "STATUS");
+        assertThat(actions)
+                .containsExactly("START", "STATUS", "START", "STATUS", "START", "STATUS");
     }
 
     @Test

@@ -109,8 +109,7 @@ class KvTextTest extends InProcessKv {
     }
 
     @Test
-    void invalid_utf_8_is_reported_but_protocol_lines_are_sent_unchanged()
-            throws IOException {
+    void invalid_utf_8_is_reported_but_protocol_lines_are_sent_unchanged() throws IOException {
         stored("PUT a 1\nPUT city Zürich\nPUT town Tübingen\n".getBytes(ISO_8859_1));
         assertThat(exitCode).isZero();
         assertThat(err())
@@ -158,8 +157,7 @@ class KvTextTest extends InProcessKv {
     }
 
     @Test
-    void lines_skipped_after_a_block_of_unknown_length_are_reported()
-            throws IOException {
+    void lines_skipped_after_a_block_of_unknown_length_are_reported() throws IOException {
         assertThat(stored("PUT a 1\nPUT --length=many k\nxyz\nPUT b 2\n")).containsExactly("a=1");
         assertThat(exitCode).isEqualTo(ExitCode.USAGE);
         assertThat(err())

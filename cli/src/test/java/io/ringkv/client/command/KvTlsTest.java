@@ -68,7 +68,8 @@ class KvTlsTest extends InProcessKv {
     }
 
     /** Sends a GET with both clients. Returns each one's value or error message. */
-    private List<String> getWithBothClients(ScriptedServer target, @Nullable Tls trust, String... options) {
+    private List<String> getWithBothClients(
+            ScriptedServer target, @Nullable Tls trust, String... options) {
         HostAndPort address = target.address();
         String library;
         try (RingKvClient client = RingKvClient.connect("test", List.of(address), null, trust)) {
@@ -138,7 +139,8 @@ class KvTlsTest extends InProcessKv {
     }
 
     @Test
-    void a_server_without_a_certificate_and_one_that_requires_tls_give_different_errors() throws Exception {
+    void a_server_without_a_certificate_and_one_that_requires_tls_give_different_errors()
+            throws Exception {
         try (ScriptedServer plain = serverWith((ListenOptions.Tls) null)) {
             assertThat(getTrustingCa(plain))
                     .allMatch(text -> text.contains("it has no certificate for clients"));

@@ -1,6 +1,5 @@
 package io.ringkv.client.command;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -115,7 +114,8 @@ class KvUsageTest extends InProcessKv {
     @Test
     void anUnimplementedVerbIsARejectionAndNotAUsageError() {
         assertThat(kv("--command", "MDELETE a")).isEqualTo(4);
-        assertThat(err()).contains("MDELETE is part of the protocol, but this build does not have it");
+        assertThat(err())
+                .contains("MDELETE is part of the protocol, but this build does not have it");
     }
 
     @Test

@@ -92,8 +92,8 @@ class CallerLoopTest {
     @Test
     void aConnectionThatBreaksIsOpenedAgain() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
-        try (ScriptedServer node = ScriptedServer.node(
-                request -> attempts.incrementAndGet() < 3 ? null : Reply.value("v".getBytes(UTF_8)))) {
+        try (ScriptedServer node = ScriptedServer.node(request ->
+                attempts.incrementAndGet() < 3 ? null : Reply.value("v".getBytes(UTF_8)))) {
             RecordingCallback result = send(node.address(), get(), TIMEOUT_NANOS);
             assertThat(result.reply).isNotNull();
             assertThat(attempts).hasValue(3);

@@ -18,8 +18,9 @@ class RedisAccessTest {
         Launcher launcher = new Launcher(dir);
         Files.createDirectories(dir.resolve("n1"));
         Files.writeString(launcher.log("n1"), log);
-        List<ServerProcess> servers =
-                List.of(ServerProcess.withoutProcess("coordinator", 5000), ServerProcess.withoutProcess("n1", 5001));
+        List<ServerProcess> servers = List.of(
+                ServerProcess.withoutProcess("coordinator", 5000),
+                ServerProcess.withoutProcess("n1", 5001));
         return RedisAccess.of(new StartedServers(servers), launcher);
     }
 

@@ -34,8 +34,8 @@ class StatusInquiryTest {
     @Test
     void nodesWithoutTheirCoordinatorAreDegraded() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(HEALTHY::apply)) {
-            LocalStatus status =
-                    inquiry.of(List.of(ServerProcess.withoutProcess("coordinator", 1), running("n1", node)));
+            LocalStatus status = inquiry.of(
+                    List.of(ServerProcess.withoutProcess("coordinator", 1), running("n1", node)));
             assertThat(status.health()).isEqualTo(Health.DEGRADED);
             assertThat(status.reasons())
                     .singleElement()

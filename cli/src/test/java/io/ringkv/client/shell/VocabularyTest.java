@@ -1,6 +1,5 @@
 package io.ringkv.client.shell;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,8 @@ class VocabularyTest {
         assertThat(complete("MSET a 1 u")).containsExactly("user:1");
         assertThat(complete("SET a 1 K")).containsExactly("KEEPTTL");
         assertThat(vocabulary.hint("SETEX a ")).isEqualTo("seconds value");
-        assertThat(SecretFilteringHistory.containsSecret("CALL acl setuser ada >secret")).isTrue();
+        assertThat(SecretFilteringHistory.containsSecret("CALL acl setuser ada >secret"))
+                .isTrue();
         assertThat(SecretFilteringHistory.containsSecret("ACL LIST")).isFalse();
     }
 

@@ -1,6 +1,5 @@
 package io.ringkv.client.core;
 
-
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -130,7 +129,7 @@ final class Call {
     boolean needsId() {
         return clientRequest.autoRequestId()
                 && request.verb().supports(Option.REQUEST_ID)
-&& (request.verb() != Verb.CALL || request.hasKey() && request.writes())
+                && (request.verb() != Verb.CALL || request.hasKey() && request.writes())
                 && !request.has(Option.REQUEST_ID);
     }
 
@@ -158,7 +157,8 @@ final class Call {
         attempts++;
         attemptStartedAt = now;
         long remaining = deadline - now;
-        long attemptTimeout = isRetryable() ? Math.max(ATTEMPT_TIMEOUT_NANOS_MIN, remaining / 2) : remaining;
+        long attemptTimeout =
+                isRetryable() ? Math.max(ATTEMPT_TIMEOUT_NANOS_MIN, remaining / 2) : remaining;
         attemptDeadline = now + attemptTimeout;
         Verb verb = request.verb();
         Request.Builder next = request.toBuilder().tag(tag);

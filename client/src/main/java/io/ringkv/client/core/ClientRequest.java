@@ -12,7 +12,8 @@ import io.ringkv.protocol.record.RequestId;
  * @param autoRequestId whether a write without a request id gets one from this client's session, so that it can be retried
  *     until its outcome is known
  */
-public record ClientRequest(Request request, Route route, long timeoutNanos, boolean autoRequestId) {
+public record ClientRequest(
+        Request request, Route route, long timeoutNanos, boolean autoRequestId) {
     public ClientRequest {
         String id = request.option(Option.REQUEST_ID);
         if (id != null && RequestId.parse(id) == null) {

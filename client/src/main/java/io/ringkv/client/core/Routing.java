@@ -239,7 +239,8 @@ final class Routing {
             return true;
         }
         return call.failedConnects() >= CONNECT_ROUNDS * Math.max(seeds.size(), known)
-                && addressesToTry(call).stream().noneMatch(address -> links.at(address).maybeSlow());
+                && addressesToTry(call).stream()
+                        .noneMatch(address -> links.at(address).maybeSlow());
     }
 
     /** Returns the candidates, preceded by the seeds if the call still needs to fetch a view from them. */

@@ -73,7 +73,8 @@ final class Session {
 
     /** Returns the sequence number up to which all writes of this session can be acknowledged. */
     private long settled() {
-        long firstInFlight = inFlight.isEmpty() ? number + 1 : inFlight.iterator().next();
+        long firstInFlight =
+                inFlight.isEmpty() ? number + 1 : inFlight.iterator().next();
         return Math.min(firstInFlight, firstUnknown) - 1;
     }
 }

@@ -4,12 +4,12 @@ import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.connection.Forwarding;
 import io.ringkv.coordinator.core.connection.OutboundConnections;
 import io.ringkv.coordinator.core.connection.Subscribers;
+import io.ringkv.coordinator.core.group.CandidateCheck;
 import io.ringkv.coordinator.core.group.CoordinatorGroup;
 import io.ringkv.coordinator.core.group.CoordinatorMembers;
-import io.ringkv.coordinator.core.group.CandidateCheck;
+import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.group.Rebuild;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
-import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.liveness.FailureDetector;
 import io.ringkv.coordinator.core.liveness.NodeStates;
@@ -19,9 +19,9 @@ import io.ringkv.coordinator.core.loss.LossAcceptance;
 import io.ringkv.coordinator.core.loss.LossReport;
 import io.ringkv.coordinator.core.loss.LostMajorities;
 import io.ringkv.coordinator.core.membership.Heartbeats;
+import io.ringkv.coordinator.core.membership.LeaderMaintenance;
 import io.ringkv.coordinator.core.membership.Membership;
 import io.ringkv.coordinator.core.membership.Registration;
-import io.ringkv.coordinator.core.membership.LeaderMaintenance;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.EpochLeap;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -33,10 +33,10 @@ import io.ringkv.coordinator.core.move.RingMembership;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
 import io.ringkv.coordinator.core.status.SlowRecoveries;
-import io.ringkv.coordinator.core.users.EnforcedUsers;
 import io.ringkv.coordinator.core.users.AccessWarnings;
-import io.ringkv.coordinator.core.users.UserPropagation;
+import io.ringkv.coordinator.core.users.EnforcedUsers;
 import io.ringkv.coordinator.core.users.UserChanges;
+import io.ringkv.coordinator.core.users.UserPropagation;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
@@ -102,9 +102,10 @@ final class CoordinatorParts {
         Probing probing = new Probing(network, config.secret());
         this.detector =
                 new FailureDetector(config, nodeStates, probing, metadata::view, this::declareDown);
-        this.versions =
-                new FormatUpgrade(network, metadata, nodeStates, () -> log.group().self());
-        this.userChanges = new UserChanges(metadata, proposals, versions, userPropagation, accessWarnings);
+        this.versions = new FormatUpgrade(
+                network, metadata, nodeStates, () -> log.group().self());
+        this.userChanges =
+                new UserChanges(metadata, proposals, versions, userPropagation, accessWarnings);
         LossReport losses = new LossReport(metadata);
         LostMajorities lost = new LostMajorities(metadata);
         ClusterStatus status = new ClusterStatus(
@@ -123,8 +124,8 @@ final class CoordinatorParts {
                 versions,
                 waiting,
                 accessWarnings);
-        this.maintenance =
-                new LeaderMaintenance(config, metadata, nodeStates, membership, proposals::propose, journal);
+        this.maintenance = new LeaderMaintenance(
+                config, metadata, nodeStates, membership, proposals::propose, journal);
         this.ringMembership = new RingMembership(config, metadata, moves);
         CandidateCheck candidateCheck = new CandidateCheck(network, log);
         this.members = new CoordinatorMembers(log, metadata, moves, candidateCheck, journal);

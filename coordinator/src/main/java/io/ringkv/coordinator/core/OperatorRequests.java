@@ -74,9 +74,10 @@ final class OperatorRequests {
         long epoch = metadata.view().epoch();
         Decision decision = request.longOption(Option.IF_EPOCH, epoch) == epoch
                 ? change(request)
-                : Decision.refused("the epoch is " + epoch + ", not "
-                        + request.option(Option.IF_EPOCH)
-                        + ": the cluster has changed since that plan, possibly by an earlier attempt of this request. Nothing was done now; check the status, then plan again");
+                : Decision.refused(
+                        "the epoch is " + epoch + ", not "
+                                + request.option(Option.IF_EPOCH)
+                                + ": the cluster has changed since that plan, possibly by an earlier attempt of this request. Nothing was done now; check the status, then plan again");
         return request.has(Option.PLAN) ? rebalance.planned(decision) : decision;
     }
 

@@ -55,7 +55,8 @@ final class Queries {
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(view, request.slot());
             case LIST_NODES -> ViewReplies.nodes(view);
             case GET_VIEW -> ViewReplies.view(view, request.longOption(Option.IF_NEWER, -1));
-            case STATUS -> accessWarnings.addedTo(versions.addedTo(waiting.addedTo(status.status())));
+            case STATUS ->
+                accessWarnings.addedTo(versions.addedTo(waiting.addedTo(status.status())));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();

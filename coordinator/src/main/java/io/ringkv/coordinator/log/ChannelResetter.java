@@ -62,7 +62,9 @@ final class ChannelResetter implements AutoCloseable {
         if (info.isLeader()) {
             return ChannelResetPolicy.Leadership.OURS;
         }
-        return info.getLeaderId() == null ? ChannelResetPolicy.Leadership.NOBODYS : ChannelResetPolicy.Leadership.ANOTHERS;
+        return info.getLeaderId() == null
+                ? ChannelResetPolicy.Leadership.NOBODYS
+                : ChannelResetPolicy.Leadership.ANOTHERS;
     }
 
     private void resetChannel(RaftPeer peer) {

@@ -32,7 +32,8 @@ final class RaftGroups {
     static RaftGroup of(RatisLogConfig config) throws IOException {
         UUID known = known(config.directory());
         RaftGroupId id = RaftGroupId.valueOf(known == null ? newGroupId(config) : known);
-        return RaftGroup.valueOf(id, config.initialMembers().stream().map(RaftGroups::peer).toList());
+        return RaftGroup.valueOf(
+                id, config.initialMembers().stream().map(RaftGroups::peer).toList());
     }
 
     /** Returns the id of the log in this directory; null if there is none. */
@@ -84,7 +85,8 @@ final class RaftGroups {
     /** Whether two addresses are the same. Port 0 stands for a port chosen by the system, so it is compared as text. */
     private static boolean isSame(String known, String configured) {
         return known.equals(configured)
-                || !known.endsWith(":0") && Address.parse(known).isSameAs(Address.parse(configured));
+                || !known.endsWith(":0")
+                        && Address.parse(known).isSameAs(Address.parse(configured));
     }
 
     /** Returns the members in the log of this directory; none if there is no log or it has no members yet. */
@@ -103,8 +105,8 @@ final class RaftGroups {
         String given = config.groupId();
         return given != null
                 ? UUID.fromString(given)
-                : UUID.nameUUIDFromBytes(
-                        ("ringkv metadata of " + config.initialMembers()).getBytes(StandardCharsets.UTF_8));
+                : UUID.nameUUIDFromBytes(("ringkv metadata of " + config.initialMembers())
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     static RaftPeer peer(LogMember member) {

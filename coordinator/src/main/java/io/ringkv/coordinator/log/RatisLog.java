@@ -86,7 +86,8 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
      *
      * @param onFailure receives a disk error, after which no entry is appended
      */
-    public static RatisLog open(RatisLogConfig config, ActorLoop loop, Consumer<Throwable> onFailure)
+    public static RatisLog open(
+            RatisLogConfig config, ActorLoop loop, Consumer<Throwable> onFailure)
             throws IOException {
         LogProblems.requireFreePort(config);
         RaftGroups.requireSameAddress(config);
@@ -181,8 +182,8 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
                         problem = String.valueOf(e.getMessage());
                     }
                     String result = problem;
-                    loop.execute(
-                            actor -> ((LogEvents) actor).membersChanged(loop.now(), number, result));
+                    loop.execute(actor ->
+                            ((LogEvents) actor).membersChanged(loop.now(), number, result));
                 },
                 "log-members");
         changing.setDaemon(true);
@@ -217,8 +218,8 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
             return;
         }
         try {
-            var unused =
-                    server.submitClientRequestAsync(request(entry)).whenComplete(this::onAppendReply);
+            var unused = server.submitClientRequestAsync(request(entry))
+                    .whenComplete(this::onAppendReply);
         } catch (IOException | RuntimeException e) {
             onAppendReply(null, e);
         }

@@ -127,7 +127,8 @@ final class RatisMembers {
      * Returns the members from which this leader has not heard recently. A leader elected during the removal of a
      * member keeps tracking it, so only current members count. Another one may have its id by now.
      */
-    private List<String> unreachable(RaftServer.Division division, long silentMillis) throws IOException {
+    private List<String> unreachable(RaftServer.Division division, long silentMillis)
+            throws IOException {
         List<String> unreachable = new ArrayList<>();
         if (division.getInfo().isLeader()) {
             List<RaftPeerId> members = peers().stream().map(RaftPeer::getId).toList();
@@ -210,7 +211,9 @@ final class RatisMembers {
                 transferLeadership(millisMax);
             }
         } catch (IOException e) {
-            LOG.warn("this coordinator stops without transferring its leadership: {}", e.getMessage());
+            LOG.warn(
+                    "this coordinator stops without transferring its leadership: {}",
+                    e.getMessage());
         }
     }
 
@@ -235,7 +238,8 @@ final class RatisMembers {
     private List<RaftPeer> successors() throws IOException {
         List<String> silent = unreachable(server.getDivision(group), SILENT_MILLIS);
         List<RaftPeer> successors = peers();
-        successors.removeIf(peer -> peer.getId().equals(server.getId()) || silent.contains(id(peer)));
+        successors.removeIf(
+                peer -> peer.getId().equals(server.getId()) || silent.contains(id(peer)));
         return successors;
     }
 
@@ -244,7 +248,8 @@ final class RatisMembers {
     }
 
     /** Returns why the transfer failed for all of them; empty if it succeeded, or if the list is empty. */
-    private String transferLeadership(List<RaftPeer> successors, long millisMax) throws IOException {
+    private String transferLeadership(List<RaftPeer> successors, long millisMax)
+            throws IOException {
         String problem = "";
         for (RaftPeer successor : successors) {
             RaftClientReply reply = server.transferLeadership(new TransferLeadershipRequest(

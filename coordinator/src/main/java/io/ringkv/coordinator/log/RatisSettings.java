@@ -38,7 +38,8 @@ final class RatisSettings {
     static RaftProperties of(RatisLogConfig config) {
         int snapshotEntries = config.snapshotEntries();
         RaftProperties properties = new RaftProperties();
-        RaftServerConfigKeys.setStorageDir(properties, List.of(config.directory().toFile()));
+        RaftServerConfigKeys.setStorageDir(
+                properties, List.of(config.directory().toFile()));
         GrpcConfigKeys.Server.setHost(properties, config.bindHost());
         GrpcConfigKeys.Server.setPort(properties, config.self().logPort());
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);

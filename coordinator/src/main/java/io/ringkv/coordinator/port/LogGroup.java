@@ -32,7 +32,8 @@ public record LogGroup(
     }
 
     /** For initial members of the log, which have no disk names. */
-    public LogGroup(String self, String leader, List<Coordinator> members, List<String> unreachable) {
+    public LogGroup(
+            String self, String leader, List<Coordinator> members, List<String> unreachable) {
         this(self, leader, members, unreachable, Map.of());
     }
 

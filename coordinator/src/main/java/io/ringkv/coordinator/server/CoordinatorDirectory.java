@@ -69,7 +69,8 @@ final class CoordinatorDirectory implements AutoCloseable {
             }
             found.setProperty(ID, id);
             found.setProperty(
-                    NEW_CLUSTER_ID, Long.toHexString(new SecureRandom().nextLong(1L << 60, 1L << 62)));
+                    NEW_CLUSTER_ID,
+                    Long.toHexString(new SecureRandom().nextLong(1L << 60, 1L << 62)));
             write(file, found);
             return found;
         }

@@ -177,7 +177,9 @@ public final class CoordinatorOptions {
         return new CoordinatorConfig(
                 "",
                 name == null ? "" : name,
-                replicas == null ? identity.replicas() : problems.number("--replicas", replicas, 1, 7),
+                replicas == null
+                        ? identity.replicas()
+                        : problems.number("--replicas", replicas, 1, 7),
                 problems.number("--virtual-nodes", virtualNodes, 1, 10_000),
                 problems.nanos("--form-after", formAfter),
                 nodeTimeout(problems),

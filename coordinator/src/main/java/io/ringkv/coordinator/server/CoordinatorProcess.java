@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.core.CoordinatorCore;
-import io.ringkv.coordinator.log.RatisLogConfig;
 import io.ringkv.coordinator.log.RatisLog;
+import io.ringkv.coordinator.log.RatisLogConfig;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.http.CertificateMetrics;
@@ -78,7 +78,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         this.membershipCheck = new MembershipCheck(
                 settings.self().coordinator(), directory, settings.listen().dataDir(), access());
         this.joining = new Joining(settings.self(), settings.peers(), access());
-        this.watch = new ProcessWatch(settings, directory, log, membershipCheck, joining, onFailure);
+        this.watch =
+                new ProcessWatch(settings, directory, log, membershipCheck, joining, onFailure);
     }
 
     public static CoordinatorProcess start(
@@ -174,12 +175,14 @@ public final class CoordinatorProcess implements ServerCommand.Running {
      */
     private @Nullable String singleMemberGroupId() {
         return settings.alone()
-                ? UUID.nameUUIDFromBytes(directory.newClusterId().getBytes(StandardCharsets.US_ASCII))
+                ? UUID.nameUUIDFromBytes(
+                                directory.newClusterId().getBytes(StandardCharsets.US_ASCII))
                         .toString()
                 : null;
     }
 
-    private RatisLog open(List<LogMember> initialMembers, @Nullable String groupId) throws IOException {
+    private RatisLog open(List<LogMember> initialMembers, @Nullable String groupId)
+            throws IOException {
         RatisLogConfig logConfig = new RatisLogConfig(
                 settings.listen().dataDir(),
                 self(),
@@ -195,8 +198,9 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     private void awaitLeadership(RatisLog opened) throws IOException, InterruptedException {
         if (!opened.awaitLeading(ELECTION_TIMEOUT_SECONDS)) {
-            throw new IOException("the metadata log did not come up within " + ELECTION_TIMEOUT_SECONDS
-                    + " s; is its port " + settings.self().logPort() + " free?");
+            throw new IOException(
+                    "the metadata log did not come up within " + ELECTION_TIMEOUT_SECONDS
+                            + " s; is its port " + settings.self().logPort() + " free?");
         }
     }
 

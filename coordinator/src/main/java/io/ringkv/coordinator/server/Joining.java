@@ -168,7 +168,8 @@ final class Joining {
      * lost disk.
      */
     void removeOldMembership() throws IOException {
-        logOnce("the others know " + self.id() + " already, but this directory is empty: it joins them"
+        logOnce("the others know " + self.id()
+                + " already, but this directory is empty: it joins them"
                 + " again as a new member");
         sendUntilDone(
                 Request.builder(Verb.REMOVE_COORDINATOR).argument(self.id()).build());

@@ -43,7 +43,8 @@ final class PeerOptions {
                 if (peer != null) {
                     requireUnique("the id " + peer.id(), ids.add(peer.id()));
                     addressesOf(peer)
-                            .forEach(one -> requireUnique("the address " + one, addresses.add(one)));
+                            .forEach(
+                                    one -> requireUnique("the address " + one, addresses.add(one)));
                     all.add(peer);
                 }
             }

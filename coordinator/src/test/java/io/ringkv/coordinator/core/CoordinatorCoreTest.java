@@ -52,8 +52,8 @@ class CoordinatorCoreTest {
     @Test
     void a_plan_that_has_gone_stale_is_refused() {
         Request.Builder fewer = Request.builder(Verb.SET_REPLICAS).argument("2");
-        Reply plan =
-                coordinator.send(9, fewer.build().toBuilder().option(Option.PLAN).build());
+        Reply plan = coordinator.send(
+                9, fewer.build().toBuilder().option(Option.PLAN).build());
         long epoch = plan.longField("epoch", -1);
         assertThat(epoch).isEqualTo(coordinator.view().epoch());
         Request asPlanned = fewer.option(Option.IF_EPOCH, epoch).build();

@@ -58,7 +58,9 @@ class FollowerTest {
 
     private void leaderReplies(Reply reply) {
         coordinator.core.reply(
-                coordinator.now(), leaderConnection(), reply.withTag(lastForwarded().tag()));
+                coordinator.now(),
+                leaderConnection(),
+                reply.withTag(lastForwarded().tag()));
     }
 
     @Test
@@ -80,7 +82,8 @@ class FollowerTest {
 
     @Test
     void queries_of_replicated_metadata_are_served_locally() {
-        assertThat(coordinator.send(CLIENT, Request.of(Verb.LIST_NODES)).items()).hasSize(3);
+        assertThat(coordinator.send(CLIENT, Request.of(Verb.LIST_NODES)).items())
+                .hasSize(3);
         assertThat(coordinator.network.connects()).doesNotContainValue("h2:5000");
     }
 

@@ -199,7 +199,8 @@ public final class ScriptedCoordinator {
     }
 
     private void settle() {
-        while (entriesHandled < log.appended.size() || connectsHandled < network.connects().size()) {
+        while (entriesHandled < log.appended.size()
+                || connectsHandled < network.connects().size()) {
             if (entriesHandled < log.appended.size()) {
                 LogEntry entry = log.appended.get(entriesHandled++);
                 if (dropEntries.test(entry)) {

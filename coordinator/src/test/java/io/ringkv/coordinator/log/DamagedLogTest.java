@@ -75,9 +75,7 @@ class DamagedLogTest {
                 for (String entryAt : entries) {
                     log.append(entryAt.getBytes(StandardCharsets.UTF_8));
                 }
-                await().dontCatchUncaughtExceptions()
-                        .atMost(TIMEOUT)
-                        .until(() -> until.test(core));
+                await().dontCatchUncaughtExceptions().atMost(TIMEOUT).until(() -> until.test(core));
             }
         }
         return core.state().stream().map(entryAt -> entryAt.substring(0, 1)).toList();

@@ -48,10 +48,12 @@ class SentSnapshotTest {
                 ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
         private final RatisLog log;
 
-        Running(LogMember self, List<LogMember> initialMembers, @Nullable String group) throws IOException {
+        Running(LogMember self, List<LogMember> initialMembers, @Nullable String group)
+                throws IOException {
             Path home = directory.resolve(self.id());
             log = RatisLog.open(
-                    new RatisLogConfig(home, self, "127.0.0.1", initialMembers, group, "", SNAPSHOT_ENTRIES),
+                    new RatisLogConfig(
+                            home, self, "127.0.0.1", initialMembers, group, "", SNAPSHOT_ENTRIES),
                     loop,
                     Throwable::printStackTrace);
             loop.run(core);
@@ -83,7 +85,8 @@ class SentSnapshotTest {
             Running target = members[number % members.length];
             String outcome = "members " + number + " ";
             target.log.add(number, second);
-            target.waitFor(core -> core.events().stream().anyMatch(told -> told.startsWith(outcome)));
+            target.waitFor(
+                    core -> core.events().stream().anyMatch(told -> told.startsWith(outcome)));
             return target.core.events().contains(outcome);
         });
     }

@@ -43,7 +43,9 @@ final class CommandRules {
     }
 
     boolean needFormat3() {
-        return rules.stream().anyMatch(rule -> !rule.target.startsWith("@") && AclNames.format(rule.target) == 3);
+        return rules.stream()
+                .anyMatch(
+                        rule -> !rule.target.startsWith("@") && AclNames.format(rule.target) == 3);
     }
 
     /** @param rule starts with a plus or a minus */
@@ -61,7 +63,8 @@ final class CommandRules {
         }
         List<Rule> next = new ArrayList<>(rules);
         // The new rule overrides these. Dropping them bounds the list by the number of names.
-        next.removeIf(earlier -> earlier.target.equals(target) || earlier.target.startsWith(target + "|"));
+        next.removeIf(earlier ->
+                earlier.target.equals(target) || earlier.target.startsWith(target + "|"));
         next.add(new Rule(allows, target));
         return new CommandRules(allowedByDefault, List.copyOf(next));
     }

@@ -1,6 +1,5 @@
 package io.ringkv.protocol.access;
 
-
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -169,7 +168,9 @@ public final class Login {
         boolean hasScript = request.parts().stream().anyMatch(part -> part.verb() == Verb.EVAL);
         return hasScript
                 ? request.toBuilder()
-                        .parts(request.parts().stream().map(this::withPermissions).toList())
+                        .parts(request.parts().stream()
+                                .map(this::withPermissions)
+                                .toList())
                         .build()
                 : request;
     }

@@ -1,7 +1,5 @@
 package io.ringkv.protocol.access;
 
-
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

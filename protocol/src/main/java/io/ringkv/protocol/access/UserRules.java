@@ -35,7 +35,8 @@ public final class UserRules {
             next.apply(rule);
         }
         User changed = next.user();
-        if (changed.permissions().length() + changed.channelRules().length() > PERMISSIONS_CHARS_MAX) {
+        if (changed.permissions().length() + changed.channelRules().length()
+                > PERMISSIONS_CHARS_MAX) {
             throw new BadRuleException(
                     user.name(),
                     "The rules of a user have at most " + PERMISSIONS_CHARS_MAX + " characters");
@@ -137,7 +138,8 @@ public final class UserRules {
         }
     }
 
-    private static BadRuleException patternAfterWildcardError(String rule, String all, String reset) {
+    private static BadRuleException patternAfterWildcardError(
+            String rule, String all, String reset) {
         return new BadRuleException(
                 rule,
                 "Adding a pattern after the * pattern (or the '" + all + "' flag) is not valid and"

@@ -1,6 +1,5 @@
 package io.ringkv.protocol.access;
 
-
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -31,8 +30,8 @@ public final class Users {
     private static final int COUNT_MAX = 1_000;
 
     /** The initial user list: only the default user, who may do everything. */
-    public static final Users NONE =
-            new Users(0, new TreeMap<>(Collections.singletonMap(User.DEFAULT, User.UNRESTRICTED_DEFAULT)));
+    public static final Users NONE = new Users(
+            0, new TreeMap<>(Collections.singletonMap(User.DEFAULT, User.UNRESTRICTED_DEFAULT)));
 
     /** What a server enforces until it has received its cluster's user list: all access is denied. */
     public static final Users UNKNOWN = new Users(
@@ -56,7 +55,9 @@ public final class Users {
 
     /** Whether any client may do everything without a password. */
     public boolean isUnprotected() {
-        return defaultUser().isUnrestricted() && defaultUser().nopass() && defaultUser().on();
+        return defaultUser().isUnrestricted()
+                && defaultUser().nopass()
+                && defaultUser().on();
     }
 
     /** Returns the user that each connection starts as. */
@@ -70,7 +71,8 @@ public final class Users {
 
     /** Whether at least one user can log in and run ACL SETUSER. */
     public boolean hasUserAdmin() {
-        AclCommand change = new AclCommand("acl|setuser", List.of("admin", "slow", "dangerous"), false);
+        AclCommand change =
+                new AclCommand("acl|setuser", List.of("admin", "slow", "dangerous"), false);
         return byName.values().stream().anyMatch(user -> user.canLogIn() && user.may(change));
     }
 

@@ -80,7 +80,8 @@ final class BatchReader {
             Reply invalidCount = Reply.error(
                     expected < 1 ? ErrorCode.SYNTAX : ErrorCode.TOO_LARGE,
                     "BATCH needs --count= with the number of requests that follow, 1 to "
-                            + Limits.OPERATION_KEYS_MAX + "; the connection closes and nothing was applied");
+                            + Limits.OPERATION_KEYS_MAX
+                            + "; the connection closes and nothing was applied");
             return Refusal.of(invalidCount.withTag(request.tag()), true);
         }
         batch = request;

@@ -74,15 +74,18 @@ final class BlockLengths {
         if (isDuplicate || known == null && unknownNames.contains(unknownName)) {
             return Reply.error(
                     SYNTAX,
-                    optionText(line, from, to) + " is given twice" + CLOSES_SUFFIX + ". Send it once");
+                    optionText(line, from, to) + " is given twice" + CLOSES_SUFFIX
+                            + ". Send it once");
         }
         if (bytes < 0) {
             return Reply.error(
                     SYNTAX,
-                    optionText(line, from, to) + " needs a number of bytes in plain digits" + CLOSES_SUFFIX);
+                    optionText(line, from, to) + " needs a number of bytes in plain digits"
+                            + CLOSES_SUFFIX);
         }
         if (bytes > max) {
-            return tooLarge(optionText(line, from, to), bytes, isKey ? max : limits.valueBytesMax());
+            return tooLarge(
+                    optionText(line, from, to), bytes, isKey ? max : limits.valueBytesMax());
         }
         if (isKey) {
             key = (int) bytes;

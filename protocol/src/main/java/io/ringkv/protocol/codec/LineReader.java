@@ -78,7 +78,10 @@ final class LineReader {
             return;
         }
         String word = next();
-        if (status && plainWords.size() == 1 && plainWords.get(0).equals("VALUE") && !words.wasQuoted()) {
+        if (status
+                && plainWords.size() == 1
+                && plainWords.get(0).equals("VALUE")
+                && !words.wasQuoted()) {
             setBlockLength(word);
         } else {
             plainWords.add(word);

@@ -49,8 +49,7 @@ public final class ReplyDecoder {
      */
     public @Nullable Incoming next(ByteBuf in) throws ProtocolException {
         if (broken) {
-            throw new ProtocolException(
-                    "the connection has already received a malformed reply");
+            throw new ProtocolException("the connection has already received a malformed reply");
         }
         broken = true;
         Incoming found = null;
@@ -78,7 +77,8 @@ public final class ReplyDecoder {
         read(lineBytes.bytes(), lineBytes.from(), lineBytes.from() + length);
         lineBytes.release();
         in.skipBytes(finder.lengthWithEnd());
-        addReplyBytes(length + OBJECT_BYTES * (1L + line.wordCount()) + Math.max(0, line.blockLength()));
+        addReplyBytes(
+                length + OBJECT_BYTES * (1L + line.wordCount()) + Math.max(0, line.blockLength()));
         if (!line.hasBlock()) {
             return finish(null);
         }
@@ -101,8 +101,8 @@ public final class ReplyDecoder {
         if (kind == '*' || kind == '!') {
             start = from + 1;
             if (start < to && bytes[start] != ' ') {
-                throw new ProtocolException(
-                        "a line starts with " + PrintableText.of(bytes, from, to) + ", which is not a reply");
+                throw new ProtocolException("a line starts with "
+                        + PrintableText.of(bytes, from, to) + ", which is not a reply");
             }
         } else if (kind == '@') {
             start = readTag(bytes, from + 1, to);
@@ -117,8 +117,8 @@ public final class ReplyDecoder {
         }
         String text = new String(bytes, from, end - from, StandardCharsets.ISO_8859_1);
         if (!Tags.isTag(text)) {
-            throw new ProtocolException(
-                    "a reply has the tag " + PrintableText.of(bytes, from, end) + ", which is not valid");
+            throw new ProtocolException("a reply has the tag " + PrintableText.of(bytes, from, end)
+                    + ", which is not valid");
         }
         tag = text;
         return end;
@@ -155,15 +155,16 @@ public final class ReplyDecoder {
         try {
             return new Push(complete);
         } catch (IllegalArgumentException e) {
-            throw new ProtocolException("not a valid push: " + PrintableText.of(complete.toString()));
+            throw new ProtocolException(
+                    "not a valid push: " + PrintableText.of(complete.toString()));
         }
     }
 
     private Reply reply(Line complete) throws ProtocolException {
         boolean error = !complete.words().isEmpty() && complete.words().get(0).equals("ERR");
         if (error && complete.words().size() < 3) {
-            throw new ProtocolException(
-                    "an error reply lacks its class or code: " + PrintableText.of(complete.toString()));
+            throw new ProtocolException("an error reply lacks its class or code: "
+                    + PrintableText.of(complete.toString()));
         }
         List<Item> replyItems = items;
         items = new ArrayList<>(0);
@@ -171,7 +172,8 @@ public final class ReplyDecoder {
         try {
             return new Reply(tag, replyItems, complete);
         } catch (IllegalArgumentException e) {
-            throw new ProtocolException("not a valid reply: " + PrintableText.of(complete.toString()));
+            throw new ProtocolException(
+                    "not a valid reply: " + PrintableText.of(complete.toString()));
         }
     }
 

@@ -20,7 +20,11 @@ final class RequestChecks {
 
     /** @param inlineArguments the number of arguments on the line, not counting a key in a block */
     static @Nullable Reply check(
-            Verb verb, BlockLengths blocks, Limits limits, int inlineArguments, boolean hasInlineValue) {
+            Verb verb,
+            BlockLengths blocks,
+            Limits limits,
+            int inlineArguments,
+            boolean hasInlineValue) {
         Shape shape = verb.shape();
         if (blocks.hasKey() && !shape.keyed()) {
             return syntax(verb, "--key-length announces a key, but the verb takes none");
@@ -56,7 +60,8 @@ final class RequestChecks {
         }
         // The block is a whole command in RESP, which may contain several values.
         return blocks.hasValue()
-                ? checkValue(blocks.value(), limits.withValueBytesMax((int) Math.min(limits.operationBytesMax(), limits.blockBytesMax())))
+                ? checkValue(blocks.value(), limits.withValueBytesMax((int)
+                        Math.min(limits.operationBytesMax(), limits.blockBytesMax())))
                 : syntax(verb, "a command is missing");
     }
 

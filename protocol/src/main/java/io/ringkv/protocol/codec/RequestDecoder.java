@@ -1,6 +1,5 @@
 package io.ringkv.protocol.codec;
 
-import java.util.function.Predicate;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.ByteProcessor;
 import io.ringkv.protocol.ErrorCode;
@@ -13,6 +12,7 @@ import io.ringkv.protocol.Request;
 import org.jspecify.annotations.Nullable;
 
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * Decodes text protocol requests from the bytes of one connection, however they are fragmented. An incomplete line
@@ -105,7 +105,8 @@ public final class RequestDecoder {
         }
         return state == State.LINE && (batch.isOpen() || in.forEachByte(NOT_BLANK) >= 0)
                 ? close(Refusal.of(
-                        truncatedError(batch.isOpen() ? "within a BATCH" : "before the end of its line"),
+                        truncatedError(
+                                batch.isOpen() ? "within a BATCH" : "before the end of its line"),
                         true))
                 : null;
     }
@@ -126,7 +127,9 @@ public final class RequestDecoder {
      * is not counted.
      */
     public long heldBytes() {
-        return state == State.BLOCKS ? heldBytesOutsideBlock() + blocks.heldBytes() : batch.heldBytes();
+        return state == State.BLOCKS
+                ? heldBytesOutsideBlock() + blocks.heldBytes()
+                : batch.heldBytes();
     }
 
     private long heldBytesOutsideBlock() {

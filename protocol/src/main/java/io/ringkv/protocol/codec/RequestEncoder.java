@@ -1,7 +1,7 @@
 package io.ringkv.protocol.codec;
 
-import io.ringkv.protocol.Invocation;
 import io.netty.buffer.ByteBuf;
+import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;

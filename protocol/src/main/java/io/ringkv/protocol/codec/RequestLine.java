@@ -1,6 +1,5 @@
 package io.ringkv.protocol.codec;
 
-import java.util.function.Predicate;
 import static io.ringkv.protocol.ErrorCode.SYNTAX;
 import static io.ringkv.protocol.ErrorCode.TOO_LARGE;
 import static io.ringkv.protocol.ErrorCode.UNKNOWN_COMMAND;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Parses one request line into a request that lacks only its blocks, or into the error to send after skipping the

@@ -117,7 +117,8 @@ final class RequestOptions {
         seen |= bit(option);
         if (!option.kind().accepts(value)) {
             return Reply.error(
-                    SYNTAX, option + " " + option.kind().expectation() + correctionHint(option, value));
+                    SYNTAX,
+                    option + " " + option.kind().expectation() + correctionHint(option, value));
         }
         put(request, option, value);
         return null;

@@ -1,8 +1,8 @@
 package io.ringkv.protocol.codec;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /** Writes a Redis command as clients send it: a RESP array of bulk strings. */

@@ -72,7 +72,8 @@ public final class Glob {
             } else if (p + 2 < pattern.length && pattern[p + 1] == '-') {
                 int rangeStart = pattern[p] & 0xff;
                 int rangeEnd = pattern[p + 2] & 0xff;
-                found |= Math.min(rangeStart, rangeEnd) <= character && character <= Math.max(rangeStart, rangeEnd);
+                found |= Math.min(rangeStart, rangeEnd) <= character
+                        && character <= Math.max(rangeStart, rangeEnd);
                 p += 3;
             } else {
                 found |= (pattern[p] & 0xff) == character;

@@ -27,7 +27,9 @@ public final class ListedKeys {
     public static byte[] encode(List<ListedKey> keys) {
         int length = 0;
         for (ListedKey listed : keys) {
-            length += HEADER_BYTES + listed.bytes() + (listed.value() == null ? 0 : VALUE_HEADER_BYTES);
+            length += HEADER_BYTES
+                    + listed.bytes()
+                    + (listed.value() == null ? 0 : VALUE_HEADER_BYTES);
         }
         ByteBuffer to = ByteBuffer.allocate(length);
         for (ListedKey listed : keys) {

@@ -112,7 +112,9 @@ public record RememberedId(
 
     /** Returns the length of the row. */
     public int bytes() {
-        return reply == null ? FIXED_BYTES : FIXED_BYTES + LENGTH_BYTES + reply.length + CHECKSUM_BYTES;
+        return reply == null
+                ? FIXED_BYTES
+                : FIXED_BYTES + LENGTH_BYTES + reply.length + CHECKSUM_BYTES;
     }
 
     public byte[] encode() {

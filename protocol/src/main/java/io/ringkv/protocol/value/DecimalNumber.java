@@ -92,7 +92,8 @@ public final class DecimalNumber {
             return null;
         }
         BigDecimal number = shift > 0
-                ? new BigDecimal(significand).divide(new BigDecimal(BigInteger.ONE.shiftLeft(shift)))
+                ? new BigDecimal(significand)
+                        .divide(new BigDecimal(BigInteger.ONE.shiftLeft(shift)))
                 : new BigDecimal(significand.shiftLeft(-shift));
         return exact.signum() < 0 ? number.negate() : number;
     }

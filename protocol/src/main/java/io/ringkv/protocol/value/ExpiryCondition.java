@@ -1,10 +1,11 @@
 package io.ringkv.protocol.value;
 
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-
 import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A condition on a key's current expiry time, named as in {@code EXPIRE --has}. No expiry counts as the latest one. */
 public enum ExpiryCondition {
@@ -22,7 +23,10 @@ public enum ExpiryCondition {
 
     /** Returns the condition whose name in lower case this is, or null. */
     public static @Nullable ExpiryCondition named(String name) {
-        return Stream.of(values()).filter(condition -> condition.name().toLowerCase(Locale.ROOT).equals(name)).findFirst().orElse(null);
+        return Stream.of(values())
+                .filter(condition -> condition.name().toLowerCase(Locale.ROOT).equals(name))
+                .findFirst()
+                .orElse(null);
     }
 
     /** @param currentMs {@link Row#NEVER} if the key does not expire */

@@ -1,6 +1,7 @@
 package io.ringkv.protocol.value;
 
 import java.nio.charset.StandardCharsets;
+
 /** Parses and formats integer values: 64 bits, with no plus sign, leading zero or spaces, and no {@code -0}. */
 public final class WholeNumber {
     private WholeNumber() {}

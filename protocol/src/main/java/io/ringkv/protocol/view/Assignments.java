@@ -83,7 +83,8 @@ final class Assignments {
             share.slots().addTo(union);
         }
         if (union.cardinality() != size) {
-            throw new IllegalArgumentException("slot " + firstDuplicate(shares) + " is assigned twice");
+            throw new IllegalArgumentException(
+                    "slot " + firstDuplicate(shares) + " is assigned twice");
         }
         return union;
     }

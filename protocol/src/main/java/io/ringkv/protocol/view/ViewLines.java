@@ -64,14 +64,18 @@ final class ViewLines {
         }
     }
 
-    private static void appendSlots(StringBuilder text, String prefix, Assignment a, SlotSet slots) {
+    private static void appendSlots(
+            StringBuilder text, String prefix, Assignment a, SlotSet slots) {
         text.append(prefix)
                 .append(slots)
                 .append(' ')
                 .append(a.term())
                 .append(' ')
                 .append(a.primary());
-        text.append(' ').append(a.primaryIncarnation()).append(' ').append(formatVoters(a.voters()));
+        text.append(' ')
+                .append(a.primaryIncarnation())
+                .append(' ')
+                .append(formatVoters(a.voters()));
         text.append(' ').append(formatVoters(a.next()));
         text.append(' ').append(a.forced() ? "forced" : "sure");
         for (TermList prior : a.priorLists()) {

@@ -57,8 +57,9 @@ public final class ViewReplies {
                 Assignment assigned = share.assignment();
                 int slotCount = share.slots().size();
                 boolean isVoter = assigned.voter(node) != null;
-                boolean willBeVoter =
-                        assigned.next().isEmpty() ? isVoter : Disk.nodes(assigned.next()).contains(node);
+                boolean willBeVoter = assigned.next().isEmpty()
+                        ? isVoter
+                        : Disk.nodes(assigned.next()).contains(node);
                 slots += isVoter ? slotCount : 0;
                 incoming += willBeVoter && !isVoter ? slotCount : 0;
                 outgoing += isVoter && !willBeVoter ? slotCount : 0;

@@ -89,7 +89,8 @@ public final class ViewStatus {
     }
 
     /** Returns how many of these slots have fewer than the needed number of live voters whose store is not suspect. */
-    private static int slotsWithFewerVoters(long needed, View view, View.Share share, LocalKnowledge local) {
+    private static int slotsWithFewerVoters(
+            long needed, View view, View.Share share, LocalKnowledge local) {
         List<SlotSet> doubted = new ArrayList<>();
         for (Disk voter : share.assignment().voters()) {
             Member holder = view.holder(voter);
@@ -115,7 +116,8 @@ public final class ViewStatus {
                 .count();
     }
 
-    private static List<Item> reasons(View view, int underReplicated, int unavailable, LocalKnowledge local) {
+    private static List<Item> reasons(
+            View view, int underReplicated, int unavailable, LocalKnowledge local) {
         List<Item> reasons = new ArrayList<>();
         if (!view.formed()) {
             reasons.addAll(local.otherReasons());
@@ -135,7 +137,8 @@ public final class ViewStatus {
                             "these slots lack a majority of their replicas, or a primary that reaches one"));
         }
         if (underReplicated > 0) {
-            reasons.add(slots(underReplicated, "these slots have fewer live replicas than they should"));
+            reasons.add(slots(
+                    underReplicated, "these slots have fewer live replicas than they should"));
         }
         reasons.addAll(local.otherReasons());
         for (Member member : view.members()) {

@@ -1,6 +1,5 @@
 package io.ringkv.protocol.access;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +16,8 @@ class UserRulesTest {
         User user = UserRules.apply(
                 User.named("a"), List.of("+@all", "-debug", "+xinfo", "-config|rewrite"));
         assertThat(user.commandRules()).isEqualTo("+@all -debug +xinfo -config|rewrite");
-        assertThat(user.may(new AclCommand("config|get", List.of("admin", "slow"), false))).isTrue();
+        assertThat(user.may(new AclCommand("config|get", List.of("admin", "slow"), false)))
+                .isTrue();
         assertThat(user.format()).isEqualTo(3);
     }
 
@@ -73,5 +73,4 @@ class UserRulesTest {
                     assertThat(wrong.reason()).isEqualTo(why);
                 });
     }
-
 }

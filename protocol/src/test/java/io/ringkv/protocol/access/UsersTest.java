@@ -1,10 +1,11 @@
 package io.ringkv.protocol.access;
 
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 class UsersTest {
     private static final String STORED = "pbkdf2:1:" + "0".repeat(32) + ":" + "a".repeat(64);
@@ -34,6 +35,7 @@ class UsersTest {
 
     @Test
     void the_default_user_cannot_be_removed() {
-        assertThat(Users.NONE.without(List.of(User.DEFAULT)).defaultUser()).isEqualTo(User.UNRESTRICTED_DEFAULT);
+        assertThat(Users.NONE.without(List.of(User.DEFAULT)).defaultUser())
+                .isEqualTo(User.UNRESTRICTED_DEFAULT);
     }
 }

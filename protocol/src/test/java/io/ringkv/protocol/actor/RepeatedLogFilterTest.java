@@ -23,7 +23,8 @@ class RepeatedLogFilterTest {
     void a_message_is_logged_again_after_a_ten_second_gap() {
         assertThat(filter.shouldLog(0, "a")).isTrue();
         assertThat(filter.shouldLog(RepeatedLogFilter.SUPPRESS_NANOS - 1, "a")).isFalse();
-        assertThat(filter.shouldLog(2 * RepeatedLogFilter.SUPPRESS_NANOS - 1, "a")).isTrue();
+        assertThat(filter.shouldLog(2 * RepeatedLogFilter.SUPPRESS_NANOS - 1, "a"))
+                .isTrue();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.ringkv.protocol.codec;
 
-
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
@@ -79,7 +78,9 @@ final class Messages {
                 option(request, option);
             }
         }
-        int arguments = verb == Verb.CALL ? 1 + random.nextInt(3) : shape.min() + random.nextInt(Math.min(3, shape.max() - shape.min() + 1));
+        int arguments = verb == Verb.CALL
+                ? 1 + random.nextInt(3)
+                : shape.min() + random.nextInt(Math.min(3, shape.max() - shape.min() + 1));
         for (int i = 0; i < arguments; i++) {
             byte[] word = bytes(40);
             request.argument(shape.keyed() && word.length == 0 ? new byte[] {7} : word);
@@ -177,7 +178,10 @@ final class Messages {
     String text() {
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(4); i > 0; i--) {
-            text.append(random.nextBoolean() ? TRICKY_WORDS[random.nextInt(TRICKY_WORDS.length)] : "word");
+            text.append(
+                    random.nextBoolean()
+                            ? TRICKY_WORDS[random.nextInt(TRICKY_WORDS.length)]
+                            : "word");
         }
         return text.toString();
     }

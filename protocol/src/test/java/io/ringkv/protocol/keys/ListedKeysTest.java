@@ -21,7 +21,8 @@ class ListedKeysTest {
     void a_block_keeps_keys_and_values() {
         ListedKey keyOnly = ListedKey.of(KEY);
         ListedKey withValue = new ListedKey(KEY, new Version(7, 9), 12, VALUE);
-        List<ListedKey> read = ListedKeys.decode(ListedKeys.encode(List.of(keyOnly, withValue, keyOnly)));
+        List<ListedKey> read =
+                ListedKeys.decode(ListedKeys.encode(List.of(keyOnly, withValue, keyOnly)));
         assertThat(read).hasSize(3);
         assertThat(read.get(0).key()).isEqualTo(KEY);
         assertThat(read.get(0).value()).isNull();

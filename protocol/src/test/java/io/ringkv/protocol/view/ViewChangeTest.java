@@ -143,7 +143,8 @@ class ViewChangeTest {
     void the_creation_of_the_cluster_is_a_change_too() {
         View beforeCreation = view("", 3, List.of(), Map.of());
         View first = view("c", 4, BEFORE.members(), Map.of());
-        assertThat(ViewCodec.encode(applied(beforeCreation, first))).isEqualTo(ViewCodec.encode(first));
+        assertThat(ViewCodec.encode(applied(beforeCreation, first)))
+                .isEqualTo(ViewCodec.encode(first));
     }
 
     @Test

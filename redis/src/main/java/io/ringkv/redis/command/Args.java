@@ -1,20 +1,22 @@
 package io.ringkv.redis.command;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.ringkv.protocol.access.Denial;
-import java.util.stream.IntStream;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.hashing.Slots;
-import java.nio.charset.StandardCharsets;
+import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** A command with its arguments, whose number fits its arity. The name is argument 0. Parsing errors have Redis' texts. */
 public final class Args implements Invocation {
@@ -92,7 +94,8 @@ public final class Args implements Invocation {
         for (int i = 0; i < keys.size(); i++) {
             int length = keys.get(i).length;
             if (length < 1 || length > limits.keyBytesMax()) {
-                throw new RespException("ERR a key has 1 to " + limits.keyBytesMax() + " bytes, not " + length);
+                throw new RespException(
+                        "ERR a key has 1 to " + limits.keyBytesMax() + " bytes, not " + length);
             }
         }
     }
@@ -104,8 +107,8 @@ public final class Args implements Invocation {
                     + " keys of a slot; nothing was done. Split it");
         }
         if (size > limits.operationBytesMax()) {
-            throw new RespException("ERR one operation writes up to " + (limits.operationBytesMax() >> 20)
-                    + " MiB; nothing was written. Split it");
+            throw new RespException("ERR one operation writes up to "
+                    + (limits.operationBytesMax() >> 20) + " MiB; nothing was written. Split it");
         }
     }
 
@@ -137,7 +140,8 @@ public final class Args implements Invocation {
             List<byte[]> ofSpec = new ArrayList<>();
             spec.addKeys(words, ofSpec);
             for (byte[] key : ofSpec) {
-                if (!user.mayUse(key, alsoReads || spec.access().reads(), spec.access().writes())) {
+                if (!user.mayUse(
+                        key, alsoReads || spec.access().reads(), spec.access().writes())) {
                     return new Denial(command.acl(), key);
                 }
             }
@@ -148,7 +152,8 @@ public final class Args implements Invocation {
     private boolean hasReadOption() {
         String readOption = command.readOption();
         return readOption != null
-                && IntStream.range(Math.abs(command.arity()), count()).anyMatch(i -> option(i).equals(readOption));
+                && IntStream.range(Math.abs(command.arity()), count())
+                        .anyMatch(i -> option(i).equals(readOption));
     }
 
     @Override
@@ -183,7 +188,8 @@ public final class Args implements Invocation {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Args that && Arrays.deepEquals(words.toArray(), that.words.toArray());
+        return other instanceof Args that
+                && Arrays.deepEquals(words.toArray(), that.words.toArray());
     }
 
     @Override
@@ -194,6 +200,7 @@ public final class Args implements Invocation {
     /** For logs, so it shows only the name and the first key. */
     @Override
     public String toString() {
-        return command + (keys.isEmpty() ? "" : " " + new String(keys.get(0), StandardCharsets.UTF_8));
+        return command
+                + (keys.isEmpty() ? "" : " " + new String(keys.get(0), StandardCharsets.UTF_8));
     }
 }

@@ -2,12 +2,14 @@ package io.ringkv.redis.command;
 
 import io.ringkv.protocol.access.AclCommand;
 import io.ringkv.protocol.access.AclNames;
+import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.wire.RespWriter;
 import java.util.Set;
 
 /** A command or subcommand of the table, built from its {@link Declaration}. Immutable. */
@@ -39,7 +41,8 @@ public final class Command {
         if (!children.isEmpty()) {
             children.add(help());
         }
-        this.subcommands = children.stream().map(child -> new Command(child, group, this)).toList();
+        this.subcommands =
+                children.stream().map(child -> new Command(child, group, this)).toList();
     }
 
     private List<String> categories() {
@@ -68,7 +71,8 @@ public final class Command {
     private Declaration help() {
         Declaration help = Declaration.local("HELP", 2, (args, nowMs, out) -> writeHelp(out))
                 .summary("Lists the subcommands.");
-        boolean unrestricted = declared.subcommands.stream().anyMatch(child -> child.flags.contains(Flag.UNRESTRICTED));
+        boolean unrestricted = declared.subcommands.stream()
+                .anyMatch(child -> child.flags.contains(Flag.UNRESTRICTED));
         return unrestricted ? help.flags(Flag.UNRESTRICTED) : help;
     }
 

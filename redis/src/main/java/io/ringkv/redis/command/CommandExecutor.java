@@ -2,11 +2,12 @@ package io.ringkv.redis.command;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-import io.netty.buffer.Unpooled;
+
+import org.jspecify.annotations.Nullable;
 
 /** Executes commands, whether they come alone, in a transaction or from a script. It reuses a buffer, so each thread needs its own. */
 public final class CommandExecutor {
@@ -51,7 +52,8 @@ public final class CommandExecutor {
         run(args, null, nowMs, out, limits);
     }
 
-    private static void run(Args args, @Nullable Keyspace keys, long nowMs, RespWriter out, Limits limits) {
+    private static void run(
+            Args args, @Nullable Keyspace keys, long nowMs, RespWriter out, Limits limits) {
         int start = out.position();
         out.limit(start + limits.operationBytesMax());
         try {

@@ -1,7 +1,8 @@
 package io.ringkv.redis.command;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The group of a command in {@code COMMAND DOCS} and in help, with the ACL category that all its commands have. */
@@ -27,6 +28,8 @@ public enum CommandGroup {
 
     /** Builds the declared commands as members of this group. */
     public List<Command> of(Declaration... declarations) {
-        return Stream.of(declarations).map(declaration -> new Command(declaration, this, null)).toList();
+        return Stream.of(declarations)
+                .map(declaration -> new Command(declaration, this, null))
+                .toList();
     }
 }

@@ -1,9 +1,11 @@
 package io.ringkv.redis.command;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Looks commands up by name, in any case. */
@@ -38,7 +40,9 @@ public final class CommandTable {
         }
         int mask = buckets.length - 1;
         int bucket = (hash ^ hash >>> 16) & mask;
-        for (Command found = buckets[bucket]; found != null && !isNamed(found, 0, name); found = buckets[bucket]) {
+        for (Command found = buckets[bucket];
+                found != null && !isNamed(found, 0, name);
+                found = buckets[bucket]) {
             bucket = (bucket + 1) & mask;
         }
         return bucket;
@@ -64,12 +68,16 @@ public final class CommandTable {
 
     /** Returns the commands, each followed by its subcommands. */
     public Stream<Command> withSubcommands() {
-        return commands.stream().flatMap(command -> Stream.concat(Stream.of(command), command.subcommands().stream()));
+        return commands.stream()
+                .flatMap(command ->
+                        Stream.concat(Stream.of(command), command.subcommands().stream()));
     }
 
     /** Returns the command or the {@code command|subcommand} of this name, or null. */
     public @Nullable Command named(String name) {
-        List<byte[]> words = Stream.of(name.split("\\|", 2)).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
+        List<byte[]> words = Stream.of(name.split("\\|", 2))
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList();
         Command command = find(words);
         return command != null && command.name().length() == name.length() ? command : null;
     }
@@ -107,8 +115,9 @@ public final class CommandTable {
     private RespException unknown(List<byte[]> words) {
         Command container = topLevel(words.get(0));
         if (container != null) {
-            return new RespException("ERR unknown subcommand '" + cut(words.get(1), QUOTED_CHARS_MAX) + "'. Try "
-                    + container.title() + " HELP.");
+            return new RespException(
+                    "ERR unknown subcommand '" + cut(words.get(1), QUOTED_CHARS_MAX) + "'. Try "
+                            + container.title() + " HELP.");
         }
         StringBuilder arguments = new StringBuilder();
         for (int i = 1; i < words.size() && arguments.length() < QUOTED_CHARS_MAX; i++) {

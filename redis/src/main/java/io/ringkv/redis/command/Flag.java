@@ -1,6 +1,5 @@
 package io.ringkv.redis.command;
 
-
 /** A property of a command. {@code COMMAND} reports those up to {@link #NO_AUTH}, which mean what they mean in Redis. */
 public enum Flag {
     WRITE,

@@ -1,7 +1,8 @@
 package io.ringkv.redis.command;
 
-import java.util.List;
 import io.ringkv.protocol.value.WholeNumber;
+
+import java.util.List;
 
 /**
  * Where the keys are among a command's arguments, and how it accesses them. The command's name is argument 0.
@@ -37,7 +38,10 @@ public record KeySpec(int first, int last, int step, Access access) {
         long end = last == TO_END ? words.size() : last + 1L;
         if (last == COUNTED) {
             byte[] count = words.get(first - 1);
-            end = first + (WholeNumber.isNumber(count) ? Math.min(WholeNumber.parse(count), words.size()) : 0);
+            end = first
+                    + (WholeNumber.isNumber(count)
+                            ? Math.min(WholeNumber.parse(count), words.size())
+                            : 0);
         }
         for (int i = first; i < end && i < words.size(); i += step) {
             keys.add(words.get(i));

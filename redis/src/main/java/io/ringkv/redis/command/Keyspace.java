@@ -1,7 +1,8 @@
 package io.ringkv.redis.command;
 
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of one database as a command sees them. Expired keys are absent. Changes are visible to the rest of the

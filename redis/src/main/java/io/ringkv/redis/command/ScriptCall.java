@@ -1,12 +1,12 @@
 package io.ringkv.redis.command;
 
-
-import java.util.ArrayList;
-import io.ringkv.redis.wire.CommandReader;
-import java.util.List;
 import io.ringkv.protocol.codec.RespArray;
-import java.nio.charset.StandardCharsets;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.wire.CommandReader;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A script with its keys and arguments. It travels as the block of an {@code EVAL} request, encoded like the Redis command.
@@ -23,7 +23,8 @@ public record ScriptCall(boolean digest, byte[] script, List<byte[]> keys, List<
     }
 
     public byte[] encode() {
-        List<byte[]> words = new ArrayList<>(List.of(digest ? EVALSHA : EVAL, script, WholeNumber.text(keys.size())));
+        List<byte[]> words = new ArrayList<>(
+                List.of(digest ? EVALSHA : EVAL, script, WholeNumber.text(keys.size())));
         words.addAll(keys);
         words.addAll(arguments);
         return RespArray.encode(words);
@@ -32,9 +33,12 @@ public record ScriptCall(boolean digest, byte[] script, List<byte[]> keys, List<
     /** @throws IllegalArgumentException if the block is malformed */
     public static ScriptCall decode(byte[] block) {
         List<byte[]> words = CommandReader.parse(block);
-        long count = words.size() >= 3 && WholeNumber.isNumber(words.get(2)) ? WholeNumber.parse(words.get(2)) : -1;
+        long count = words.size() >= 3 && WholeNumber.isNumber(words.get(2))
+                ? WholeNumber.parse(words.get(2))
+                : -1;
         if (count < 0 || count > words.size() - 3) {
-            throw new IllegalArgumentException("the block needs EVAL, a script, the number of keys and these keys");
+            throw new IllegalArgumentException(
+                    "the block needs EVAL, a script, the number of keys and these keys");
         }
         int keysEnd = 3 + (int) count;
         return new ScriptCall(

@@ -1,10 +1,12 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.protocol.access.Denial;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.protocol.access.User;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * Serves {@code redis.call} for one run of a script: checks that the script may use the command, then executes it like any other.
@@ -13,7 +15,12 @@ import io.ringkv.protocol.access.User;
  * @param user whose permissions the script has; null if it may do everything
  */
 public record ScriptExecutor(
-        CommandTable table, CommandExecutor executor, Keyspace keys, int slot, boolean readOnly, @Nullable User user) {
+        CommandTable table,
+        CommandExecutor executor,
+        Keyspace keys,
+        int slot,
+        boolean readOnly,
+        @Nullable User user) {
     /** Returns the reply in RESP. */
     public byte[] call(List<byte[]> words, boolean resp3) {
         try {
@@ -37,7 +44,8 @@ public record ScriptExecutor(
         if (readOnly && command.has(Flag.WRITE)) {
             throw new RespException("ERR Write commands are not allowed from read-only scripts.");
         }
-        if (command.has(Flag.NOSCRIPT) || !command.isData() && !(command.handler() instanceof Handler.Local)) {
+        if (command.has(Flag.NOSCRIPT)
+                || !command.isData() && !(command.handler() instanceof Handler.Local)) {
             throw new RespException(
                     command.group() == CommandGroup.GENERIC
                             ? "ERR a script reads and writes single keys, and not lists of all keys"
@@ -46,8 +54,9 @@ public record ScriptExecutor(
         Args args = new Args(command, words);
         authorize(args);
         if (!args.isIn(slot)) {
-            throw new RespException("CROSSSLOT Script attempted to access keys that do not hash to the same slot; give"
-                    + " them a common {tag}, and name one as KEYS[1]");
+            throw new RespException(
+                    "CROSSSLOT Script attempted to access keys that do not hash to the same slot; give"
+                            + " them a common {tag}, and name one as KEYS[1]");
         }
         return args;
     }

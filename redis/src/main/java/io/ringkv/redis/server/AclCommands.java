@@ -1,33 +1,32 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.protocol.access.AclNames;
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.Call;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
-
 import static io.ringkv.redis.command.Declaration.container;
-import static io.ringkv.redis.session.SessionHandler.session;
-import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.command.Flag.ADMIN;
-import static io.ringkv.redis.command.Flag.SECRET;
-import static io.ringkv.redis.command.Flag.NOSCRIPT;
 import static io.ringkv.redis.command.Flag.LOADING;
+import static io.ringkv.redis.command.Flag.NOSCRIPT;
+import static io.ringkv.redis.command.Flag.SECRET;
 import static io.ringkv.redis.command.Flag.STALE;
+import static io.ringkv.redis.command.Flag.UNRESTRICTED;
+import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.AclCommand;
+import io.ringkv.protocol.access.AclNames;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.PasswordRule;
 import io.ringkv.protocol.access.StoredPassword;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -37,17 +36,41 @@ import java.util.stream.Stream;
 
 /** {@code ACL}: users and their permissions. */
 public final class AclCommands {
-    public static final List<Command> ALL = CommandGroup.SERVER.of(container("ACL",
-    session("CAT [category]", -2, AclCommands::cat).flags(UNRESTRICTED).summary("Lists the categories, or the commands in one."),
-    session("DELUSER username...", -3, AclCommands::deleteUser).flags(ADMIN).summary("Deletes users."),
-    session("DRYRUN username command [argument...]", -4, AclCommands::dryRun).flags(ADMIN).summary("Checks whether a user may run a command."),
-    session("GENPASS [bits]", -2, AclCommands::generatePassword).flags(UNRESTRICTED).summary("Generates a password."),
-    session("GETUSER username", 3, AclCommands::getUser).flags(ADMIN).summary("Returns the rules of a user."),
-    session("LIST", 2, AclCommands::list).flags(ADMIN).summary("Lists the users with their rules."),
-    session("SETUSER username [rule...]", -3, AclCommands::setUser).flags(ADMIN, SECRET).summary("Creates or changes a user."),
-    session("USERS", 2, call -> replyList(call, users(call).map(User::name).toList())).flags(ADMIN).summary("Lists the names of the users."),
-    session("WHOAMI", 2, AclCommands::whoAmI).flags(UNRESTRICTED).summary("Returns the user of this connection."))
-    .flags(NOSCRIPT, LOADING, STALE).summary("Manages users and their permissions."));
+    public static final List<Command> ALL = CommandGroup.SERVER.of(container(
+                    "ACL",
+                    session("CAT [category]", -2, AclCommands::cat)
+                            .flags(UNRESTRICTED)
+                            .summary("Lists the categories, or the commands in one."),
+                    session("DELUSER username...", -3, AclCommands::deleteUser)
+                            .flags(ADMIN)
+                            .summary("Deletes users."),
+                    session("DRYRUN username command [argument...]", -4, AclCommands::dryRun)
+                            .flags(ADMIN)
+                            .summary("Checks whether a user may run a command."),
+                    session("GENPASS [bits]", -2, AclCommands::generatePassword)
+                            .flags(UNRESTRICTED)
+                            .summary("Generates a password."),
+                    session("GETUSER username", 3, AclCommands::getUser)
+                            .flags(ADMIN)
+                            .summary("Returns the rules of a user."),
+                    session("LIST", 2, AclCommands::list)
+                            .flags(ADMIN)
+                            .summary("Lists the users with their rules."),
+                    session("SETUSER username [rule...]", -3, AclCommands::setUser)
+                            .flags(ADMIN, SECRET)
+                            .summary("Creates or changes a user."),
+                    session(
+                                    "USERS",
+                                    2,
+                                    call -> replyList(
+                                            call, users(call).map(User::name).toList()))
+                            .flags(ADMIN)
+                            .summary("Lists the names of the users."),
+                    session("WHOAMI", 2, AclCommands::whoAmI)
+                            .flags(UNRESTRICTED)
+                            .summary("Returns the user of this connection."))
+            .flags(NOSCRIPT, LOADING, STALE)
+            .summary("Manages users and their permissions."));
 
     private static final int PASSWORD_BITS = 256;
     private static final int PASSWORD_BITS_MAX = 4096;
@@ -85,8 +108,13 @@ public final class AclCommands {
         if (!AclNames.CATEGORIES.contains(call.option(2))) {
             throw new RespException("ERR Unknown category '" + call.text(2) + "'");
         }
-        Stream<AclCommand> all = Stream.concat(call.table().withSubcommands().map(Command::acl), AdminPermissions.ALL.stream());
-        replyList(call, all.filter(command -> command.categories().contains(call.option(2))).map(AclCommand::name).toList());
+        Stream<AclCommand> all = Stream.concat(
+                call.table().withSubcommands().map(Command::acl), AdminPermissions.ALL.stream());
+        replyList(
+                call,
+                all.filter(command -> command.categories().contains(call.option(2)))
+                        .map(AclCommand::name)
+                        .toList());
     }
 
     private static void getUser(Call call) {
@@ -126,7 +154,8 @@ public final class AclCommands {
             request.argument(call.bytes(i));
         }
         try {
-            Users unused = call.login().users().with(name, PasswordRule.withoutPasswordRules(rules));
+            Users unused =
+                    call.login().users().with(name, PasswordRule.withoutPasswordRules(rules));
         } catch (BadRuleException e) {
             throw new RespException(
                     "ERR Error in ACL SETUSER modifier '" + e.rule() + "': " + e.reason());

@@ -1,6 +1,7 @@
 package io.ringkv.redis.server;
 
 import io.ringkv.protocol.access.AclCommand;
+
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -8,14 +9,29 @@ import java.util.stream.Stream;
 public final class AdminPermissions {
     public static final List<AclCommand> ALL = Stream.concat(
                     Stream.of(new AclCommand("follow", List.of("keyspace", "read", "slow"), false)),
-                    Stream.of("accept_loss", "acknowledge_loss", "add_coordinator", "backup", "drain", "log_level", "raise_epoch",
-                                    "rebalance", "remove_coordinator", "remove_node", "repair", "set_replicas")
-                            .map(name -> new AclCommand(name, List.of("admin", "dangerous", "slow"), false)))
+                    Stream.of(
+                                    "accept_loss",
+                                    "acknowledge_loss",
+                                    "add_coordinator",
+                                    "backup",
+                                    "drain",
+                                    "log_level",
+                                    "raise_epoch",
+                                    "rebalance",
+                                    "remove_coordinator",
+                                    "remove_node",
+                                    "repair",
+                                    "set_replicas")
+                            .map(name -> new AclCommand(
+                                    name, List.of("admin", "dangerous", "slow"), false)))
             .toList();
 
     private AdminPermissions() {}
 
     public static AclCommand named(String name) {
-        return ALL.stream().filter(permission -> permission.name().equals(name)).findFirst().orElseThrow();
+        return ALL.stream()
+                .filter(permission -> permission.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,40 +1,66 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.session.Call;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandGroup;
-import java.util.List;
-import io.ringkv.redis.session.ReplyHandler;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.redis.session.SessionHandler;
-
 import static io.ringkv.redis.command.Declaration.container;
-import static io.ringkv.redis.session.SessionHandler.session;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
+import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ReplyHandler;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.session.SessionHandler;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
 
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /** {@code CLUSTER}: tells clients of a Redis Cluster which node serves which slots. */
 public final class ClusterCommands {
-    public static final List<Command> ALL = CommandGroup.CLUSTER.of(container("CLUSTER",
-    session("SLOTS", 2, fromView(ClusterReplies::slots)).flags(UNRESTRICTED).summary("Lists the ranges of slots with their primaries."),
-    session("SHARDS", 2, fromView(ClusterReplies::shards)).flags(UNRESTRICTED).summary("Lists the primaries with their slots."),
-    session("NODES", 2, fromView((cluster, out) -> out.verbatim(ClusterReplies.nodes(cluster)))).flags(UNRESTRICTED).summary("Lists the primaries as text."),
-    session("INFO", 2, fromView((cluster, out) -> out.verbatim(ClusterReplies.info(cluster)))).flags(UNRESTRICTED).summary("Returns the state of the cluster."),
-    session("MYID", 2, ClusterCommands::myId).flags(UNRESTRICTED).summary("Returns the id of this node."),
-    local("KEYSLOT name", 3, (args, nowMs, out) -> out.integer(Slots.of(args.bytes(2)))).flags(UNRESTRICTED).summary("Returns the slot of a key."),
-    session("COUNTKEYSINSLOT slot", 3, ScanCommands::countInSlot).flags(UNRESTRICTED).summary("Counts the keys of a slot."),
-    session("GETKEYSINSLOT slot count", 4, ScanCommands::keysInSlot).summary("Lists keys of a slot."))
-    .summary("Describes the cluster to clients in cluster mode."));
+    public static final List<Command> ALL = CommandGroup.CLUSTER.of(container(
+                    "CLUSTER",
+                    session("SLOTS", 2, fromView(ClusterReplies::slots))
+                            .flags(UNRESTRICTED)
+                            .summary("Lists the ranges of slots with their primaries."),
+                    session("SHARDS", 2, fromView(ClusterReplies::shards))
+                            .flags(UNRESTRICTED)
+                            .summary("Lists the primaries with their slots."),
+                    session(
+                                    "NODES",
+                                    2,
+                                    fromView((cluster, out) ->
+                                            out.verbatim(ClusterReplies.nodes(cluster))))
+                            .flags(UNRESTRICTED)
+                            .summary("Lists the primaries as text."),
+                    session(
+                                    "INFO",
+                                    2,
+                                    fromView((cluster, out) ->
+                                            out.verbatim(ClusterReplies.info(cluster))))
+                            .flags(UNRESTRICTED)
+                            .summary("Returns the state of the cluster."),
+                    session("MYID", 2, ClusterCommands::myId)
+                            .flags(UNRESTRICTED)
+                            .summary("Returns the id of this node."),
+                    local(
+                                    "KEYSLOT name",
+                                    3,
+                                    (args, nowMs, out) -> out.integer(Slots.of(args.bytes(2))))
+                            .flags(UNRESTRICTED)
+                            .summary("Returns the slot of a key."),
+                    session("COUNTKEYSINSLOT slot", 3, ScanCommands::countInSlot)
+                            .flags(UNRESTRICTED)
+                            .summary("Counts the keys of a slot."),
+                    session("GETKEYSINSLOT slot count", 4, ScanCommands::keysInSlot)
+                            .summary("Lists keys of a slot."))
+            .summary("Describes the cluster to clients in cluster mode."));
 
     private ClusterCommands() {}
 
@@ -66,5 +92,4 @@ public final class ClusterCommands {
             }
         });
     }
-
 }

@@ -1,6 +1,5 @@
 package io.ringkv.redis.server;
 
-
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Member;

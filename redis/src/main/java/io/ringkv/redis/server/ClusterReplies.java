@@ -1,10 +1,9 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.server.ClusterNodes.Range;
-import io.ringkv.redis.server.ClusterNodes.Node;
-import io.ringkv.redis.wire.RespWriter;
-
 import io.ringkv.hashing.Slots;
+import io.ringkv.redis.server.ClusterNodes.Node;
+import io.ringkv.redis.server.ClusterNodes.Range;
+import io.ringkv.redis.wire.RespWriter;
 
 import java.util.Comparator;
 import java.util.SortedMap;

@@ -1,16 +1,17 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.wire.RespWriter;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.ringkv.redis.command.Command;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import io.ringkv.redis.wire.RespWriter;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import java.util.regex.Pattern;
 /**
  * Writes the reply to {@code COMMAND DOCS}, from which redis-cli builds its help and hints. The arguments are parsed from a
  * command's syntax: {@code [optional]}, {@code (group)}, {@code one|other}, {@code repeated...}, and keywords in capitals.
@@ -20,9 +21,15 @@ final class CommandDocs {
     private static final List<String> KEY_NAMES = List.of("key", "newkey", "source", "destination");
 
     /** @param keyword the literal word before the argument, or that it consists of; empty if there is none */
-    private record Argument(String name, String type, String keyword, List<String> flags, List<Argument> children) {
+    private record Argument(
+            String name, String type, String keyword, List<String> flags, List<Argument> children) {
         Argument withFlag(String flag) {
-            return new Argument(name, type, keyword, Stream.concat(flags.stream(), Stream.of(flag)).toList(), children);
+            return new Argument(
+                    name,
+                    type,
+                    keyword,
+                    Stream.concat(flags.stream(), Stream.of(flag)).toList(),
+                    children);
         }
     }
 
@@ -60,7 +67,10 @@ final class CommandDocs {
         out.bulk("arguments");
         out.array(arguments.size());
         for (Argument argument : arguments) {
-            out.map(2 + (argument.keyword.isEmpty() ? 0 : 1) + count(argument.flags) + count(argument.children));
+            out.map(2
+                    + (argument.keyword.isEmpty() ? 0 : 1)
+                    + count(argument.flags)
+                    + count(argument.children));
             field("name", argument.name, out);
             field("type", argument.type, out);
             if (!argument.keyword.isEmpty()) {
@@ -100,17 +110,21 @@ final class CommandDocs {
             return token.equals("[") ? group.withFlag("optional") : group;
         }
         if (!Character.isUpperCase(token.charAt(0))) {
-            return new Argument(token, KEY_NAMES.contains(token) ? "key" : "string", "", List.of(), List.of());
+            return new Argument(
+                    token, KEY_NAMES.contains(token) ? "key" : "string", "", List.of(), List.of());
         }
         if (tokens.isEmpty() || !Character.isLowerCase(tokens.element().charAt(0))) {
-            return new Argument(token.toLowerCase(Locale.ROOT), "pure-token", token, List.of(), List.of());
+            return new Argument(
+                    token.toLowerCase(Locale.ROOT), "pure-token", token, List.of(), List.of());
         }
         return new Argument(tokens.remove(), "string", token, List.of(), List.of());
     }
 
     private static Argument combine(String type, List<Argument> children) {
         String name = children.stream().map(Argument::name).collect(Collectors.joining("_"));
-        return children.size() == 1 ? children.get(0) : new Argument(name, type, "", List.of(), children);
+        return children.size() == 1
+                ? children.get(0)
+                : new Argument(name, type, "", List.of(), children);
     }
 
     private boolean skip(String token) {

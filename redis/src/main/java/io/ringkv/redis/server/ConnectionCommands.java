@@ -1,57 +1,95 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.Call;
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.redis.command.Declaration;
-import java.util.List;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.redis.session.SessionHandler;
-import java.nio.charset.StandardCharsets;
-
 import static io.ringkv.redis.command.Declaration.container;
-import static io.ringkv.redis.session.SessionHandler.session;
 import static io.ringkv.redis.command.Declaration.local;
-import static io.ringkv.redis.command.Flag.UNRESTRICTED;
-import static io.ringkv.redis.command.Flag.SECRET;
-import static io.ringkv.redis.command.Flag.NOSCRIPT;
-import static io.ringkv.redis.command.Flag.LOADING;
-import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.FAST;
-import static io.ringkv.redis.command.Flag.NO_AUTH;
-import static io.ringkv.redis.command.Flag.STATEFUL;
+import static io.ringkv.redis.command.Flag.LOADING;
+import static io.ringkv.redis.command.Flag.NOSCRIPT;
 import static io.ringkv.redis.command.Flag.NOT_QUEUED;
+import static io.ringkv.redis.command.Flag.NO_AUTH;
+import static io.ringkv.redis.command.Flag.SECRET;
+import static io.ringkv.redis.command.Flag.STALE;
+import static io.ringkv.redis.command.Flag.STATEFUL;
+import static io.ringkv.redis.command.Flag.UNRESTRICTED;
+import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.session.SessionHandler;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** The commands about the connection: its protocol version, user, name and database. */
 public final class ConnectionCommands {
     public static final List<Command> ALL = CommandGroup.CONNECTION.of(
-    handshake("HELLO [version [AUTH username password] [SETNAME name]]", -1, ConnectionCommands::hello).flags(SECRET).summary("Selects RESP2 or RESP3, and can authenticate."),
-    handshake("AUTH [username] password", -2, ConnectionCommands::auth).flags(SECRET).summary("Authenticates the connection."),
-    handshake("RESET", 1, ConnectionCommands::reset).flags(NOT_QUEUED).summary("Resets the state of the connection."),
-    handshake("QUIT", -1, ConnectionCommands::quit).flags(NOT_QUEUED).summary("Closes the connection."),
-    local("PING [message]", -1, ConnectionCommands::ping).flags(FAST, UNRESTRICTED).summary("Returns PONG, or the message."),
-    local("ECHO message", 2, (args, nowMs, out) -> out.bulk(args.bytes(1))).flags(LOADING, STALE, FAST, UNRESTRICTED).summary("Returns the message."),
-    session("SELECT database", 2, ConnectionCommands::select).flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL).summary("Selects one of the databases 0 to 15."),
-    session("WAIT replicas timeout", 3, ConnectionCommands::waitForReplicas).flags(NOSCRIPT, UNRESTRICTED, STATEFUL).summary("Returns how many replicas acknowledged the last write."),
-    session("READONLY", 1, readOnly(true)).flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL).summary("Allows stale reads from replicas."),
-    session("READWRITE", 1, readOnly(false)).flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL).summary("Undoes READONLY."),
-    // The old node serves a moving slot until the new one has all its data, so ASK is never sent.
-    local("ASKING", 1, (args, nowMs, out) -> out.ok()).flags(FAST, UNRESTRICTED).summary("Has no effect."),
-    container("CLIENT",
-        session("ID", 2, ConnectionCommands::clientId).summary("Returns the id of the connection."),
-        session("GETNAME", 2, ConnectionCommands::getName).summary("Returns the name of the connection."),
-        session("SETNAME name", 3, ConnectionCommands::setName).flags(STATEFUL).summary("Names the connection."),
-        session("SETINFO (LIB-NAME name|LIB-VER version)", 4, ConnectionCommands::setInfo).flags(STATEFUL).summary("Records the client library."),
-        session("INFO", 2, ConnectionCommands::clientInfo).summary("Describes the connection."))
-        .flags(NOSCRIPT, LOADING, STALE, UNRESTRICTED).summary("Inspects and names the connection."));
+            handshake(
+                            "HELLO [version [AUTH username password] [SETNAME name]]",
+                            -1,
+                            ConnectionCommands::hello)
+                    .flags(SECRET)
+                    .summary("Selects RESP2 or RESP3, and can authenticate."),
+            handshake("AUTH [username] password", -2, ConnectionCommands::auth)
+                    .flags(SECRET)
+                    .summary("Authenticates the connection."),
+            handshake("RESET", 1, ConnectionCommands::reset)
+                    .flags(NOT_QUEUED)
+                    .summary("Resets the state of the connection."),
+            handshake("QUIT", -1, ConnectionCommands::quit)
+                    .flags(NOT_QUEUED)
+                    .summary("Closes the connection."),
+            local("PING [message]", -1, ConnectionCommands::ping)
+                    .flags(FAST, UNRESTRICTED)
+                    .summary("Returns PONG, or the message."),
+            local("ECHO message", 2, (args, nowMs, out) -> out.bulk(args.bytes(1)))
+                    .flags(LOADING, STALE, FAST, UNRESTRICTED)
+                    .summary("Returns the message."),
+            session("SELECT database", 2, ConnectionCommands::select)
+                    .flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL)
+                    .summary("Selects one of the databases 0 to 15."),
+            session("WAIT replicas timeout", 3, ConnectionCommands::waitForReplicas)
+                    .flags(NOSCRIPT, UNRESTRICTED, STATEFUL)
+                    .summary("Returns how many replicas acknowledged the last write."),
+            session("READONLY", 1, readOnly(true))
+                    .flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL)
+                    .summary("Allows stale reads from replicas."),
+            session("READWRITE", 1, readOnly(false))
+                    .flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL)
+                    .summary("Undoes READONLY."),
+            // The old node serves a moving slot until the new one has all its data, so ASK is never
+            // sent.
+            local("ASKING", 1, (args, nowMs, out) -> out.ok())
+                    .flags(FAST, UNRESTRICTED)
+                    .summary("Has no effect."),
+            container(
+                            "CLIENT",
+                            session("ID", 2, ConnectionCommands::clientId)
+                                    .summary("Returns the id of the connection."),
+                            session("GETNAME", 2, ConnectionCommands::getName)
+                                    .summary("Returns the name of the connection."),
+                            session("SETNAME name", 3, ConnectionCommands::setName)
+                                    .flags(STATEFUL)
+                                    .summary("Names the connection."),
+                            session(
+                                            "SETINFO (LIB-NAME name|LIB-VER version)",
+                                            4,
+                                            ConnectionCommands::setInfo)
+                                    .flags(STATEFUL)
+                                    .summary("Records the client library."),
+                            session("INFO", 2, ConnectionCommands::clientInfo)
+                                    .summary("Describes the connection."))
+                    .flags(NOSCRIPT, LOADING, STALE, UNRESTRICTED)
+                    .summary("Inspects and names the connection."));
 
     /** Bounds the memory of a connection, which keeps three such names. */
     private static final int NAME_BYTES_MAX = 512;
@@ -186,7 +224,8 @@ public final class ConnectionCommands {
 
     private static void getName(Call call) {
         String name = call.client().name();
-        call.reply(out -> out.bulkOrNil(name.isEmpty() ? null : name.getBytes(StandardCharsets.UTF_8)));
+        call.reply(out ->
+                out.bulkOrNil(name.isEmpty() ? null : name.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static void setName(Call call) throws RespException {
@@ -217,7 +256,8 @@ public final class ConnectionCommands {
 
     /** Returns the declaration of a command that works before authentication. */
     private static Declaration handshake(String syntax, int arity, SessionHandler function) {
-        return session(syntax, arity, function).flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, UNRESTRICTED, STATEFUL);
+        return session(syntax, arity, function)
+                .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, UNRESTRICTED, STATEFUL);
     }
 
     private static void reset(Call call) {

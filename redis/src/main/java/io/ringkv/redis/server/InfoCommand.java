@@ -1,18 +1,19 @@
 package io.ringkv.redis.server;
 
-import java.util.ArrayList;
-import io.ringkv.redis.session.Call;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.hashing.Slots;
-import java.util.TreeMap;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** {@code INFO}, with the sections and fields that clients and tools read. */
 final class InfoCommand {
@@ -138,5 +139,4 @@ final class InfoCommand {
         }
         return orElse;
     }
-
 }

@@ -1,29 +1,30 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.command.Args;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.redis.command.CommandTable;
-import io.ringkv.redis.command.Declaration;
-import io.ringkv.redis.command.Flag;
-import java.util.stream.IntStream;
-import io.ringkv.redis.command.KeySpec;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.LOADING;
 import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.CommandTable;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.command.KeySpec;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** {@code COMMAND}: describes the command table. Clients in cluster mode find the keys of a command with it. */
 public final class IntrospectionCommands {
@@ -37,11 +38,20 @@ public final class IntrospectionCommands {
     public List<Command> all() {
         return CommandGroup.CONNECTION.of(local("COMMAND", -1, this::info)
                 .subcommands(
-                        local("COUNT", 2, (args, nowMs, out) -> out.integer(table.get().commands().size())).summary("Returns the number of commands."),
+                        local(
+                                        "COUNT",
+                                        2,
+                                        (args, nowMs, out) -> out.integer(
+                                                table.get().commands().size()))
+                                .summary("Returns the number of commands."),
                         local("LIST", 2, this::list).summary("Lists the names of the commands."),
-                        local("INFO [name...]", -2, this::info).summary("Describes commands: arity, flags, keys and ACL categories."),
-                        local("DOCS [name...]", -2, this::docs).summary("Returns the documentation of commands."),
-                        local("GETKEYS command argument...", -4, this::getKeys).summary("Returns the keys of a command."))
+                        local("INFO [name...]", -2, this::info)
+                                .summary(
+                                        "Describes commands: arity, flags, keys and ACL categories."),
+                        local("DOCS [name...]", -2, this::docs)
+                                .summary("Returns the documentation of commands."),
+                        local("GETKEYS command argument...", -4, this::getKeys)
+                                .summary("Returns the keys of a command."))
                 .flags(LOADING, STALE, UNRESTRICTED)
                 .summary("Describes all commands."));
     }
@@ -88,7 +98,11 @@ public final class IntrospectionCommands {
         out.integer(hasRange ? specs.get(0).first() : 0);
         out.integer(hasRange ? specs.get(specs.size() - 1).last() : 0);
         out.integer(hasRange ? specs.get(0).step() : 0);
-        writeSet(command.acl().categories().stream().map(category -> "@" + category).toList(), out);
+        writeSet(
+                command.acl().categories().stream()
+                        .map(category -> "@" + category)
+                        .toList(),
+                out);
         writeTips(command.merge(), out);
         out.set(specs.size());
         specs.forEach(spec -> writeKeySpec(spec, command.readOption() != null, out));
@@ -119,15 +133,21 @@ public final class IntrospectionCommands {
         boolean counted = spec.last() == KeySpec.COUNTED;
         out.map(3);
         out.bulk("flags");
-        writeSet(dependsOnOptions ? List.of("RW", "access", "update", "variable_flags") : keyFlags(spec.access()), out);
+        writeSet(
+                dependsOnOptions
+                        ? List.of("RW", "access", "update", "variable_flags")
+                        : keyFlags(spec.access()),
+                out);
         out.bulk("begin_search");
         writeTyped("index", List.of("index"), out, counted ? spec.first() - 1 : spec.first());
         out.bulk("find_keys");
         if (counted) {
-            writeTyped("keynum", List.of("keynumidx", "firstkey", "keystep"), out, 0, 1, spec.step());
+            writeTyped(
+                    "keynum", List.of("keynumidx", "firstkey", "keystep"), out, 0, 1, spec.step());
         } else {
             int lastKey = spec.last() == KeySpec.TO_END ? -1 : spec.last() - spec.first();
-            writeTyped("range", List.of("lastkey", "keystep", "limit"), out, lastKey, spec.step(), 0);
+            writeTyped(
+                    "range", List.of("lastkey", "keystep", "limit"), out, lastKey, spec.step(), 0);
         }
     }
 
@@ -140,7 +160,8 @@ public final class IntrospectionCommands {
         };
     }
 
-    private static void writeTyped(String type, List<String> fields, RespWriter out, int... values) {
+    private static void writeTyped(
+            String type, List<String> fields, RespWriter out, int... values) {
         out.map(2);
         out.bulk("type");
         out.bulk(type);
@@ -156,7 +177,10 @@ public final class IntrospectionCommands {
         CommandDocs.write(
                 args.count() == 2
                         ? table.get().commands()
-                        : IntStream.range(2, args.count()).mapToObj(i -> table.get().named(args.text(i))).filter(Objects::nonNull).toList(),
+                        : IntStream.range(2, args.count())
+                                .mapToObj(i -> table.get().named(args.text(i)))
+                                .filter(Objects::nonNull)
+                                .toList(),
                 out);
     }
 

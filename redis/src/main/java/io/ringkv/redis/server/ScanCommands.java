@@ -1,17 +1,9 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.session.Call;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.redis.command.Flag;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
-
-import static io.ringkv.redis.session.SessionHandler.session;
-import static io.ringkv.redis.command.Flag.READONLY;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.Flag.READONLY;
+import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
@@ -21,6 +13,13 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +30,24 @@ import java.util.List;
 /** The commands on all keys of a database. The node that receives one queries every primary. */
 public final class ScanCommands {
     public static final List<Command> ALL = CommandGroup.GENERIC.of(
-    session("SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]", -2, ScanCommands::scan).flags(READONLY).summary("Iterates over the keys."),
-    session("KEYS pattern", 2, ScanCommands::keys).flags(READONLY, DANGEROUS).summary("Returns all keys that match a pattern."),
-    session("DBSIZE", 1, ScanCommands::dbsize).flags(READONLY, FAST).summary("Returns the number of keys."),
-    session("RANDOMKEY", 1, ScanCommands::randomkey).flags(READONLY).summary("Returns a random key."),
-    session("FLUSHDB [ASYNC|SYNC]", -1, call -> flush(call, false)).flags(Flag.WRITE, DANGEROUS).summary("Deletes all keys of the database."),
-    session("FLUSHALL [ASYNC|SYNC]", -1, call -> flush(call, true)).flags(Flag.WRITE, DANGEROUS).summary("Deletes all keys of all databases."));
+            session("SCAN cursor [MATCH pattern] [COUNT count] [TYPE type]", -2, ScanCommands::scan)
+                    .flags(READONLY)
+                    .summary("Iterates over the keys."),
+            session("KEYS pattern", 2, ScanCommands::keys)
+                    .flags(READONLY, DANGEROUS)
+                    .summary("Returns all keys that match a pattern."),
+            session("DBSIZE", 1, ScanCommands::dbsize)
+                    .flags(READONLY, FAST)
+                    .summary("Returns the number of keys."),
+            session("RANDOMKEY", 1, ScanCommands::randomkey)
+                    .flags(READONLY)
+                    .summary("Returns a random key."),
+            session("FLUSHDB [ASYNC|SYNC]", -1, call -> flush(call, false))
+                    .flags(Flag.WRITE, DANGEROUS)
+                    .summary("Deletes all keys of the database."),
+            session("FLUSHALL [ASYNC|SYNC]", -1, call -> flush(call, true))
+                    .flags(Flag.WRITE, DANGEROUS)
+                    .summary("Deletes all keys of all databases."));
 
     /** COUNT is a hint. A smaller page would cost as much, and the client would need more of them. */
     private static final long COUNT_MIN = 100;

@@ -1,42 +1,60 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.session.Call;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.protocol.ErrorCode;
-import java.util.List;
-import io.ringkv.protocol.Option;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.command.ScriptCall;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.protocol.Verb;
-
-import static io.ringkv.redis.session.SessionHandler.session;
 import static io.ringkv.redis.command.Declaration.container;
-import static io.ringkv.redis.command.Flag.NOSCRIPT;
 import static io.ringkv.redis.command.Flag.MAY_REPLICATE;
+import static io.ringkv.redis.command.Flag.NOSCRIPT;
 import static io.ringkv.redis.command.Flag.READONLY;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.wire.RespException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** The commands that run Lua scripts and manage the script cache. */
 public final class ScriptCommands {
     private static final String ARGUMENTS = " numkeys [key...] [argument...]";
 
     public static final List<Command> ALL = CommandGroup.SCRIPTING.of(
-            session("EVAL script" + ARGUMENTS, -3, call -> eval(call, false)).countedKeys(2, READ_WRITE).flags(NOSCRIPT, MAY_REPLICATE).summary("Runs a Lua script atomically."),
-            session("EVALSHA sha1" + ARGUMENTS, -3, call -> eval(call, true)).countedKeys(2, READ_WRITE).flags(NOSCRIPT, MAY_REPLICATE).summary("Runs a cached script."),
-            session("EVAL_RO script" + ARGUMENTS, -3, call -> eval(call, false)).countedKeys(2, READ).flags(NOSCRIPT, READONLY).summary("Runs a script that may not write."),
-            session("EVALSHA_RO sha1" + ARGUMENTS, -3, call -> eval(call, true)).countedKeys(2, READ).flags(NOSCRIPT, READONLY).summary("Runs a cached script that may not write."),
-            container("SCRIPT",
-                    session("LOAD script", 3, ScriptCommands::load).summary("Caches a script and returns its SHA-1."),
-                    session("EXISTS sha1...", -3, ScriptCommands::exists).summary("Checks whether scripts are cached."),
-                    session("FLUSH [ASYNC|SYNC]", -2, ScriptCommands::flush).summary("Empties the script cache."),
-                    session("KILL", 2, ScriptCommands::kill).summary("Stops the long-running scripts."))
-                    .flags(NOSCRIPT).summary("Manages the script cache."));
+            session("EVAL script" + ARGUMENTS, -3, call -> eval(call, false))
+                    .countedKeys(2, READ_WRITE)
+                    .flags(NOSCRIPT, MAY_REPLICATE)
+                    .summary("Runs a Lua script atomically."),
+            session("EVALSHA sha1" + ARGUMENTS, -3, call -> eval(call, true))
+                    .countedKeys(2, READ_WRITE)
+                    .flags(NOSCRIPT, MAY_REPLICATE)
+                    .summary("Runs a cached script."),
+            session("EVAL_RO script" + ARGUMENTS, -3, call -> eval(call, false))
+                    .countedKeys(2, READ)
+                    .flags(NOSCRIPT, READONLY)
+                    .summary("Runs a script that may not write."),
+            session("EVALSHA_RO sha1" + ARGUMENTS, -3, call -> eval(call, true))
+                    .countedKeys(2, READ)
+                    .flags(NOSCRIPT, READONLY)
+                    .summary("Runs a cached script that may not write."),
+            container(
+                            "SCRIPT",
+                            session("LOAD script", 3, ScriptCommands::load)
+                                    .summary("Caches a script and returns its SHA-1."),
+                            session("EXISTS sha1...", -3, ScriptCommands::exists)
+                                    .summary("Checks whether scripts are cached."),
+                            session("FLUSH [ASYNC|SYNC]", -2, ScriptCommands::flush)
+                                    .summary("Empties the script cache."),
+                            session("KILL", 2, ScriptCommands::kill)
+                                    .summary("Stops the long-running scripts."))
+                    .flags(NOSCRIPT)
+                    .summary("Manages the script cache."));
 
     /** A script without keys can run anywhere. This key only selects a node. */
     private static final byte[] NO_KEY = "script".getBytes(StandardCharsets.US_ASCII);
@@ -58,14 +76,19 @@ public final class ScriptCommands {
                 .argument(keys.isEmpty() ? NO_KEY : keys.get(0))
                 .option(Option.RESP, call.client().resp3() ? 3 : 2)
                 .value(new ScriptCall(bySha1, script, keys, arguments).encode());
-        call.send(call.args().writes() ? request : request.option(Option.READ_ONLY), ReplyHandlers.RAW);
+        call.send(
+                call.args().writes() ? request : request.option(Option.READ_ONLY),
+                ReplyHandlers.RAW);
     }
 
     private static void load(Call call) {
         call.send(request("LOAD").value(call.bytes(2)), (reply, out) -> {
             if (reply.isError()) {
                 // The text of a compilation error has its code already.
-                out.error(reply.isError(ErrorCode.BAD_ARGUMENT) ? reply.text() : ReplyHandlers.error(reply));
+                out.error(
+                        reply.isError(ErrorCode.BAD_ARGUMENT)
+                                ? reply.text()
+                                : ReplyHandlers.error(reply));
             } else {
                 out.bulk(String.valueOf(reply.field("sha1")));
             }
@@ -75,7 +98,8 @@ public final class ScriptCommands {
 
     private static void exists(Call call) throws RespException {
         if (call.count() - 1 > Verb.SCRIPT.shape().max()) {
-            throw new RespException("ERR SCRIPT EXISTS takes fewer than " + Verb.SCRIPT.shape().max() + " digests");
+            throw new RespException(
+                    "ERR SCRIPT EXISTS takes fewer than " + Verb.SCRIPT.shape().max() + " digests");
         }
         Request.Builder exists = request("EXISTS");
         for (int i = 2; i < call.count(); i++) {
@@ -88,7 +112,8 @@ public final class ScriptCommands {
     }
 
     private static void flush(Call call) throws RespException {
-        if (call.count() > 3 || call.count() == 3 && !List.of("async", "sync").contains(call.option(2))) {
+        if (call.count() > 3
+                || call.count() == 3 && !List.of("async", "sync").contains(call.option(2))) {
             throw new RespException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
         }
         call.send(request("FLUSH"), ReplyHandlers.OK);

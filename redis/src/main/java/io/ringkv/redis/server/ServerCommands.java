@@ -1,52 +1,70 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.Call;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.protocol.keys.Glob;
-import java.util.stream.IntStream;
-import io.ringkv.protocol.Item;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.ringkv.protocol.Reply;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.hashing.Slots;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
-import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.value.WholeNumber;
-
-import static io.ringkv.redis.session.SessionHandler.session;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.ADMIN;
-import static io.ringkv.redis.command.Flag.NOSCRIPT;
-import static io.ringkv.redis.command.Flag.LOADING;
-import static io.ringkv.redis.command.Flag.STALE;
-import static io.ringkv.redis.command.Flag.FAST;
-import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
+import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.Flag.LOADING;
+import static io.ringkv.redis.command.Flag.NOSCRIPT;
+import static io.ringkv.redis.command.Flag.STALE;
+import static io.ringkv.redis.command.Flag.UNRESTRICTED;
+import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.Glob;
+import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The commands that inspect the server. */
 public final class ServerCommands {
     public static final List<Command> ALL = CommandGroup.SERVER.of(
-            session("INFO [section...]", -1, InfoCommand::run).flags(LOADING, STALE, DANGEROUS, UNRESTRICTED).summary("Returns statistics of this node."),
-            local("TIME", 1, ServerCommands::time).flags(LOADING, STALE, FAST, UNRESTRICTED).summary("Returns the time in seconds and microseconds since 1970."),
-            container("CONFIG",
-                    session("GET pattern...", -3, ServerCommands::configGet).flags(ADMIN).summary("Returns parameters."),
-                    session("SET (parameter value)...", -4, ServerCommands::configSet).flags(ADMIN).summary("Succeeds if the parameters already have these values."))
-                    .flags(NOSCRIPT, LOADING, STALE).summary("Reads the parameters that clients ask for."),
-            container("SLOWLOG",
-                    session("GET [count]", -2, ServerCommands::slowlogGet).flags(ADMIN).summary("Lists slow requests."),
-                    session("LEN", 2, ServerCommands::slowlogLength).flags(ADMIN).summary("Returns the length of the slow log."))
-                    .flags(LOADING, STALE).summary("Reads the slow log of this node."));
+            session("INFO [section...]", -1, InfoCommand::run)
+                    .flags(LOADING, STALE, DANGEROUS, UNRESTRICTED)
+                    .summary("Returns statistics of this node."),
+            local("TIME", 1, ServerCommands::time)
+                    .flags(LOADING, STALE, FAST, UNRESTRICTED)
+                    .summary("Returns the time in seconds and microseconds since 1970."),
+            container(
+                            "CONFIG",
+                            session("GET pattern...", -3, ServerCommands::configGet)
+                                    .flags(ADMIN)
+                                    .summary("Returns parameters."),
+                            session("SET (parameter value)...", -4, ServerCommands::configSet)
+                                    .flags(ADMIN)
+                                    .summary(
+                                            "Succeeds if the parameters already have these values."))
+                    .flags(NOSCRIPT, LOADING, STALE)
+                    .summary("Reads the parameters that clients ask for."),
+            container(
+                            "SLOWLOG",
+                            session("GET [count]", -2, ServerCommands::slowlogGet)
+                                    .flags(ADMIN)
+                                    .summary("Lists slow requests."),
+                            session("LEN", 2, ServerCommands::slowlogLength)
+                                    .flags(ADMIN)
+                                    .summary("Returns the length of the slow log."))
+                    .flags(LOADING, STALE)
+                    .summary("Reads the slow log of this node."));
 
     private static final int SLOWLOG_DEFAULT_COUNT = 10;
 
@@ -86,7 +104,8 @@ public final class ServerCommands {
     private static boolean matchesAnyPattern(Call call, String name) {
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         return IntStream.range(2, call.count())
-                .anyMatch(i -> new Glob(call.option(i).getBytes(StandardCharsets.UTF_8)).matches(bytes));
+                .anyMatch(i ->
+                        new Glob(call.option(i).getBytes(StandardCharsets.UTF_8)).matches(bytes));
     }
 
     /** No parameter can change while a server runs, but some clients set them when they connect. */
@@ -108,17 +127,21 @@ public final class ServerCommands {
         for (int i = 2; i < call.count(); i += 2) {
             String value = parameters.get(call.option(i));
             if (value == null) {
-                return "ERR Unknown option or number of arguments for CONFIG SET - '" + call.text(i) + "'";
+                return "ERR Unknown option or number of arguments for CONFIG SET - '" + call.text(i)
+                        + "'";
             }
             if (!value.equals(call.text(i + 1))) {
-                return "ERR CONFIG SET failed (possibly related to argument '" + call.text(i) + "') - can't set immutable config";
+                return "ERR CONFIG SET failed (possibly related to argument '" + call.text(i)
+                        + "') - can't set immutable config";
             }
         }
         return null;
     }
 
     private static void slowlogLength(Call call) {
-        call.send(Request.builder(Verb.SLOWLOG), ReplyHandlers.single((reply, out) -> out.integer(reply.items().size())));
+        call.send(
+                Request.builder(Verb.SLOWLOG),
+                ReplyHandlers.single((reply, out) -> out.integer(reply.items().size())));
     }
 
     private static void slowlogGet(Call call) throws RespException {

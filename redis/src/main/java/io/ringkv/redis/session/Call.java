@@ -1,15 +1,16 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.redis.command.Args;
-import java.util.function.BiConsumer;
-import io.ringkv.redis.command.CommandTable;
-import java.util.function.Consumer;
-import java.util.List;
-import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandTable;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** One command of a client as a {@link SessionHandler} sees it: the arguments, the connection, and the ways to reply. */
 public final class Call {
@@ -83,7 +84,8 @@ public final class Call {
     }
 
     /** Like {@link #gather}, but only the first {@code required} replies must not be errors. */
-    public ReplyHandler gather(List<Request> requests, int required, BiConsumer<List<Reply>, RespWriter> writer) {
+    public ReplyHandler gather(
+            List<Request> requests, int required, BiConsumer<List<Reply>, RespWriter> writer) {
         return new GatheredReplies(session, requests, required, writer);
     }
 

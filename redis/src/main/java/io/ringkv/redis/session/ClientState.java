@@ -96,7 +96,8 @@ public final class ClientState {
 
     /** Returns the reply to {@code CLIENT INFO}. */
     public String info(String user) {
-        return "id=" + id + " addr=" + address + " name=" + name + " db=" + database + " resp=" + (resp3 ? 3 : 2)
-                + " lib-name=" + library + " lib-ver=" + libraryVersion + " user=" + user + "\n";
+        return "id=" + id + " addr=" + address + " name=" + name + " db=" + database + " resp="
+                + (resp3 ? 3 : 2) + " lib-name=" + library + " lib-ver=" + libraryVersion + " user="
+                + user + "\n";
     }
 }

@@ -1,15 +1,16 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.Declaration;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.wire.RespException;
 
 /** Sends a command on keys to the primary of their slot, or splits it if its keys are in several slots. */
 final class DataCommands {
-    private static final Request RESP3_OPTIONS = Request.builder(Verb.CALL).option(Option.RESP, 3).build();
+    private static final Request RESP3_OPTIONS =
+            Request.builder(Verb.CALL).option(Option.RESP, 3).build();
 
     private DataCommands() {}
 
@@ -25,7 +26,8 @@ final class DataCommands {
             new SlotFanOut(args, merge, session).send();
             return;
         }
-        Request request = args.command().merge() == null ? request(args, session) : call(args, session);
+        Request request =
+                args.command().merge() == null ? request(args, session) : call(args, session);
         session.send(
                 request,
                 switch (request.verb()) {
@@ -44,7 +46,8 @@ final class DataCommands {
             return call(args, session);
         }
         return switch (args.name()) {
-            case "get", "mget" -> args.count() == 2 ? Request.of(Verb.GET, args.bytes(1), null) : call(args, session);
+            case "get", "mget" ->
+                args.count() == 2 ? Request.of(Verb.GET, args.bytes(1), null) : call(args, session);
             case "set", "mset" -> Request.of(Verb.PUT, args.bytes(1), args.bytes(2));
             default -> call(args, session);
         };

@@ -1,25 +1,27 @@
 package io.ringkv.redis.session;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.util.Deque;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.redis.command.ScriptCall;
-import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The requests of one {@code EXEC}, and its reply. The commands on keys become one atomic batch. {@code SCRIPT LOAD} is sent
@@ -61,7 +63,8 @@ final class Exec implements ReplyHandler {
         this.replies = new @Nullable Reply[requests.size()];
         for (int i = 0; i < requests.size(); i++) {
             Request request = requests.get(i);
-            boolean loadsScript = request.verb() == Verb.SCRIPT && request.argument(0).equals("LOAD");
+            boolean loadsScript =
+                    request.verb() == Verb.SCRIPT && request.argument(0).equals("LOAD");
             (request.verb().isData() ? inBatch : loadsScript ? beforeBatch : afterBatch).add(i);
         }
         this.batchPending = !inBatch.isEmpty() || !watches.isEmpty();
@@ -80,22 +83,28 @@ final class Exec implements ReplyHandler {
         }
         List<Request> batch = new ArrayList<>(watches);
         batch.addAll(select(inBatch));
-        byte[] key = batch.stream().filter(request -> !isKeylessScript(request)).findFirst().orElse(batch.get(0)).key();
+        byte[] key = batch.stream()
+                .filter(request -> !isKeylessScript(request))
+                .findFirst()
+                .orElse(batch.get(0))
+                .key();
         batch.replaceAll(request -> isKeylessScript(request) ? routedBy(key, request) : request);
         int slot = Slots.of(database, key);
         if (!batch.stream().allMatch(request -> request.isIn(slot))) {
             throw KeyRouting.crossSlot();
         }
         if (select(afterBatch).stream().anyMatch(request -> request.verb() == Verb.DELETE_ALL)) {
-            throw new RespException("EXECABORT Transaction discarded: FLUSHDB and FLUSHALL cannot be"
-                    + " executed atomically with commands on keys");
+            throw new RespException(
+                    "EXECABORT Transaction discarded: FLUSHDB and FLUSHALL cannot be"
+                            + " executed atomically with commands on keys");
         }
         first.add(Request.builder(Verb.BATCH).option(Option.EACH).parts(batch).build());
         return first;
     }
 
     private static boolean isKeylessScript(Request request) {
-        return request.verb() == Verb.EVAL && ScriptCall.decode(request.requiredValue()).keys().isEmpty();
+        return request.verb() == Verb.EVAL
+                && ScriptCall.decode(request.requiredValue()).keys().isEmpty();
     }
 
     /** Moves a script without keys into the slot of the rest of its transaction. */
@@ -122,7 +131,8 @@ final class Exec implements ReplyHandler {
                 return true;
             }
             for (int i = 0; i < inBatch.size(); i++) {
-                replies[inBatch.get(i)] = new Reply(null, List.of(), reply.items().get(watches.size() + i).line());
+                replies[inBatch.get(i)] = new Reply(
+                        null, List.of(), reply.items().get(watches.size() + i).line());
             }
             select(afterBatch).forEach(sender);
         } else if (!afterBatch.isEmpty()) {

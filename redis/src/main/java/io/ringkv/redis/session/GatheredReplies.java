@@ -1,16 +1,18 @@
 package io.ringkv.redis.session;
 
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.protocol.ErrorClass;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.protocol.Verb;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Collects the replies for a command that became several requests. The first error is the command's reply. An ordinary error
@@ -29,7 +31,10 @@ final class GatheredReplies implements ReplyHandler {
 
     /** @param required the number of leading requests whose errors fail the command */
     GatheredReplies(
-            Session session, List<Request> requests, int required, BiConsumer<List<Reply>, RespWriter> writer) {
+            Session session,
+            List<Request> requests,
+            int required,
+            BiConsumer<List<Reply>, RespWriter> writer) {
         this.session = session;
         this.requests = requests;
         this.required = required;
@@ -42,7 +47,8 @@ final class GatheredReplies implements ReplyHandler {
         String failure = reply.isError()
                 ? ReplyHandlers.error(reply)
                 : request.verb() == Verb.CALL ? RespValue.errorIn(reply.block()) : null;
-        mayBeApplied |= request.changes() && (failure == null || reply.errorClass() == ErrorClass.UNKNOWN);
+        mayBeApplied |=
+                request.changes() && (failure == null || reply.errorClass() == ErrorClass.UNKNOWN);
         if (error == null && failure != null && received < required) {
             error = failure;
         } else if (error == null && !request.changes()) {
@@ -59,8 +65,10 @@ final class GatheredReplies implements ReplyHandler {
         if (error == null) {
             writer.accept(replies, out);
         } else if (mayBeApplied && !error.startsWith("UNKNOWN")) {
-            out.error("UNKNOWN the command may have been applied to some of its keys, and was refused for"
-                    + " others (" + error.split(" ", 2)[0] + "); read its keys before you repeat it");
+            out.error(
+                    "UNKNOWN the command may have been applied to some of its keys, and was refused for"
+                            + " others (" + error.split(" ", 2)[0]
+                            + "); read its keys before you repeat it");
         } else {
             out.error(error);
         }

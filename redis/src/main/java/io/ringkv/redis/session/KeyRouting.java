@@ -1,10 +1,11 @@
 package io.ringkv.redis.session;
 
-import java.util.List;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.List;
 
 /** Adds the options that a connection's mode implies to its requests about keys: cluster mode and {@code READONLY}. */
 final class KeyRouting {
@@ -17,20 +18,27 @@ final class KeyRouting {
     private KeyRouting() {}
 
     static RespException crossSlot() {
-        return new RespException(CROSS_SLOT + "; give them a common {tag}, as in {user:1}name and {user:1}mail,"
-                + " or use one of the databases 1 to 15, whose keys share a slot");
+        return new RespException(
+                CROSS_SLOT + "; give them a common {tag}, as in {user:1}name and {user:1}mail,"
+                        + " or use one of the databases 1 to 15, whose keys share a slot");
     }
 
     /** @throws RespException if a client in cluster mode names keys of several slots */
     static void checkClusterMode(List<Request> requests, ClientState client) throws RespException {
         if (client.clusterMode()
-                && requests.stream().filter(request -> request.verb().isData()).mapToInt(Request::slot).distinct().count() > 1) {
+                && requests.stream()
+                                .filter(request -> request.verb().isData())
+                                .mapToInt(Request::slot)
+                                .distinct()
+                                .count()
+                        > 1) {
             throw new RespException(CROSS_SLOT);
         }
     }
 
     static Request withOptions(Request request, ClientState client) {
-        boolean fromReplica = client.readOnly() && !request.writes() && request.verb() != Verb.WATCH;
+        boolean fromReplica =
+                client.readOnly() && !request.writes() && request.verb() != Verb.WATCH;
         if (!client.clusterMode() && !fromReplica || !request.verb().isData()) {
             return request.in(client.database());
         }

@@ -1,10 +1,11 @@
 package io.ringkv.redis.session;
 
-import java.util.ArrayDeque;
 import io.netty.buffer.ByteBuf;
-import java.util.Deque;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.wire.RespWriter;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /** The commands of a connection that have no reply yet, in order, and the memory that the large ones hold. */
 final class PendingReplies {
@@ -55,7 +56,8 @@ final class PendingReplies {
     boolean accept(Reply reply, ByteBuf out) {
         Pending oldest = queue.peek();
         if (oldest == null) {
-            // The server is closing the connection for a reason of its own, such as the client limit.
+            // The server is closing the connection for a reason of its own, such as the client
+            // limit.
             writer.to(out, client.resp3()).error(ReplyHandlers.error(reply));
             return true;
         }

@@ -1,12 +1,13 @@
 package io.ringkv.redis.session;
 
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import java.util.Objects;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.wire.RespWriter;
+
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Reply handlers that many commands share, and the translation of the cluster's errors into those of Redis. */
 public final class ReplyHandlers {
@@ -89,9 +90,12 @@ public final class ReplyHandlers {
             return "MOVED " + reply.field("slot") + " " + primary;
         }
         return switch (Objects.requireNonNullElse(reply.errorClass(), ErrorClass.UNKNOWN)) {
-            case RETRY -> (reply.isError(ErrorCode.UNAVAILABLE) ? "CLUSTERDOWN " : "TRYAGAIN ") + reply.text();
+            case RETRY ->
+                (reply.isError(ErrorCode.UNAVAILABLE) ? "CLUSTERDOWN " : "TRYAGAIN ")
+                        + reply.text();
             case REDIRECT, BUSY -> "TRYAGAIN " + reply.text();
-            case UNKNOWN -> "UNKNOWN the command may have been executed; read its keys before you repeat it";
+            case UNKNOWN ->
+                "UNKNOWN the command may have been executed; read its keys before you repeat it";
             case FATAL -> "ERR " + reply.text();
             case AUTH -> "NOPERM " + reply.text();
         };

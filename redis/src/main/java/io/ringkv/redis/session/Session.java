@@ -1,27 +1,29 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.redis.command.Args;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandExecutor;
-import io.ringkv.redis.command.CommandTable;
-import io.ringkv.protocol.access.Denial;
-import java.util.Deque;
-import io.ringkv.redis.command.Flag;
-import io.ringkv.redis.command.Handler;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
-import java.util.List;
-import io.ringkv.protocol.access.Login;
-import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
+import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.CommandTable;
+import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.command.Handler;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * The Redis commands of one connection, whatever protocol they arrive in. A command becomes no, one or several requests to
@@ -59,7 +61,12 @@ public final class Session {
 
     /** @param mayHold sets the memory that the session holds, or returns false if the server cannot spare that much */
     public Session(
-            CommandTable table, ClientState client, Login login, Limits limits, LongPredicate mayHold, WallClock clock) {
+            CommandTable table,
+            ClientState client,
+            Login login,
+            Limits limits,
+            LongPredicate mayHold,
+            WallClock clock) {
         this.table = table;
         this.client = client;
         this.login = login;
@@ -98,7 +105,8 @@ public final class Session {
             rejectMalformed(words, e.error());
             return;
         }
-        long requestBytes = (long) REQUEST_BYTES * (args.count() + (isExec(args) ? transaction.argumentCount() : 0));
+        long requestBytes = (long) REQUEST_BYTES
+                * (args.count() + (isExec(args) ? transaction.argumentCount() : 0));
         if (Transaction.memoryOf(args) + requestBytes < LARGE_BYTES) {
             dispatch(args);
         } else {
@@ -114,7 +122,8 @@ public final class Session {
         Command command = table.find(words);
         if (transaction.isOpen() && command != null && command.name().equals("exec")) {
             transaction.discard();
-            reject("EXECABORT Transaction discarded because of: " + error.substring("ERR ".length()));
+            reject("EXECABORT Transaction discarded because of: "
+                    + error.substring("ERR ".length()));
         } else {
             reject(error);
         }
@@ -135,7 +144,11 @@ public final class Session {
             if (isExec(args)) {
                 transaction.discard();
             }
-            reject(hasTooManyKeys ? "ERR a command has up to " + KEYS_MAX + " keys; nothing was applied. Split it" : NO_MEMORY);
+            reject(
+                    hasTooManyKeys
+                            ? "ERR a command has up to " + KEYS_MAX
+                                    + " keys; nothing was applied. Split it"
+                            : NO_MEMORY);
             return;
         }
         long queuedBefore = transaction.heldBytes();
@@ -165,7 +178,10 @@ public final class Session {
                 args.validateKeys(limits);
                 function.run(new Call(args, this));
             } else {
-                reply(ReplyHandlers.local(out -> CommandExecutor.executeLocal(args, clock.millis(), out, limits)), false);
+                reply(
+                        ReplyHandlers.local(out ->
+                                CommandExecutor.executeLocal(args, clock.millis(), out, limits)),
+                        false);
             }
         } catch (RespException e) {
             replyError(e.error(), false);
@@ -266,7 +282,9 @@ public final class Session {
     /** Whether the next command must wait: for the replies that a transaction needs, for memory, or for the users. */
     public boolean waits() {
         return outbox.isEmpty()
-                && (transaction.waits() || login.waitsForUsers() || pending.heldBytes() > PENDING_BYTES_MAX);
+                && (transaction.waits()
+                        || login.waitsForUsers()
+                        || pending.heldBytes() > PENDING_BYTES_MAX);
     }
 
     /** Takes the reply to the oldest request. Returns true if that has completed a command, whose reply is now in the buffer. */

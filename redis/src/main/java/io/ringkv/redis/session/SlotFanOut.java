@@ -1,21 +1,23 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.redis.command.Args;
-import java.util.ArrayList;
-import io.ringkv.redis.command.Declaration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.wire.RespCursor;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.value.WholeNumber;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Splits a command such as {@code MGET} or {@code DEL} into one command for each slot of its keys, and merges the replies. */
 final class SlotFanOut {
@@ -34,7 +36,8 @@ final class SlotFanOut {
         Map<Integer, Integer> partOfSlot = new LinkedHashMap<>();
         List<List<byte[]>> parts = new ArrayList<>();
         for (int key = 0; key < requestOfKey.length; key++) {
-            int part = partOfSlot.computeIfAbsent(Slots.of(args.keys().get(key)), any -> parts.size());
+            int part =
+                    partOfSlot.computeIfAbsent(Slots.of(args.keys().get(key)), any -> parts.size());
             if (part == parts.size()) {
                 parts.add(new ArrayList<>(1 + step));
                 parts.get(part).add(args.bytes(0));
@@ -50,13 +53,18 @@ final class SlotFanOut {
     }
 
     void send() throws RespException {
-        session.send(requests, new GatheredReplies(session, requests, requests.size(), this::write));
+        session.send(
+                requests, new GatheredReplies(session, requests, requests.size(), this::write));
     }
 
     private void write(List<Reply> replies, RespWriter out) {
         switch (merge) {
             case ALL_OK -> out.ok();
-            case SUM -> out.integer(replies.stream().mapToLong(reply -> WholeNumber.parse(cursor(reply).read().bytes())).sum());
+            case SUM ->
+                out.integer(replies.stream()
+                        .mapToLong(
+                                reply -> WholeNumber.parse(cursor(reply).read().bytes()))
+                        .sum());
             case ARRAY -> writeInKeyOrder(replies, out);
         }
     }

@@ -1,14 +1,15 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.redis.command.Args;
-import java.util.ArrayList;
 import io.ringkv.protocol.Limits;
-import java.util.List;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** The commands that a client has queued since {@code MULTI}, and the keys that it watches. */
 public final class Transaction {
@@ -71,7 +72,8 @@ public final class Transaction {
         queuedBytes += memoryOf(args);
         if (queuedBytes > Limits.OPERATION_BYTES_MAX) {
             queued.clear();
-            throw fail("ERR the commands of a transaction have up to " + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
+            throw fail("ERR the commands of a transaction have up to "
+                    + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
         }
         if (args.name().equals("select") && !args.text(1).equals(Integer.toString(database))) {
             throw fail("ERR a transaction is about one database; SELECT it before MULTI");
@@ -102,7 +104,8 @@ public final class Transaction {
         requireWatchedDatabase(call);
         watchedDatabase = call.client().database();
         List<byte[]> keys = call.args().keys();
-        List<Request> requests = keys.stream().map(key -> Request.of(Verb.WATCH, key, null)).toList();
+        List<Request> requests =
+                keys.stream().map(key -> Request.of(Verb.WATCH, key, null)).toList();
         sendBlocking(call, requests, call.gather(requests, (replies, out) -> {
             for (int i = 0; i < keys.size(); i++) {
                 watches.add(Request.builder(Verb.WATCH)
@@ -115,7 +118,8 @@ public final class Transaction {
         watchedBytes += memoryOf(call.args()) + WATCH_BYTES * keys.size();
     }
 
-    private void sendBlocking(Call call, List<Request> requests, ReplyHandler handler) throws RespException {
+    private void sendBlocking(Call call, List<Request> requests, ReplyHandler handler)
+            throws RespException {
         call.send(requests, ReplyHandlers.andThen(handler, () -> blockingCommands--));
         blockingCommands++;
     }
@@ -135,7 +139,8 @@ public final class Transaction {
         List<Args> commands = List.copyOf(queued);
         try {
             if (failed) {
-                throw new RespException("EXECABORT Transaction discarded because of previous errors.");
+                throw new RespException(
+                        "EXECABORT Transaction discarded because of previous errors.");
             }
             requireWatchedDatabase(call);
         } finally {

@@ -1,32 +1,40 @@
 package io.ringkv.redis.types;
 
+import static io.ringkv.redis.command.Declaration.write;
+import static io.ringkv.redis.command.Flag.DENYOOM;
+import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+
+import io.ringkv.protocol.value.DecimalNumber;
+import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.protocol.value.DecimalNumber;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.Handler;
 import io.ringkv.redis.command.Keyspace;
-import java.util.List;
-import java.util.Objects;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.protocol.value.WholeNumber;
 
-import static io.ringkv.redis.command.Declaration.write;
-import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
-import static io.ringkv.redis.command.Flag.FAST;
-import static io.ringkv.redis.command.Flag.DENYOOM;
-
+import java.util.List;
+import java.util.Objects;
 
 /** The commands on strings that hold a number. A missing key counts as 0, and the expiry time is kept. */
 public final class CounterCommands {
     public static final List<Command> ALL = CommandGroup.STRING.of(
-            counter("INCR key", 2, (args, keys, out) -> add(args, keys, out, 1)).summary("Adds 1 to an integer."),
-            counter("DECR key", 2, (args, keys, out) -> add(args, keys, out, -1)).summary("Subtracts 1 from an integer."),
-            counter("INCRBY key increment", 3, (args, keys, out) -> add(args, keys, out, args.integer(2))).summary("Adds to an integer."),
-            counter("DECRBY key decrement", 3, CounterCommands::decrby).summary("Subtracts from an integer."),
-            counter("INCRBYFLOAT key increment", 3, CounterCommands::incrbyfloat).summary("Adds to a floating-point number."));
+            counter("INCR key", 2, (args, keys, out) -> add(args, keys, out, 1))
+                    .summary("Adds 1 to an integer."),
+            counter("DECR key", 2, (args, keys, out) -> add(args, keys, out, -1))
+                    .summary("Subtracts 1 from an integer."),
+            counter(
+                            "INCRBY key increment",
+                            3,
+                            (args, keys, out) -> add(args, keys, out, args.integer(2)))
+                    .summary("Adds to an integer."),
+            counter("DECRBY key decrement", 3, CounterCommands::decrby)
+                    .summary("Subtracts from an integer."),
+            counter("INCRBYFLOAT key increment", 3, CounterCommands::incrbyfloat)
+                    .summary("Adds to a floating-point number."));
 
     private static final byte[] ZERO = {'0'};
 
@@ -44,7 +52,8 @@ public final class CounterCommands {
         add(args, keys, out, -decrement);
     }
 
-    private static void add(Args args, Keyspace keys, RespWriter out, long increment) throws RespException {
+    private static void add(Args args, Keyspace keys, RespWriter out, long increment)
+            throws RespException {
         byte[] key = args.bytes(1);
         byte[] value = Objects.requireNonNullElse(keys.get(key), ZERO);
         if (!WholeNumber.isNumber(value)) {

@@ -2,8 +2,9 @@ package io.ringkv.redis.types;
 
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Keyspace;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
 
 /** Parses the mutually exclusive options {@code EX}, {@code PX}, {@code EXAT} and {@code PXAT} of {@code SET} and {@code GETEX}. */
 final class ExpiryOption {

@@ -25,11 +25,13 @@ enum ExpiryUnit {
     /** Parses an argument into milliseconds since 1970. The result may be in the past, but is never {@link Keyspace#NO_EXPIRY}. */
     long parse(Args args, int i, long nowMs) throws RespException {
         long number = args.integer(i);
-        if (number > Long.MAX_VALUE / millis || number < Long.MIN_VALUE / millis
+        if (number > Long.MAX_VALUE / millis
+                || number < Long.MIN_VALUE / millis
                 || relative && number * millis > Long.MAX_VALUE - nowMs) {
             throw invalid(args);
         }
-        return Math.max(1, relative ? nowMs + Math.min(number * millis, TTL_MS_MAX) : number * millis);
+        return Math.max(
+                1, relative ? nowMs + Math.min(number * millis, TTL_MS_MAX) : number * millis);
     }
 
     /** Like {@link #parse}, for the commands that reject zero and negative numbers. */

@@ -1,47 +1,84 @@
 package io.ringkv.redis.types;
 
+import static io.ringkv.redis.command.Declaration.container;
+import static io.ringkv.redis.command.Declaration.read;
+import static io.ringkv.redis.command.Declaration.write;
+import static io.ringkv.redis.command.Flag.DENYOOM;
+import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.KeySpec.Access.METADATA;
+import static io.ringkv.redis.command.KeySpec.Access.READ;
+import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+import static io.ringkv.redis.command.KeySpec.Access.WRITE;
+
+import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
-import java.util.Arrays;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.Keyspace;
-import java.util.List;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.protocol.value.WholeNumber;
 
-import static io.ringkv.redis.command.Declaration.read;
-import static io.ringkv.redis.command.Declaration.write;
-import static io.ringkv.redis.command.Declaration.container;
-import static io.ringkv.redis.command.KeySpec.Access.READ;
-import static io.ringkv.redis.command.KeySpec.Access.WRITE;
-import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
-import static io.ringkv.redis.command.KeySpec.Access.METADATA;
-import static io.ringkv.redis.command.Flag.FAST;
-import static io.ringkv.redis.command.Flag.DENYOOM;
-
+import java.util.Arrays;
+import java.util.List;
 
 /** The commands on keys of any type. */
 public final class KeyCommands {
     public static final List<Command> ALL = CommandGroup.GENERIC.of(
-            write("DEL key...", -2, KeyCommands::del).keys(1, WRITE).acrossSlots(Declaration.Merge.SUM).summary("Deletes keys and returns how many existed."),
-            write("UNLINK key...", -2, KeyCommands::del).keys(1, WRITE).acrossSlots(Declaration.Merge.SUM).flags(FAST).summary("Is the same as DEL."),
-            read("EXISTS key...", -2, KeyCommands::exists).keys(1, METADATA).acrossSlots(Declaration.Merge.SUM).flags(FAST).summary("Returns how many of the keys exist."),
-            read("TOUCH key...", -2, KeyCommands::exists).keys(1, METADATA).acrossSlots(Declaration.Merge.SUM).flags(FAST).summary("Marks keys as recently used and returns how many exist."),
-            read("TYPE key", 2, KeyCommands::type).key(1, METADATA).flags(FAST).summary("Returns the type of a key."),
-            write("RENAME key newkey", 3, KeyCommands::rename).key(1, READ_WRITE).key(2, WRITE).summary("Renames a key and overwrites the destination."),
-            write("RENAMENX key newkey", 3, KeyCommands::renamenx).key(1, READ_WRITE).key(2, WRITE).flags(FAST).summary("Renames a key unless the destination exists."),
-            write("COPY source destination [DB database] [REPLACE]", -3, KeyCommands::copy).key(1, READ).key(2, WRITE).flags(DENYOOM).summary("Copies a key with its expiry time."),
-            container("OBJECT",
-                    read("ENCODING key", 3, KeyCommands::encoding).key(2, METADATA).summary("Returns the encoding that Redis would use."),
-                    read("REFCOUNT key", 3, KeyCommands::refcount).key(2, METADATA).summary("Returns 1 for an existing key."))
+            write("DEL key...", -2, KeyCommands::del)
+                    .keys(1, WRITE)
+                    .acrossSlots(Declaration.Merge.SUM)
+                    .summary("Deletes keys and returns how many existed."),
+            write("UNLINK key...", -2, KeyCommands::del)
+                    .keys(1, WRITE)
+                    .acrossSlots(Declaration.Merge.SUM)
+                    .flags(FAST)
+                    .summary("Is the same as DEL."),
+            read("EXISTS key...", -2, KeyCommands::exists)
+                    .keys(1, METADATA)
+                    .acrossSlots(Declaration.Merge.SUM)
+                    .flags(FAST)
+                    .summary("Returns how many of the keys exist."),
+            read("TOUCH key...", -2, KeyCommands::exists)
+                    .keys(1, METADATA)
+                    .acrossSlots(Declaration.Merge.SUM)
+                    .flags(FAST)
+                    .summary("Marks keys as recently used and returns how many exist."),
+            read("TYPE key", 2, KeyCommands::type)
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns the type of a key."),
+            write("RENAME key newkey", 3, KeyCommands::rename)
+                    .key(1, READ_WRITE)
+                    .key(2, WRITE)
+                    .summary("Renames a key and overwrites the destination."),
+            write("RENAMENX key newkey", 3, KeyCommands::renamenx)
+                    .key(1, READ_WRITE)
+                    .key(2, WRITE)
+                    .flags(FAST)
+                    .summary("Renames a key unless the destination exists."),
+            write("COPY source destination [DB database] [REPLACE]", -3, KeyCommands::copy)
+                    .key(1, READ)
+                    .key(2, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Copies a key with its expiry time."),
+            container(
+                            "OBJECT",
+                            read("ENCODING key", 3, KeyCommands::encoding)
+                                    .key(2, METADATA)
+                                    .summary("Returns the encoding that Redis would use."),
+                            read("REFCOUNT key", 3, KeyCommands::refcount)
+                                    .key(2, METADATA)
+                                    .summary("Returns 1 for an existing key."))
                     .summary("Inspects a key."));
 
     /** Redis has {@code MEMORY} among the server commands, outside the ACL category {@code @keyspace}. */
-    public static final List<Command> MEMORY = CommandGroup.SERVER.of(container("MEMORY",
-                    read("USAGE key [SAMPLES count]", -3, KeyCommands::memoryUsage).key(2, METADATA).summary("Estimates the bytes that a key takes."))
-                    .summary("Inspects memory usage."));
+    public static final List<Command> MEMORY = CommandGroup.SERVER.of(container(
+                    "MEMORY",
+                    read("USAGE key [SAMPLES count]", -3, KeyCommands::memoryUsage)
+                            .key(2, METADATA)
+                            .summary("Estimates the bytes that a key takes."))
+            .summary("Inspects memory usage."));
 
     /** The approximate size of a row without its key and value. */
     private static final int ROW_OVERHEAD_BYTES = 128;
@@ -95,8 +132,9 @@ public final class KeyCommands {
             } else if (!args.option(i).equals("db") || i + 1 == args.count()) {
                 throw RespException.syntax();
             } else if (args.database(++i) != keys.database()) {
-                throw new RespException("ERR a key cannot be copied into another database atomically; read it,"
-                        + " SELECT the other database, and write it");
+                throw new RespException(
+                        "ERR a key cannot be copied into another database atomically; read it,"
+                                + " SELECT the other database, and write it");
             }
         }
         if (Arrays.equals(args.bytes(1), args.bytes(2))) {
@@ -114,7 +152,10 @@ public final class KeyCommands {
         if (value == null) {
             out.nil();
         } else {
-            out.bulk(WholeNumber.isNumber(value) ? "int" : value.length <= EMBSTR_BYTES_MAX ? "embstr" : "raw");
+            out.bulk(
+                    WholeNumber.isNumber(value)
+                            ? "int"
+                            : value.length <= EMBSTR_BYTES_MAX ? "embstr" : "raw");
         }
     }
 

@@ -1,49 +1,102 @@
 package io.ringkv.redis.types;
 
+import static io.ringkv.redis.command.Declaration.read;
+import static io.ringkv.redis.command.Declaration.write;
+import static io.ringkv.redis.command.Flag.DENYOOM;
+import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.KeySpec.Access.METADATA;
+import static io.ringkv.redis.command.KeySpec.Access.READ;
+import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+import static io.ringkv.redis.command.KeySpec.Access.WRITE;
+
+import io.ringkv.protocol.value.ValueRange;
 import io.ringkv.redis.command.Args;
-import java.util.Arrays;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.Handler;
 import io.ringkv.redis.command.Keyspace;
-import java.util.List;
-import java.util.Objects;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.protocol.value.ValueRange;
 
-import static io.ringkv.redis.command.Declaration.read;
-import static io.ringkv.redis.command.Declaration.write;
-import static io.ringkv.redis.command.KeySpec.Access.READ;
-import static io.ringkv.redis.command.KeySpec.Access.WRITE;
-import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
-import static io.ringkv.redis.command.KeySpec.Access.METADATA;
-import static io.ringkv.redis.command.Flag.FAST;
-import static io.ringkv.redis.command.Flag.DENYOOM;
-
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 
 /** The commands on strings, except for the counters. */
 public final class StringCommands {
     public static final List<Command> ALL = CommandGroup.STRING.of(
-            read("GET key", 2, StringCommands::get).key(1, READ).flags(FAST).summary("Returns the value of a key."),
-            write("SET key value [NX|XX] [GET] [EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|KEEPTTL]", -3, StringCommands::set)
-                    .key(1, WRITE).readsWith("get").flags(DENYOOM).summary("Sets the value of a key."),
-            write("SETNX key value", 3, StringCommands::setnx).key(1, WRITE).flags(DENYOOM, FAST).summary("Sets a key unless it exists."),
-            write("SETEX key seconds value", 4, setex(ExpiryUnit.EX)).key(1, WRITE).flags(DENYOOM).summary("Sets a key with a time to live in seconds."),
-            write("PSETEX key milliseconds value", 4, setex(ExpiryUnit.PX)).key(1, WRITE).flags(DENYOOM).summary("Sets a key with a time to live in milliseconds."),
-            write("GETSET key value", 3, StringCommands::getset).key(1, READ_WRITE).flags(DENYOOM, FAST).summary("Sets a key and returns its previous value."),
-            write("GETDEL key", 2, StringCommands::getdel).key(1, READ_WRITE).flags(FAST).summary("Deletes a key and returns its value."),
-            write("GETEX key [EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|PERSIST]", -2, StringCommands::getex)
-                    .key(1, READ_WRITE).flags(FAST).summary("Returns the value of a key and changes its expiry time."),
-            read("MGET key...", -2, StringCommands::mget).keys(1, READ).acrossSlots(Declaration.Merge.ARRAY).flags(FAST).summary("Returns the values of several keys."),
-            write("MSET (key value)...", -3, StringCommands::mset).keys(2, WRITE).acrossSlots(Declaration.Merge.ALL_OK).flags(DENYOOM).summary("Sets several keys, atomically for each slot."),
-            write("MSETNX (key value)...", -3, StringCommands::msetnx).keys(2, WRITE).flags(DENYOOM).summary("Sets several keys unless one of them exists."),
-            read("STRLEN key", 2, StringCommands::strlen).key(1, METADATA).flags(FAST).summary("Returns the length of a value."),
-            read("GETRANGE key start end", 4, StringCommands::getrange).key(1, READ).summary("Returns a part of a value."),
-            read("SUBSTR key start end", 4, StringCommands::getrange).key(1, READ).summary("Is an older name of GETRANGE."),
-            write("APPEND key value", 3, StringCommands::append).key(1, WRITE).flags(DENYOOM, FAST).summary("Appends to a value and returns its new length."),
-            write("SETRANGE key offset value", 4, StringCommands::setrange).key(1, WRITE).flags(DENYOOM).summary("Overwrites a part of a value and returns its new length."));
+            read("GET key", 2, StringCommands::get)
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the value of a key."),
+            write(
+                            "SET key value [NX|XX] [GET] [EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|KEEPTTL]",
+                            -3,
+                            StringCommands::set)
+                    .key(1, WRITE)
+                    .readsWith("get")
+                    .flags(DENYOOM)
+                    .summary("Sets the value of a key."),
+            write("SETNX key value", 3, StringCommands::setnx)
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Sets a key unless it exists."),
+            write("SETEX key seconds value", 4, setex(ExpiryUnit.EX))
+                    .key(1, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Sets a key with a time to live in seconds."),
+            write("PSETEX key milliseconds value", 4, setex(ExpiryUnit.PX))
+                    .key(1, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Sets a key with a time to live in milliseconds."),
+            write("GETSET key value", 3, StringCommands::getset)
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Sets a key and returns its previous value."),
+            write("GETDEL key", 2, StringCommands::getdel)
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Deletes a key and returns its value."),
+            write(
+                            "GETEX key [EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|PERSIST]",
+                            -2,
+                            StringCommands::getex)
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Returns the value of a key and changes its expiry time."),
+            read("MGET key...", -2, StringCommands::mget)
+                    .keys(1, READ)
+                    .acrossSlots(Declaration.Merge.ARRAY)
+                    .flags(FAST)
+                    .summary("Returns the values of several keys."),
+            write("MSET (key value)...", -3, StringCommands::mset)
+                    .keys(2, WRITE)
+                    .acrossSlots(Declaration.Merge.ALL_OK)
+                    .flags(DENYOOM)
+                    .summary("Sets several keys, atomically for each slot."),
+            write("MSETNX (key value)...", -3, StringCommands::msetnx)
+                    .keys(2, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Sets several keys unless one of them exists."),
+            read("STRLEN key", 2, StringCommands::strlen)
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns the length of a value."),
+            read("GETRANGE key start end", 4, StringCommands::getrange)
+                    .key(1, READ)
+                    .summary("Returns a part of a value."),
+            read("SUBSTR key start end", 4, StringCommands::getrange)
+                    .key(1, READ)
+                    .summary("Is an older name of GETRANGE."),
+            write("APPEND key value", 3, StringCommands::append)
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Appends to a value and returns its new length."),
+            write("SETRANGE key offset value", 4, StringCommands::setrange)
+                    .key(1, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Overwrites a part of a value and returns its new length."));
 
     private static final byte[] EMPTY = {};
 
@@ -174,12 +227,17 @@ public final class StringCommands {
             throw new RespException("ERR offset is out of range");
         }
         byte[] key = args.bytes(1);
-        out.integer(args.bytes(3).length == 0 ? keys.length(key) : overwrite(keys, key, offset, args.bytes(3)));
+        out.integer(
+                args.bytes(3).length == 0
+                        ? keys.length(key)
+                        : overwrite(keys, key, offset, args.bytes(3)));
     }
 
     /** Returns the new length. */
-    private static int overwrite(Keyspace keys, byte[] key, long offset, byte[] bytes) throws RespException {
-        byte[] value = ValueRange.overwrite(getOrEmpty(keys, key), offset, bytes, keys.valueBytesMax());
+    private static int overwrite(Keyspace keys, byte[] key, long offset, byte[] bytes)
+            throws RespException {
+        byte[] value =
+                ValueRange.overwrite(getOrEmpty(keys, key), offset, bytes, keys.valueBytesMax());
         if (value == null) {
             throw RespException.valueTooLong();
         }

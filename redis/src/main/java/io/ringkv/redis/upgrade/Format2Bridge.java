@@ -1,16 +1,18 @@
 package io.ringkv.redis.upgrade;
 
-import java.util.Arrays;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Item;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.command.ScriptCall;
-import java.nio.charset.StandardCharsets;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.ScriptCall;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Lets a primary of format 2 execute a Redis command. Such a node has no {@code CALL}, but it runs scripts, so the command is
@@ -23,7 +25,8 @@ public final class Format2Bridge {
     private static final String EXACT_INTEGER = "ringkv-integer";
 
     /** Lua rounds integers above 2^53, so such a counter is read again and returned as a marked status. */
-    private static final byte[] SCRIPT = ("""
+    private static final byte[] SCRIPT =
+            ("""
             local reply = redis.pcall(unpack(ARGV))
             local name = string.lower(string.sub(ARGV[1], 1, 4))
             if type(reply) == 'number' and math.abs(reply) >= 2^53 and (name == 'incr' or name == 'decr') then
@@ -43,11 +46,18 @@ public final class Format2Bridge {
         if (command == null) {
             return request.parts().isEmpty()
                     ? request
-                    : request.toBuilder().parts(request.parts().stream().map(Format2Bridge::wrap).toList()).build();
+                    : request.toBuilder()
+                            .parts(request.parts().stream()
+                                    .map(Format2Bridge::wrap)
+                                    .toList())
+                            .build();
         }
-        byte[] script = new ScriptCall(false, SCRIPT, List.of(request.key()), command.words()).encode();
+        byte[] script =
+                new ScriptCall(false, SCRIPT, List.of(request.key()), command.words()).encode();
         Request eval = Request.of(Verb.EVAL, request.key(), script).withOptionsOf(request);
-        return command.writes() ? eval : eval.toBuilder().option(Option.READ_ONLY).build();
+        return command.writes()
+                ? eval
+                : eval.toBuilder().option(Option.READ_ONLY).build();
     }
 
     /** Returns the reply to the original request, given the reply to the {@linkplain #wrap wrapped} one. */
@@ -56,7 +66,10 @@ public final class Format2Bridge {
             byte[] integer = exactInteger(reply.block());
             return integer == null ? reply : reply.withBlock(integer);
         }
-        return request.parts().isEmpty() ? reply : reply.withItems(reply.items().stream().map(Format2Bridge::unwrap).toList());
+        return request.parts().isEmpty()
+                ? reply
+                : reply.withItems(
+                        reply.items().stream().map(Format2Bridge::unwrap).toList());
     }
 
     private static Item unwrap(Item item) {
@@ -65,7 +78,9 @@ public final class Format2Bridge {
     }
 
     private static byte @Nullable [] exactInteger(byte @Nullable [] reply) {
-        return reply != null && reply.length > MARK.length && Arrays.equals(reply, 0, MARK.length, MARK, 0, MARK.length)
+        return reply != null
+                        && reply.length > MARK.length
+                        && Arrays.equals(reply, 0, MARK.length, MARK, 0, MARK.length)
                 ? Arrays.copyOfRange(reply, MARK.length, reply.length)
                 : null;
     }

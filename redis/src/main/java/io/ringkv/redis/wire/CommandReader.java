@@ -1,8 +1,7 @@
 package io.ringkv.redis.wire;
 
-import io.netty.buffer.Unpooled;
-
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.codec.BlockReader;
 import io.ringkv.protocol.codec.LineFinder;
@@ -76,7 +75,8 @@ public final class CommandReader {
             }
             return command;
         } catch (RespProtocolException e) {
-            throw new IllegalArgumentException("the block is not a command in RESP: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "the block is not a command in RESP: " + e.getMessage(), e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.ringkv.redis.wire;
 
-
 import io.netty.buffer.ByteBuf;
 
 import org.jspecify.annotations.Nullable;

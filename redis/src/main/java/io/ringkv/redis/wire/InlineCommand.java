@@ -1,6 +1,5 @@
 package io.ringkv.redis.wire;
 
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -1,10 +1,10 @@
 package io.ringkv.redis.wire;
 
+import io.ringkv.protocol.value.WholeNumber;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import io.ringkv.protocol.value.WholeNumber;
 
 /** Reads replies from an array, one after the other. Its methods throw IllegalArgumentException for malformed input. */
 public final class RespCursor {
@@ -43,7 +43,10 @@ public final class RespCursor {
             case '-' -> scalar(RespValue.Type.ERROR, line());
             case ':' -> scalar(RespValue.Type.INTEGER, line());
             case ',', '(' -> scalar(RespValue.Type.BULK, line());
-            case '#' -> scalar(RespValue.Type.INTEGER, new byte[] {(byte) (Arrays.equals(line(), new byte[] {'t'}) ? '1' : '0')});
+            case '#' ->
+                scalar(RespValue.Type.INTEGER, new byte[] {
+                    (byte) (Arrays.equals(line(), new byte[] {'t'}) ? '1' : '0')
+                });
             case '_' -> {
                 line();
                 yield RespValue.NIL;

@@ -1,6 +1,5 @@
 package io.ringkv.redis.wire;
 
-
 /** An error reply. Clients act on the first word of its message, such as {@code ERR} or {@code NOPERM}. */
 public final class RespException extends Exception {
     private static final long serialVersionUID = 1L;

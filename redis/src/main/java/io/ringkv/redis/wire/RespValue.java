@@ -1,10 +1,10 @@
 package io.ringkv.redis.wire;
 
-
-import java.util.List;
 import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * A parsed reply. RESP3 maps and sets become arrays, as RESP2 would send them.
@@ -31,7 +31,9 @@ public record RespValue(Type type, byte[] bytes, List<RespValue> elements) {
 
     /** Returns the message if the encoded reply is an error, else null. */
     public static @Nullable String errorIn(byte @Nullable [] reply) {
-        return reply != null && reply.length > 0 && reply[0] == '-' ? parse(reply).text() : null;
+        return reply != null && reply.length > 0 && reply[0] == '-'
+                ? parse(reply).text()
+                : null;
     }
 
     /** Returns {@link #bytes} decoded as UTF-8. */
@@ -43,6 +45,10 @@ public record RespValue(Type type, byte[] bytes, List<RespValue> elements) {
     public @Nullable String firstError() {
         return type == Type.ERROR
                 ? text()
-                : elements.stream().map(RespValue::firstError).filter(Objects::nonNull).findFirst().orElse(null);
+                : elements.stream()
+                        .map(RespValue::firstError)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
     }
 }

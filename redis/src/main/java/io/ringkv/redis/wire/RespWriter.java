@@ -2,9 +2,11 @@ package io.ringkv.redis.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import org.jspecify.annotations.Nullable;
-import java.nio.charset.StandardCharsets;
 import io.netty.buffer.Unpooled;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
 
 /** Writes replies in RESP2 or RESP3. One instance is reused for many replies. */
 public final class RespWriter {

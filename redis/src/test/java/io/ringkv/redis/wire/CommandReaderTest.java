@@ -1,6 +1,5 @@
 package io.ringkv.redis.wire;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

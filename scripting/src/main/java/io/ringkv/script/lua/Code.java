@@ -49,7 +49,9 @@ final class Code {
         long bytes = OVERHEAD_BYTES + instructions.length * INSTRUCTION_BYTES;
         for (int i = 0; i < constants.length; i++) {
             constants[i] = value(compiled.k[i]);
-            bytes += constants[i] instanceof Text text ? Text.size(text.length()) : INSTRUCTION_BYTES;
+            bytes += constants[i] instanceof Text text
+                    ? Text.size(text.length())
+                    : INSTRUCTION_BYTES;
         }
         inner = new Code[compiled.p.length];
         for (int i = 0; i < inner.length; i++) {

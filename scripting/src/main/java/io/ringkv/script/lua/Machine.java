@@ -111,9 +111,7 @@ public final class Machine {
 
     /** Creates a coroutine; null if the function is not a Lua function. */
     public @Nullable Coroutine coroutine(Object function) {
-        return function instanceof Closure closure
-                ? new Coroutine(memory.nextId(), closure)
-                : null;
+        return function instanceof Closure closure ? new Coroutine(memory.nextId(), closure) : null;
     }
 
     /** Returns the running coroutine; null for the main script. */

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param lastAcknowledged the newest write of the key that was acknowledged when the request arrived, or null
  */
 public record CompletedRequest(
-        String node, Request request, Reply reply, AcknowledgedWrites.@Nullable Write lastAcknowledged) {
+        String node,
+        Request request,
+        Reply reply,
+        AcknowledgedWrites.@Nullable Write lastAcknowledged) {
 
     int slot() {
         return request.slot();

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 /** All invariants of a run. Each receives every event as it happens. */
 public final class Invariants {
     /** A request for a key that has no reply yet. */
-    public record TrackedRequest(Request request, AcknowledgedWrites.@Nullable Write lastAcknowledged) {}
+    public record TrackedRequest(
+            Request request, AcknowledgedWrites.@Nullable Write lastAcknowledged) {}
 
     private final AcknowledgedWrites acknowledged = new AcknowledgedWrites();
     private final StoredValues storedValues = new StoredValues();
@@ -87,7 +88,8 @@ public final class Invariants {
     }
 
     public void replied(String node, TrackedRequest requested, Reply reply) {
-        CompletedRequest replied = new CompletedRequest(node, requested.request(), reply, requested.lastAcknowledged());
+        CompletedRequest replied = new CompletedRequest(
+                node, requested.request(), reply, requested.lastAcknowledged());
         dispatch(invariant -> invariant.replied(replied));
         acknowledged.add(replied);
     }

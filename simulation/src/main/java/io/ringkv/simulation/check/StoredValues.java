@@ -30,14 +30,16 @@ public final class StoredValues extends Invariant {
     void stored(StoredRow stored) {
         String name = stored.name();
         slots.put(name, stored.slot());
-        versionsBySlot.computeIfAbsent(stored.slot(), slot -> new TreeSet<>())
+        versionsBySlot
+                .computeIfAbsent(stored.slot(), slot -> new TreeSet<>())
                 .add(stored.row().version());
         if (stored.row().isTombstone()) {
             tombstones
                     .computeIfAbsent(name, key -> new TreeSet<>())
                     .add(stored.row().version());
         } else if (stored.row().isPut()) {
-            valuesByKey.computeIfAbsent(name, key -> new TreeMap<>())
+            valuesByKey
+                    .computeIfAbsent(name, key -> new TreeMap<>())
                     .computeIfAbsent(
                             stored.row().version(),
                             version -> new Stored(

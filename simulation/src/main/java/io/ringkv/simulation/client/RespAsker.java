@@ -1,25 +1,26 @@
 package io.ringkv.simulation.client;
 
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Item;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.wire.RespCursor;
 import io.ringkv.redis.wire.RespValue;
-import java.util.SplittableRandom;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import io.netty.buffer.Unpooled;
-import io.ringkv.protocol.Verb;
-
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Lets {@link SimTransferClient} work as a Redis client: over RESP, through any node, with pipelines. A batch that only reads becomes
@@ -43,7 +44,8 @@ public final class RespAsker implements RequestSender {
     private @Nullable Request request;
     private @Nullable Outcome outcome;
 
-    public RespAsker(SimHost host, SimNetwork network, List<SimHost> nodes, SplittableRandom random) {
+    public RespAsker(
+            SimHost host, SimNetwork network, List<SimHost> nodes, SplittableRandom random) {
         this.host = host;
         this.network = network;
         this.nodes = nodes;
@@ -68,7 +70,10 @@ public final class RespAsker implements RequestSender {
         if (isTransaction) {
             addTransaction(next.parts());
         } else if (next.verb() == Verb.BATCH) {
-            List<byte[]> keys = next.parts().stream().filter(part -> part.verb() == Verb.GET).map(Request::key).toList();
+            List<byte[]> keys = next.parts().stream()
+                    .filter(part -> part.verb() == Verb.GET)
+                    .map(Request::key)
+                    .toList();
             add("WATCH", keys);
             add("MGET", keys);
         } else {
@@ -76,7 +81,8 @@ public final class RespAsker implements RequestSender {
             pipeline.writeBytes(next.requiredValue());
         }
         if (connection < 0) {
-            connection = network.connectResp(host, nodes.get(random.nextInt(nodes.size())), this::receive);
+            connection = network.connectResp(
+                    host, nodes.get(random.nextInt(nodes.size())), this::receive);
         }
         flush();
     }
@@ -94,7 +100,11 @@ public final class RespAsker implements RequestSender {
     }
 
     private void add(String name, String... arguments) {
-        add(name, Stream.of(arguments).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
+        add(
+                name,
+                Stream.of(arguments)
+                        .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                        .toList());
     }
 
     private void add(String name, List<byte[]> arguments) {
@@ -128,14 +138,19 @@ public final class RespAsker implements RequestSender {
 
     private void complete(Request sent) {
         RespValue last = replies.get(commands - 1);
-        String error = replies.stream().map(RespValue::firstError).filter(Objects::nonNull).findFirst().orElse(null);
+        String error = replies.stream()
+                .map(RespValue::firstError)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
         Outcome callback = finish();
         if (error != null && error.startsWith("UNKNOWN") && sent.changes()) {
             callback.unknown();
         } else if (error != null) {
             callback.failed();
         } else if (sent.verb() == Verb.EVAL) {
-            callback.replied(Reply.ok().withBlock((":" + last.text() + "\r\n").getBytes(StandardCharsets.UTF_8)));
+            callback.replied(Reply.ok()
+                    .withBlock((":" + last.text() + "\r\n").getBytes(StandardCharsets.UTF_8)));
         } else if (sent.changes()) {
             callback.replied(last.type() == RespValue.Type.NIL ? Reply.conflict() : Reply.ok());
         } else {
@@ -143,7 +158,10 @@ public final class RespAsker implements RequestSender {
             // The server's end of the connection keeps the real log position.
             List<Item> items = new ArrayList<>(List.of(Item.of("OK").with("place", "1.1")));
             for (RespValue value : last.elements()) {
-                items.add(value.type() == RespValue.Type.NIL ? Item.of("NOT_FOUND") : Item.of("VALUE").withBlock(value.bytes()));
+                items.add(
+                        value.type() == RespValue.Type.NIL
+                                ? Item.of("NOT_FOUND")
+                                : Item.of("VALUE").withBlock(value.bytes()));
             }
             callback.replied(Reply.ok().withItems(items));
         }
@@ -167,7 +185,8 @@ public final class RespAsker implements RequestSender {
 
     @Override
     public void reply(long now, long from, Reply reply) {
-        throw new IllegalStateException("a Redis client got a reply of the text protocol: " + reply);
+        throw new IllegalStateException(
+                "a Redis client got a reply of the text protocol: " + reply);
     }
 
     @Override

@@ -192,7 +192,9 @@ public final class SimClient implements RequestSender.Outcome {
         kind = Operation.Kind.CAS;
         isIncrement = toNumber;
         String operand = Long.toString(
-                toNumber ? rareRandom.nextLong(ADDED_MIN, ADDED_MAX) : rareRandom.nextLong(100, 1_000));
+                toNumber
+                        ? rareRandom.nextLong(ADDED_MIN, ADDED_MAX)
+                        : rareRandom.nextLong(100, 1_000));
         added = operand;
         write(
                 toNumber
@@ -274,7 +276,8 @@ public final class SimClient implements RequestSender.Outcome {
             finishWithoutValue(operand, Version.parse(version));
         } else {
             input = value;
-            String before = new Addition(id, key, operand, isIncrement, null, called, called).before(value);
+            String before =
+                    new Addition(id, key, operand, isIncrement, null, called, called).before(value);
             expect = "".equals(before) ? null : before;
             lastSeen.put(key, version);
             valueOfVersion.put(key + "@" + version, value);

@@ -33,7 +33,8 @@ public final class SimExpirer implements RequestSender.Outcome {
     private boolean inFlight;
 
     /** @param keys all keys that clients use */
-    public SimExpirer(World world, RequestSender sender, List<String> keys, Consumer<Operation> history) {
+    public SimExpirer(
+            World world, RequestSender sender, List<String> keys, Consumer<Operation> history) {
         this.world = world;
         this.sender = sender;
         this.random = world.stream("expirer");

@@ -51,7 +51,8 @@ public final class SimScanner implements RequestSender.Outcome {
     private boolean isCounting;
 
     /** @param keys all keys that clients use */
-    public SimScanner(World world, RequestSender sender, List<String> keys, Consumer<Operation> history) {
+    public SimScanner(
+            World world, RequestSender sender, List<String> keys, Consumer<Operation> history) {
         this.world = world;
         this.sender = sender;
         this.random = world.stream("scanner");
@@ -140,8 +141,9 @@ public final class SimScanner implements RequestSender.Outcome {
         for (String key : keys) {
             byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
             ListedKey found = listed.get(key);
-            boolean covered =
-                    range.contains(bytes) && (rest == null || !rest.contains(bytes)) && !usesNumericCursor;
+            boolean covered = range.contains(bytes)
+                    && (rest == null || !rest.contains(bytes))
+                    && !usesNumericCursor;
             if (found != null || covered) {
                 history.accept(observed(key, found));
             }

@@ -208,7 +208,8 @@ public final class SimSubscriber implements ClientActor {
 
     @Override
     public String toString() {
-        return "after " + gaps + " gaps, the subscriber has " + copy + ", the cluster has " + primaryVersions();
+        return "after " + gaps + " gaps, the subscriber has " + copy + ", the cluster has "
+                + primaryVersions();
     }
 
     @Override

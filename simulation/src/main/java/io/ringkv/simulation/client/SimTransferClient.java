@@ -1,12 +1,11 @@
 package io.ringkv.simulation.client;
 
-import io.ringkv.redis.command.ScriptCall;
-
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.simulation.history.Operation;
 import io.ringkv.simulation.world.World;
 

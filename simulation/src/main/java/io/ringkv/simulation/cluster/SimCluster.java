@@ -195,7 +195,8 @@ public final class SimCluster {
      */
     private long incarnation(SimDisk disk) {
         long drawn = world.machines().nextLong(1L << 62);
-        boolean isNewIncarnation = settings.rules().isEnabled(Rule.E2) || disk.lastRegistered() == 0;
+        boolean isNewIncarnation =
+                settings.rules().isEnabled(Rule.E2) || disk.lastRegistered() == 0;
         return isNewIncarnation ? drawn : disk.lastRegistered();
     }
 

@@ -44,7 +44,8 @@ final class CoordinatorFaults {
                 && othersHaveTheirDisks(coordinator);
         if (happens) {
             sendAsOperator(Verb.REMOVE_COORDINATOR, coordinator.name());
-            world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> restartEmpty(coordinator));
+            world.after(
+                    randomDuration(random, DOWNTIME_NANOS_MAX), () -> restartEmpty(coordinator));
         }
         return happens;
     }
@@ -108,7 +109,9 @@ final class CoordinatorFaults {
     boolean destroyDisk(SplittableRandom random) {
         SimHost coordinator = any(random);
         boolean happens = coordinator.running()
-                && (isAlone() ? faultState.reserveMultipleLosses() : othersHaveTheirDisks(coordinator));
+                && (isAlone()
+                        ? faultState.reserveMultipleLosses()
+                        : othersHaveTheirDisks(coordinator));
         if (happens) {
             faultState.trace(coordinator.name() + " loses its disk");
             killForAWhile(coordinator, random, true);
@@ -160,7 +163,8 @@ final class CoordinatorFaults {
             }
         }
         // The partitioned coordinator must build a status report without hearing from the others.
-        world.after(time - time / 10, () -> coordinators.send(coordinator, Request.of(Verb.STATUS)));
+        world.after(
+                time - time / 10, () -> coordinators.send(coordinator, Request.of(Verb.STATUS)));
         world.after(time, network.cuts()::healAll);
         return true;
     }

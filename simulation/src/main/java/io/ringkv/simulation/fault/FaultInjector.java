@@ -96,7 +96,9 @@ public final class FaultInjector {
             case STEER -> membership.interruptRebalance(random);
             case RELOCATE -> membership.relocate(random);
             case REMOVE -> membership.remove(random);
-            case APPEND -> throw new IllegalStateException("this fault is injected by the log, not by a timer");
+            case APPEND ->
+                throw new IllegalStateException(
+                        "this fault is injected by the log, not by a timer");
         };
     }
 

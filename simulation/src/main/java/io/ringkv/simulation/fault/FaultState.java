@@ -56,8 +56,8 @@ final class FaultState {
     boolean allInSync() {
         return cluster.replicas().unequalSlot() < 0
                 && cluster.nodes().stream()
-                        .allMatch(
-                                node -> node.running() && cluster.core(node).suspectSlotCount() == 0);
+                        .allMatch(node ->
+                                node.running() && cluster.core(node).suspectSlotCount() == 0);
     }
 
     /** Polls until all replicas are in sync, and then allows the next loss. */

@@ -60,7 +60,8 @@ final class MembershipFaults {
         sendAsOperator(Request.builder(Verb.DRAIN).argument(node));
         world.after(
                 randomDuration(random, 2 * UNDO_DELAY_NANOS_MAX),
-                () -> sendAsOperator(Request.builder(Verb.DRAIN).option(Option.CANCEL).argument(node)));
+                () -> sendAsOperator(
+                        Request.builder(Verb.DRAIN).option(Option.CANCEL).argument(node)));
         return true;
     }
 
@@ -77,7 +78,8 @@ final class MembershipFaults {
     /** Sets the replica count to the configured number, or one more. */
     boolean changeReplicas(SplittableRandom random) {
         int changeReplicas = settings.replicas() + random.nextInt(2);
-        sendAsOperator(Request.builder(Verb.SET_REPLICAS).argument(Integer.toString(changeReplicas)));
+        sendAsOperator(
+                Request.builder(Verb.SET_REPLICAS).argument(Integer.toString(changeReplicas)));
         return true;
     }
 
@@ -94,8 +96,8 @@ final class MembershipFaults {
                 && removals.stream().noneMatch(removal -> removal.isRemoving(node))
                 && (!forced || faultState.reserveReplicaLoss());
         if (happens) {
-            Removal removal =
-                    new Removal(world, cluster, faultState, nodes, node, forced, this::sendAsOperator);
+            Removal removal = new Removal(
+                    world, cluster, faultState, nodes, node, forced, this::sendAsOperator);
             removals.add(removal);
             removal.begin();
         }
@@ -119,7 +121,8 @@ final class MembershipFaults {
         removals.forEach(Removal::settle);
         cluster.coordinators()
                 .sendAsOperator(Request.builder(Verb.REBALANCE).argument("PLAN").build());
-        sendAsOperator(Request.builder(Verb.REBALANCE).option(Option.THROTTLE, 0).argument("START"));
+        sendAsOperator(
+                Request.builder(Verb.REBALANCE).option(Option.THROTTLE, 0).argument("START"));
         world.after(RETRY_NANOS, this::settle);
     }
 

@@ -94,7 +94,8 @@ public record GossipMeasurement(
 
     @Override
     public String toString() {
-        double rounds = spreadSeconds * GossipCluster.SECOND / GossipSettings.DEFAULT.intervalNanos();
+        double rounds =
+                spreadSeconds * GossipCluster.SECOND / GossipSettings.DEFAULT.intervalNanos();
         return String.format(
                 Locale.ROOT,
                 "%d nodes, %d %% of packets lost: a new view is everywhere after %.1f s (%.1f rounds);"

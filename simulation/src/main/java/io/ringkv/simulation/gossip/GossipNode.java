@@ -86,7 +86,8 @@ final class GossipNode implements Gossip.Transport {
 
     private void requested(GossipNode from, Request request) {
         if (running) {
-            Reply reply = gossip.onMessage(cluster.now(), GossipMessage.of(request)).reply();
+            Reply reply =
+                    gossip.onMessage(cluster.now(), GossipMessage.of(request)).reply();
             ReplyEncoder.encode(reply, buffer);
             countSentBytes();
             cluster.later(cluster.delays().oneWay(), () -> from.replied(reply));

@@ -42,7 +42,10 @@ final class AwaitedValues {
     }
 
     boolean includes(int value) {
-        return acceptsAnyValue || hasExcludedValue && excludedValue != value || contains(read, reads, value) || isAwaitedBySwap(value);
+        return acceptsAnyValue
+                || hasExcludedValue && excludedValue != value
+                || contains(read, reads, value)
+                || isAwaitedBySwap(value);
     }
 
     /** Whether a compare-and-set waits for the value. */

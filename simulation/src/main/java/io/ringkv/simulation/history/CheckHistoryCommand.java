@@ -123,8 +123,8 @@ public final class CheckHistoryCommand implements Callable<Integer> {
     @SuppressWarnings("SystemConsoleNull")
     private void progress(int done, int all) {
         if (System.console() != null && System.nanoTime() - startedAt > QUIET_NANOS) {
-            err.print(
-                    "\rchecked " + done + " of " + all + " operations " + (done == all ? "\n" : ""));
+            err.print("\rchecked " + done + " of " + all + " operations "
+                    + (done == all ? "\n" : ""));
         }
     }
 }

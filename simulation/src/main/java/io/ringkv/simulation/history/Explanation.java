@@ -65,7 +65,8 @@ final class Explanation {
                 possible.add(value);
             }
         }
-        return new Violation(key, offending, possible, candidates.size() > tried, context(offending));
+        return new Violation(
+                key, offending, possible, candidates.size() > tried, context(offending));
     }
 
     /**

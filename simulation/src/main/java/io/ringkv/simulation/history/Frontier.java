@@ -25,7 +25,8 @@ final class Frontier {
 
     /** Adds a configuration. Returns false if another path to the same state dominates it. */
     boolean add(Configuration one) {
-        List<UnknownUsage> pathsToState = paths.computeIfAbsent(one.state(), state -> new ArrayList<>(1));
+        List<UnknownUsage> pathsToState =
+                paths.computeIfAbsent(one.state(), state -> new ArrayList<>(1));
         UnknownUsage usage = one.usage();
         budget.chargeComparisons(pathsToState.size());
         for (UnknownUsage other : pathsToState) {
@@ -44,7 +45,10 @@ final class Frontier {
     private static UnknownUsage dropHeaviest(List<UnknownUsage> pathsToState) {
         int heaviest = 0;
         for (int i = 1; i < pathsToState.size(); i++) {
-            heaviest = pathsToState.get(i).weight() >= pathsToState.get(heaviest).weight() ? i : heaviest;
+            heaviest =
+                    pathsToState.get(i).weight() >= pathsToState.get(heaviest).weight()
+                            ? i
+                            : heaviest;
         }
         return pathsToState.remove(heaviest);
     }
@@ -70,8 +74,8 @@ final class Frontier {
 
     List<Configuration> all() {
         List<Configuration> all = new ArrayList<>(size);
-        paths.forEach(
-                (state, pathsToState) -> pathsToState.forEach(usage -> all.add(new Configuration(state, usage))));
+        paths.forEach((state, pathsToState) ->
+                pathsToState.forEach(usage -> all.add(new Configuration(state, usage))));
         return all;
     }
 }

@@ -186,7 +186,8 @@ final class HistoryLine {
         return Arrays.stream(Kind.values())
                 .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(op))
                 .findFirst()
-                .orElseThrow(() -> bad("op is " + describe(op) + "; it is put, get, delete or cas"));
+                .orElseThrow(
+                        () -> bad("op is " + describe(op) + "; it is put, get, delete or cas"));
     }
 
     private Status status() throws BadHistoryException {
@@ -236,8 +237,8 @@ final class HistoryLine {
         if (value == null || value instanceof String) {
             return (String) value;
         }
-        throw bad(
-                name + " is " + describe(value) + "; a value is a string or a number, null is absent");
+        throw bad(name + " is " + describe(value)
+                + "; a value is a string or a number, null is absent");
     }
 
     private @Nullable Object required(String name) throws BadHistoryException {

@@ -1,7 +1,7 @@
 package io.ringkv.simulation.history;
 
-import io.ringkv.simulation.history.RegisterAccess.Kind;
 import io.ringkv.simulation.history.Operation.Status;
+import io.ringkv.simulation.history.RegisterAccess.Kind;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,9 @@ final class KeyHistory {
     }
 
     private int valueId(@Nullable String value) {
-        return value == null ? ABSENT : valueIds.computeIfAbsent(value, added -> valueIds.size() + 1);
+        return value == null
+                ? ABSENT
+                : valueIds.computeIfAbsent(value, added -> valueIds.size() + 1);
     }
 
     private @Nullable RegisterAccess access(Operation operation) {
@@ -70,7 +72,13 @@ final class KeyHistory {
         return switch (operation.kind()) {
             case GET -> observing(operation, Kind.READ, valueId(operation.output()));
             case PUT, DELETE ->
-                new RegisterAccess(operation, Kind.WRITE, RegisterAccess.NONE, valueId(operation.input()), 0, returned);
+                new RegisterAccess(
+                        operation,
+                        Kind.WRITE,
+                        RegisterAccess.NONE,
+                        valueId(operation.input()),
+                        0,
+                        returned);
             case CAS -> status == Status.CONFLICT ? conflict(operation) : swap(operation, returned);
         };
     }
@@ -105,9 +113,11 @@ final class KeyHistory {
         accesses.sort(Comparator.comparingLong(access -> access.operation().called()));
         Integer[] returns = new Integer[accesses.size()];
         Arrays.setAll(returns, i -> i);
-        returns = Arrays.stream(returns).filter(i -> accesses.get(i).known()).toArray(Integer[]::new);
+        returns =
+                Arrays.stream(returns).filter(i -> accesses.get(i).known()).toArray(Integer[]::new);
         Arrays.sort(
-                returns, Comparator.comparingLong(i -> accesses.get(i).operation().returned()));
+                returns,
+                Comparator.comparingLong(i -> accesses.get(i).operation().returned()));
         RegisterAccess[] line = new RegisterAccess[accesses.size() + returns.length];
         int[] called = new int[accesses.size()];
         int[] returned = new int[accesses.size()];

@@ -46,7 +46,8 @@ public final class Linearizability {
             text.append(around.isEmpty() ? "\n" : "\n  around it:\n");
             around.stream()
                     .limit(AROUND_MAX)
-                    .forEach(one -> text.append("    ").append(Texts.describe(one)).append('\n'));
+                    .forEach(one ->
+                            text.append("    ").append(Texts.describe(one)).append('\n'));
             if (around.size() > AROUND_MAX) {
                 text.append("    and ").append(around.size() - AROUND_MAX).append(" more\n");
             }
@@ -76,9 +77,11 @@ public final class Linearizability {
         int done = 0;
         for (Map.Entry<String, List<Operation>> key : byKey.entrySet()) {
             try {
-                RegisterAccess offending = LinearizationSearch.findViolation(KeyHistory.of(key.getValue()), budget);
+                RegisterAccess offending =
+                        LinearizationSearch.findViolation(KeyHistory.of(key.getValue()), budget);
                 if (offending != null) {
-                    violations.add(Explanation.of(key.getKey(), key.getValue(), offending.operation()));
+                    violations.add(
+                            Explanation.of(key.getKey(), key.getValue(), offending.operation()));
                 }
             } catch (GaveUpException e) {
                 tooLarge.add(key.getKey());

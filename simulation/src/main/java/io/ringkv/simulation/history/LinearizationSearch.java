@@ -47,7 +47,8 @@ final class LinearizationSearch {
         timeline = values.timeline();
         int pendingMax = pendingMax(timeline);
         transitions = new Transitions(values, unknowns, pendingMax);
-        configurations.add(new Configuration(SearchState.initial(values.first(), pendingMax), UnknownUsage.NOTHING));
+        configurations.add(new Configuration(
+                SearchState.initial(values.first(), pendingMax), UnknownUsage.NOTHING));
     }
 
     /**
@@ -61,7 +62,8 @@ final class LinearizationSearch {
                 || !known && findsLinearization(history, Effort.MORE_HELPED)) {
             return null;
         }
-        RegisterAccess offending = new LinearizationSearch(history, Effort.TOO_MUCH, budget).findViolation();
+        RegisterAccess offending =
+                new LinearizationSearch(history, Effort.TOO_MUCH, budget).findViolation();
         return offending != null || known ? offending : findViolationByWeight(history, budget);
     }
 
@@ -77,17 +79,20 @@ final class LinearizationSearch {
      * Searches for weights with which either a relaxed search fails or a restricted search succeeds. If no weights
      * decide, every path is tried.
      */
-    private static @Nullable RegisterAccess findViolationByWeight(KeyHistory history, Budget budget) {
+    private static @Nullable RegisterAccess findViolationByWeight(
+            KeyHistory history, Budget budget) {
         Weights weights = new Weights();
         for (int i = 0; i < WEIGHT_ROUNDS_MAX; i++) {
-            LinearizationSearch weighed = new LinearizationSearch(history, Effort.BY_WEIGHT, weights, budget);
+            LinearizationSearch weighed =
+                    new LinearizationSearch(history, Effort.BY_WEIGHT, weights, budget);
             RegisterAccess offending = weighed.findViolation();
             if (offending != null) {
                 return offending;
             }
             UnknownUsage lightest = weighed.lightest();
             if (lightest.missesNone()
-                    || new LinearizationSearch(history, Effort.LIGHTEST, weights, budget).findViolation()
+                    || new LinearizationSearch(history, Effort.LIGHTEST, weights, budget)
+                                    .findViolation()
                             == null) {
                 return null;
             }
@@ -150,7 +155,8 @@ final class LinearizationSearch {
         }
         Frontier after = new Frontier(effort.counting, effort.pathsMax, budget);
         for (Configuration one : configurations) {
-            SearchState state = one.value() == value ? one.state().withValue(Values.UNOBSERVED) : one.state();
+            SearchState state =
+                    one.value() == value ? one.state().withValue(Values.UNOBSERVED) : one.state();
             after.add(new Configuration(state, unknowns.after(one.usage(), groups)));
         }
         configurations = after.all();
@@ -181,7 +187,8 @@ final class LinearizationSearch {
     /** Returns the configurations after a return, with or without using accesses of unknown outcome. */
     private Frontier returned(RegisterAccess access, int slot, boolean usesUnknowns, int stepsMax) {
         boolean write = access.kind() == RegisterAccess.Kind.WRITE;
-        boolean mayBeCovered = write && !(values.isWrittenOnce(access.writes()) && values.required(access.writes()));
+        boolean mayBeCovered = write
+                && !(values.isWrittenOnce(access.writes()) && values.required(access.writes()));
         Frontier after = new Frontier(effort.counting, effort.pathsMax, budget);
         Frontier seen = new Frontier(effort.counting, effort.pathsMax, budget);
         Deque<Step> open = new ArrayDeque<>();

@@ -11,7 +11,8 @@ package io.ringkv.simulation.history;
  * @param returned the index of the return; {@link #NEVER} if the outcome is unknown, in which case the access need not
  *     take effect
  */
-record RegisterAccess(Operation operation, Kind kind, int observes, int writes, int called, int returned) {
+record RegisterAccess(
+        Operation operation, Kind kind, int observes, int writes, int called, int returned) {
 
     enum Kind {
         READ,

@@ -126,12 +126,16 @@ final class Transitions {
      * Returns the configurations after one more step. Steps that linearize {@code returning} only because it returns
      * are omitted.
      */
-    List<Configuration> next(Configuration current, RegisterAccess returning, boolean usesUnknowns) {
+    List<Configuration> next(
+            Configuration current, RegisterAccess returning, boolean usesUnknowns) {
         findNeeds(current);
         List<Configuration> next = new ArrayList<>();
         for (int slot = 0; slot < slots.size(); slot++) {
             RegisterAccess access = slots.get(slot);
-            if (access != null && access.writesValue() && !current.done(slot) && access.isEnabledBy(current.value())) {
+            if (access != null
+                    && access.writesValue()
+                    && !current.done(slot)
+                    && access.isEnabledBy(current.value())) {
                 boolean isWorthTrying = access.kind() == Kind.SWAP
                         || access.called() != returning.called() && useful(current, access);
                 if (isWorthTrying) {
@@ -139,9 +143,12 @@ final class Transitions {
                 }
             }
         }
-        for (Unknowns.EquivalenceClass group : usesUnknowns ? unknowns.live() : List.<Unknowns.EquivalenceClass>of()) {
+        for (Unknowns.EquivalenceClass group :
+                usesUnknowns ? unknowns.live() : List.<Unknowns.EquivalenceClass>of()) {
             RegisterAccess access = group.access();
-            if (access.isEnabledBy(current.value()) && useful(current, access) && group.isAvailable(current)) {
+            if (access.isEnabledBy(current.value())
+                    && useful(current, access)
+                    && group.isAvailable(current)) {
                 add(next, applyWrite(group.use(current), access));
             }
         }
@@ -177,7 +184,9 @@ final class Transitions {
     private boolean useful(Configuration current, RegisterAccess access) {
         int value = values.canonical(access.writes());
         return value == current.value()
-                ? access.kind() == Kind.WRITE && needs.isAwaitedBySwap(value) && hasUncoveredWrite(current)
+                ? access.kind() == Kind.WRITE
+                        && needs.isAwaitedBySwap(value)
+                        && hasUncoveredWrite(current)
                 : needs.includes(value);
     }
 

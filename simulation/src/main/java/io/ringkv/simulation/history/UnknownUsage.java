@@ -47,7 +47,9 @@ final class UnknownUsage {
     /** Removes a class that can no longer be used. */
     UnknownUsage withoutClass(int classId, long classWeight) {
         int count = used(classId);
-        return count == 0 ? this : new UnknownUsage(without(used, classId), missing, weight - count * classWeight);
+        return count == 0
+                ? this
+                : new UnknownUsage(without(used, classId), missing, weight - count * classWeight);
     }
 
     /** Merges a class into another one, from which it no longer differs. */

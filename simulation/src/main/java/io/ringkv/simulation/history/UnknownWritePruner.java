@@ -29,7 +29,8 @@ final class UnknownWritePruner {
             if (access.requiresValue() && access.observes() < lastRequired.length) {
                 lastRequired[access.observes()] = Math.max(lastRequired[access.observes()], until);
             } else if (access.kind() == RegisterAccess.Kind.DIFFERS) {
-                lastConflictByValue[access.observes()] = Math.max(lastConflictByValue[access.observes()], until);
+                lastConflictByValue[access.observes()] =
+                        Math.max(lastConflictByValue[access.observes()], until);
                 lastConflict = Math.max(lastConflict, until);
             }
         }
@@ -37,7 +38,10 @@ final class UnknownWritePruner {
     }
 
     private boolean needed(RegisterAccess access) {
-        long conflictUntil = access.kind() == RegisterAccess.Kind.SWAP ? lastConflictByValue[access.observes()] : lastConflict;
-        return Math.max(conflictUntil, lastRequired[access.writes()]) >= access.operation().called();
+        long conflictUntil = access.kind() == RegisterAccess.Kind.SWAP
+                ? lastConflictByValue[access.observes()]
+                : lastConflict;
+        return Math.max(conflictUntil, lastRequired[access.writes()])
+                >= access.operation().called();
     }
 }

@@ -91,12 +91,15 @@ final class Unknowns {
     }
 
     private EquivalenceClass group(RegisterAccess access) {
-        return all.computeIfAbsent(new EffectKey(access.kind(), access.observes(), access.writes()), key -> {
-            EquivalenceClass group = new EquivalenceClass(all.size(), access);
-            int value = access.kind() == RegisterAccess.Kind.WRITE ? access.writes() : access.observes();
-            byValue.computeIfAbsent(value, any -> new ArrayList<>()).add(group);
-            return group;
-        });
+        return all.computeIfAbsent(
+                new EffectKey(access.kind(), access.observes(), access.writes()), key -> {
+                    EquivalenceClass group = new EquivalenceClass(all.size(), access);
+                    int value = access.kind() == RegisterAccess.Kind.WRITE
+                            ? access.writes()
+                            : access.observes();
+                    byValue.computeIfAbsent(value, any -> new ArrayList<>()).add(group);
+                    return group;
+                });
     }
 
     /**
@@ -107,7 +110,8 @@ final class Unknowns {
         List<EquivalenceClass> groups = byValue.getOrDefault(value, List.of());
         for (EquivalenceClass group : groups) {
             if (group.access.kind() == RegisterAccess.Kind.WRITE) {
-                EquivalenceClass unobserved = group(group.access.withValues(RegisterAccess.NONE, Values.UNOBSERVED));
+                EquivalenceClass unobserved =
+                        group(group.access.withValues(RegisterAccess.NONE, Values.UNOBSERVED));
                 if (unobserved.called == 0 && group.called > 0) {
                     live.add(unobserved);
                 }
@@ -135,7 +139,8 @@ final class Unknowns {
             EquivalenceClass mergedInto = group.mergedInto;
             after = mergedInto == null
                     ? after.withoutClass(group.number, weight)
-                    : after.withClassMerged(group.number, weight, mergedInto.number, each ? mergedInto.weight : 0);
+                    : after.withClassMerged(
+                            group.number, weight, mergedInto.number, each ? mergedInto.weight : 0);
         }
         return after;
     }

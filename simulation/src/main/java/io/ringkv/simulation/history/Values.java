@@ -55,9 +55,10 @@ final class Values {
         initial.lastHeld = replacedAfter[0];
         List<RegisterAccess> renumbered = new ArrayList<>(history.accesses());
         renumbered.replaceAll(this::renumbered);
-        renumbered.replaceAll(access -> access.writesValue() && spans.get(access.writes()).observers == 0
-                ? access.withValues(access.observes(), UNOBSERVED)
-                : access);
+        renumbered.replaceAll(
+                access -> access.writesValue() && spans.get(access.writes()).observers == 0
+                        ? access.withValues(access.observes(), UNOBSERVED)
+                        : access);
         accesses = renumbered;
         timeline = new RegisterAccess[history.timeline().length];
         for (RegisterAccess access : accesses) {
@@ -165,7 +166,10 @@ final class Values {
         Arrays.fill(retirements, none);
         for (Span span : spans) {
             int end = span.end();
-            if (span.number != UNOBSERVED && span.observers > 0 && end >= 0 && end < retirements.length) {
+            if (span.number != UNOBSERVED
+                    && span.observers > 0
+                    && end >= 0
+                    && end < retirements.length) {
                 int[] more = Arrays.copyOf(retirements[end], retirements[end].length + 1);
                 more[more.length - 1] = span.number;
                 retirements[end] = more;

@@ -38,7 +38,8 @@ final class Weights {
         for (int classId = 0; classId < weights.length; classId++) {
             long weight = weights[classId];
             long more = Math.min(weight, usage.missing(classId) * (INITIAL_WEIGHT / rounds));
-            weights[classId] = more > 0 ? weight + more : Math.max(1, weight - weight / (1 + rounds));
+            weights[classId] =
+                    more > 0 ? weight + more : Math.max(1, weight - weight / (1 + rounds));
         }
     }
 }

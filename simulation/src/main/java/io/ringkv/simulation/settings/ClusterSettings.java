@@ -176,6 +176,8 @@ public record ClusterSettings(
                         ? ""
                         : ", " + storeLimit.eviction().optionName() + " above "
                                 + storeLimit.bytesMax() + " B")
-                + (scrubNanos == LONGER_THAN_A_RUN ? "" : ", a scrub every " + scrubNanos / SECOND + " s");
+                + (scrubNanos == LONGER_THAN_A_RUN
+                        ? ""
+                        : ", a scrub every " + scrubNanos / SECOND + " s");
     }
 }

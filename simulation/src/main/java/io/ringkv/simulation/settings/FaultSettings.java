@@ -69,8 +69,9 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
 
     /** Returns the settings without faults that need several coordinators. */
     FaultSettings withoutGroupFaults() {
-        return only(
-                meanNanos.keySet().stream().filter(fault -> !fault.needsCoordinatorGroup()).toList());
+        return only(meanNanos.keySet().stream()
+                .filter(fault -> !fault.needsCoordinatorGroup())
+                .toList());
     }
 
     /** Returns the settings without faults that the cluster does not guarantee to survive. */

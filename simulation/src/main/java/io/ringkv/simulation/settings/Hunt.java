@@ -63,7 +63,9 @@ public record Hunt(SimSettings drawn, SplittableRandom random) {
             case T8 ->
                 onThreeNodes(Fault.CUT, Fault.APART)
                         .workload(drawn.workload().ids(100))
-                        .cluster(drawn.cluster().sized(3, 3).withSessionLife(ClusterSettings.LONGER_THAN_A_RUN));
+                        .cluster(drawn.cluster()
+                                .sized(3, 3)
+                                .withSessionLife(ClusterSettings.LONGER_THAN_A_RUN));
         };
     }
 

@@ -41,11 +41,13 @@ public record SimSettings(
         SimSettings drawn =
                 new SimSettings(seed, cluster, network, workload, faults, seconds, rules);
         Rule leftOut = rules.disabled();
-        long leaseNanos = separateStream(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
+        long leaseNanos =
+                separateStream(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
         return leftOut == null
                 ? drawn.cluster(cluster.withLeases(leaseNanos).withStoreLimit(storeLimit(seed)))
                         .faults(faults.withRare(separateStream(seed, 3), cluster.replicas()))
-                        .coordinators(COORDINATOR_COUNTS[coordinatorStream(seed).nextInt(COORDINATOR_COUNTS.length)])
+                        .coordinators(COORDINATOR_COUNTS[
+                                coordinatorStream(seed).nextInt(COORDINATOR_COUNTS.length)])
                 : new Hunt(drawn, random.split()).without(leftOut);
     }
 

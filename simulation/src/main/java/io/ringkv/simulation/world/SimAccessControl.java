@@ -1,7 +1,5 @@
 package io.ringkv.simulation.world;
 
-import io.ringkv.redis.VerbPermissions;
-
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -9,6 +7,7 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.ClusterSecret;
+import io.ringkv.redis.VerbPermissions;
 
 import org.jspecify.annotations.Nullable;
 

@@ -149,7 +149,8 @@ public final class SimHost {
         if (!turnScheduled) {
             turnScheduled = true;
             long scheduledGeneration = generation;
-            world.after(world.network().nextLong(TURN_NANOS_MAX), () -> endTurn(scheduledGeneration));
+            world.after(
+                    world.network().nextLong(TURN_NANOS_MAX), () -> endTurn(scheduledGeneration));
         }
     }
 

@@ -214,9 +214,11 @@ public final class SimLog {
 
     LogGroup groupAsSeenBy(SimLogMember member) {
         SimLogMember currentLeader = leader;
-        boolean known = currentLeader != null && member.inGroup() && canReach(member, currentLeader);
-        String who =
-                member.isLeading() ? member.name() : known && currentLeader != null ? currentLeader.name() : "";
+        boolean known =
+                currentLeader != null && member.inGroup() && canReach(member, currentLeader);
+        String who = member.isLeading()
+                ? member.name()
+                : known && currentLeader != null ? currentLeader.name() : "";
         List<Coordinator> all = isAlone()
                 ? List.of()
                 : group().stream().map(SimLogMember::address).toList();
@@ -232,9 +234,9 @@ public final class SimLog {
     /**
      * Changes the group after a delay, if the proposer is still the leader then. The result may not reach the proposer.
      */
-    void change(SimLogMember proposer, long number, String id, Predicate<SimLogMember> modification) {
-        long delay =
-                settings.syncNanos(world.network()) + world.network().nextLong(LAG_NANOS_MAX);
+    void change(
+            SimLogMember proposer, long number, String id, Predicate<SimLogMember> modification) {
+        long delay = settings.syncNanos(world.network()) + world.network().nextLong(LAG_NANOS_MAX);
         world.after(delay, () -> {
             boolean able = proposer == leader && proposer.isLeading() && reachesMajority(proposer);
             SimLogMember changed = members.stream()
@@ -250,7 +252,8 @@ public final class SimLog {
     // ---- appends
 
     void append(SimLogMember proposer, byte[] entry) {
-        LeaderTerm proposerTerm = new LeaderTerm(termNumber, proposer, proposer.host().generation());
+        LeaderTerm proposerTerm =
+                new LeaderTerm(termNumber, proposer, proposer.host().generation());
         if (!proposer.isLeading()) {
             world.after(0, () -> fail(proposerTerm));
             return;
@@ -261,17 +264,24 @@ public final class SimLog {
         }
         AppendOutcome outcome = outcomes.apply(entry);
         // Appends complete in order.
-        lastCompletesAt = Math.max(lastCompletesAt, world.now() + settings.syncNanos(world.network()));
+        lastCompletesAt =
+                Math.max(lastCompletesAt, world.now() + settings.syncNanos(world.network()));
         long generation = wipes;
-        world.after(lastCompletesAt - world.now(), () -> complete(entry, outcome, proposerTerm, generation));
+        world.after(
+                lastCompletesAt - world.now(),
+                () -> complete(entry, outcome, proposerTerm, generation));
     }
 
-    private void complete(byte[] entry, AppendOutcome outcome, LeaderTerm proposerTerm, long generation) {
+    private void complete(
+            byte[] entry, AppendOutcome outcome, LeaderTerm proposerTerm, long generation) {
         if (outcome == AppendOutcome.LEADER_LOST && proposerTerm.equals(currentTerm())) {
             loseLeader();
         }
         SimLogMember currentLeader = leader;
-        if (currentLeader != null && !isAlone() && proposerTerm.equals(currentTerm()) && !reachesMajority(currentLeader)) {
+        if (currentLeader != null
+                && !isAlone()
+                && proposerTerm.equals(currentTerm())
+                && !reachesMajority(currentLeader)) {
             depose();
         }
         boolean deposed = !proposerTerm.equals(currentTerm());
@@ -289,7 +299,8 @@ public final class SimLog {
                 commit(entry, generation);
             }
             case FAILED_AND_COMMITTED_LATER ->
-                world.after(world.machines().nextLong(LATE_NANOS_MAX), () -> commit(entry, generation));
+                world.after(
+                        world.machines().nextLong(LATE_NANOS_MAX), () -> commit(entry, generation));
             case FAILED_AND_LOST -> {
                 // No process will ever see the entry.
             }

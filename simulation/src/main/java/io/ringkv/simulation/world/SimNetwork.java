@@ -1,9 +1,5 @@
 package io.ringkv.simulation.world;
 
-import java.util.function.Consumer;
-import java.util.Objects;
-import io.ringkv.redis.RespCodec;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Inbound;
@@ -25,6 +21,7 @@ import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.view.SlotTerms;
+import io.ringkv.redis.RespCodec;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.settings.NetworkSettings;
 import io.ringkv.simulation.settings.SimSettings;
@@ -34,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The simulated network: connections between hosts, with the real codec on both ends. A connection delivers its bytes
@@ -227,7 +226,8 @@ public final class SimNetwork {
             }
             owner.deliver(actor -> {
                 while (open && bytes.isReadable()) {
-                    int fragmentBytes = 1 + world.network().nextInt(Math.min(bytes.readableBytes(), 4096));
+                    int fragmentBytes =
+                            1 + world.network().nextInt(Math.min(bytes.readableBytes(), 4096));
                     received.writeBytes(bytes, fragmentBytes);
                     decode(actor);
                 }

@@ -1,6 +1,5 @@
 package io.ringkv.redis.wire;
 
-
 /** Never runs: depends on a later package and on another module, to show that the rules detect both. */
 public interface Trespasser {
 

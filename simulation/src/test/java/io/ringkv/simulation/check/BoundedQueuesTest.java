@@ -15,7 +15,8 @@ class BoundedQueuesTest {
     private final BoundedQueues invariant = new BoundedQueues(BOUNDS);
 
     /** Reports a backlog that exceeds each limit by the given amount. */
-    private void reportExcess(long requests, long values, long earlyRequests, long toPeer, long transfers) {
+    private void reportExcess(
+            long requests, long values, long earlyRequests, long toPeer, long transfers) {
         invariant.turnEnded(
                 "n1",
                 new NodeBacklog(

@@ -63,7 +63,8 @@ final class Events {
     }
 
     /** @param before the newest write that was acknowledged when the request arrived */
-    static CompletedRequest completed(Request.Builder request, Reply reply, @Nullable Write before) {
+    static CompletedRequest completed(
+            Request.Builder request, Reply reply, @Nullable Write before) {
         return new CompletedRequest("n1", request.build(), reply, before);
     }
 }

@@ -20,7 +20,8 @@ final class BruteForce {
     }
 
     private static boolean ordered(List<Operation> remaining, String value) {
-        if (remaining.stream().allMatch(one -> one.status() == Status.UNKNOWN || hasNoEffect(one))) {
+        if (remaining.stream()
+                .allMatch(one -> one.status() == Status.UNKNOWN || hasNoEffect(one))) {
             return true;
         }
         for (Operation next : List.copyOf(remaining)) {

@@ -42,7 +42,8 @@ class CheckHistoryCommandTest {
         Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
         try {
             Path file = HandMadeHistoriesTest.good().get(0);
-            assertThat(check(file).output()).matches("linearizable: [0-9]+ operations, 1 keys, .*\n");
+            assertThat(check(file).output())
+                    .matches("linearizable: [0-9]+ operations, 1 keys, .*\n");
         } finally {
             Locale.setDefault(before);
         }

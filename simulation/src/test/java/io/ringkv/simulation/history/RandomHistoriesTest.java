@@ -42,7 +42,8 @@ class RandomHistoriesTest {
             assertThat(LinearizationSearch.findViolation(key, Budget.standard()) == null)
                     .as(() -> drawn.toString())
                     .isEqualTo(linearizable);
-            assertThat(new LinearizationSearch(key, Effort.ALL, Budget.standard()).findViolation() == null)
+            assertThat(new LinearizationSearch(key, Effort.ALL, Budget.standard()).findViolation()
+                            == null)
                     .as(() -> "all of " + drawn)
                     .isEqualTo(linearizable);
         }
@@ -69,7 +70,8 @@ class RandomHistoriesTest {
             List<Operation> history = busy.withChangedResults(random, drawn, 0, random.nextInt(4));
             boolean linearizable = BruteForce.linearizable(history);
             bad += linearizable ? 0 : 1;
-            assertThat(LinearizationSearch.findViolation(KeyHistory.of(history), Budget.standard()) == null)
+            assertThat(LinearizationSearch.findViolation(KeyHistory.of(history), Budget.standard())
+                            == null)
                     .as(history::toString)
                     .isEqualTo(linearizable);
             assertThat(findsLinearization(history, Effort.ALL))
@@ -95,7 +97,9 @@ class RandomHistoriesTest {
     }
 
     private static boolean findsLinearization(List<Operation> history, Effort effort) {
-        return new LinearizationSearch(KeyHistory.of(history), effort, Budget.standard()).findViolation() == null;
+        return new LinearizationSearch(KeyHistory.of(history), effort, Budget.standard())
+                        .findViolation()
+                == null;
     }
 
     @Test
@@ -207,9 +211,9 @@ class RandomHistoriesTest {
     void where_it_would_take_too_long_there_is_no_verdict() {
         Random random = new Random(3);
         List<Operation> history = new RandomHistories(20, 2, 10, 90).draw(random, "k", 500);
-        assertThatThrownBy(
-                        () -> new LinearizationSearch(KeyHistory.of(history), Effort.ALL, new Budget(1_000, 500))
-                                .findViolation())
+        assertThatThrownBy(() -> new LinearizationSearch(
+                                KeyHistory.of(history), Effort.ALL, new Budget(1_000, 500))
+                        .findViolation())
                 .isInstanceOf(GaveUpException.class);
     }
 }

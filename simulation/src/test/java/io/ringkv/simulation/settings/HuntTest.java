@@ -18,8 +18,7 @@ import java.util.stream.LongStream;
 class HuntTest {
     @ParameterizedTest
     @EnumSource
-    void hunt_settings_vary_between_seeds_and_are_deterministic_for_a_seed(
-            Rule rule) {
+    void hunt_settings_vary_between_seeds_and_are_deterministic_for_a_seed(Rule rule) {
         assertThat(hunting(7, rule)).hasToString(hunting(7, rule).toString());
         assertThat(LongStream.range(0, 20).mapToObj(seed -> hunting(seed, rule).workload()))
                 .doesNotHaveDuplicates();

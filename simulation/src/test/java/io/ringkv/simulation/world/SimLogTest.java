@@ -139,8 +139,8 @@ class SimLogTest extends MetadataLogContract {
         for (int seed = 1; seed <= 200; seed++) {
             World randomWorld = new World(seed);
             SimHost machine = new SimHost(randomWorld, "coordinator", 5000, 0);
-            SimLog unreliable =
-                    new SimLog(randomWorld, SimSettings.draw(seed, 60, Rules.ALL), (from, to) -> false);
+            SimLog unreliable = new SimLog(
+                    randomWorld, SimSettings.draw(seed, 60, Rules.ALL), (from, to) -> false);
             SimLogMember only = unreliable.join(machine);
             List<String> appended = new ArrayList<>();
             List<AppendOutcome> outcomes = new ArrayList<>();
@@ -159,9 +159,11 @@ class SimLogTest extends MetadataLogContract {
                     if (randomWorld.machines().nextInt(20) == 0) {
                         unreliable.loseLeader();
                     }
-                    randomWorld.runUntil(randomWorld.now() + randomWorld.machines().nextLong(30_000_000L));
+                    randomWorld.runUntil(
+                            randomWorld.now() + randomWorld.machines().nextLong(30_000_000L));
                 }
-                randomWorld.runUntil(randomWorld.now() + randomWorld.machines().nextLong(3 * SECOND));
+                randomWorld.runUntil(
+                        randomWorld.now() + randomWorld.machines().nextLong(3 * SECOND));
                 assertThat(core.state()).as("seed %d", seed).isSubsetOf(appended);
                 assertSameOrder(history, core.state());
                 history = core.state();

@@ -73,7 +73,8 @@ final class GracefulShutdown {
             case FINISHING -> {
                 boolean registrationResolved =
                         !coordinator.registrationInFlight() || waited > REGISTRATION_TIMEOUT_NANOS;
-                if (registrationResolved && (answers.inFlight() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
+                if (registrationResolved
+                        && (answers.inFlight() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
                     unregister(now);
                 }
             }

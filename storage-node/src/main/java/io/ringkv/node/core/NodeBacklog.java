@@ -1,12 +1,11 @@
 package io.ringkv.node.core;
 
-
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.replica.ReplicaReports;
 import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.read.ReadConfirmation;
 
 /**
  * The memory that pending work takes on a node. Each part has a limit in {@link NodeBounds}, and is 0 on an idle node.
@@ -33,7 +32,11 @@ public record NodeBacklog(
             transferBytes = Math.max(transferBytes, peer.transferBytes());
         }
         return new NodeBacklog(
-                answers.inFlight(), reads.heldBytes(), reports.earlyBytes(), peerBytes, transferBytes);
+                answers.inFlight(),
+                reads.heldBytes(),
+                reports.earlyBytes(),
+                peerBytes,
+                transferBytes);
     }
 
     public boolean isEmpty() {

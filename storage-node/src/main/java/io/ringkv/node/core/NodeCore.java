@@ -1,7 +1,5 @@
 package io.ringkv.node.core;
 
-
-
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;

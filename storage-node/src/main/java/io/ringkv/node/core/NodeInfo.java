@@ -4,8 +4,8 @@ import io.ringkv.hashing.Ring;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.RingSettings;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -14,9 +14,9 @@ import io.ringkv.node.core.replica.SuspectSlots;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.slot.LaggingSlots;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.slot.LaggingSlots;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.Percentiles;
 import io.ringkv.protocol.Item;
@@ -177,8 +177,9 @@ final class NodeInfo {
 
     CoordinatorLink.Health health() {
         SlotSet lagging = laggingSlots.in(views.view());
-        byte[] laggingText =
-                lagging.isEmpty() ? new byte[0] : lagging.toString().getBytes(StandardCharsets.US_ASCII);
+        byte[] laggingText = lagging.isEmpty()
+                ? new byte[0]
+                : lagging.toString().getBytes(StandardCharsets.US_ASCII);
         return new CoordinatorLink.Health(
                 data.writes().count(),
                 suspectSlots.storeState(),

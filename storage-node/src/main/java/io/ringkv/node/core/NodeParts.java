@@ -1,9 +1,5 @@
 package io.ringkv.node.core;
 
-
-import io.ringkv.node.core.forward.FrameReceiver;
-import io.ringkv.node.core.forward.FrameSender;
-
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
@@ -16,45 +12,47 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.coordinator.UserKeeper;
-import io.ringkv.node.core.copy.TransferWriter;
-import io.ringkv.node.core.copy.StagedTransfers;
 import io.ringkv.node.core.copy.MoveThrottle;
+import io.ringkv.node.core.copy.StagedTransfers;
 import io.ringkv.node.core.copy.TransferInstaller;
+import io.ringkv.node.core.copy.TransferWriter;
 import io.ringkv.node.core.follow.Subscriptions;
+import io.ringkv.node.core.forward.FrameReceiver;
+import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.gossip.GossipLink;
-import io.ringkv.node.core.move.PrimaryHandoff;
+import io.ringkv.node.core.maintenance.Evictions;
+import io.ringkv.node.core.maintenance.Expiries;
+import io.ringkv.node.core.maintenance.Purges;
+import io.ringkv.node.core.maintenance.SessionFloors;
 import io.ringkv.node.core.move.MovedSlotCleanup;
+import io.ringkv.node.core.move.PrimaryHandoff;
 import io.ringkv.node.core.move.Promotion;
 import io.ringkv.node.core.move.SizeReport;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.replica.SuspectSlots;
+import io.ringkv.node.core.replica.ChunkRequests;
 import io.ringkv.node.core.replica.Fence;
 import io.ringkv.node.core.replica.GrantedLeases;
 import io.ringkv.node.core.replica.PeerRequests;
-import io.ringkv.node.core.replica.ChunkRequests;
 import io.ringkv.node.core.replica.ReplicaReports;
 import io.ringkv.node.core.replica.ReplicaStream;
 import io.ringkv.node.core.replica.RowDigests;
+import io.ringkv.node.core.replica.SuspectSlots;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Traces;
-import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.maintenance.Evictions;
-import io.ringkv.node.core.maintenance.Expiries;
-import io.ringkv.node.core.maintenance.Purges;
-import io.ringkv.node.core.write.ScriptKill;
-import io.ringkv.node.core.maintenance.SessionFloors;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.sweep.ReadRepairQueue;
 import io.ringkv.node.core.sweep.Repair;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.node.core.takeover.TermRecovery;
+import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.actor.Network;
 
@@ -140,18 +138,27 @@ final class NodeParts {
                 capacity,
                 accessTimes,
                 views,
-                peers, frameSender,
+                peers,
+                frameSender,
                 replies,
                 clock,
                 readRepairQueue);
         scriptKill = data.scriptKill(network);
         TransferWriter writer = new TransferWriter(rows, config.rules());
         stagedTransfers = new StagedTransfers(slots, rows);
-        transferInstaller = new TransferInstaller(slots, rows, writer, config.bounds().transferChunkBytes());
+        transferInstaller =
+                new TransferInstaller(slots, rows, writer, config.bounds().transferChunkBytes());
         moveThrottle = new MoveThrottle(ports.random());
         catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle);
         roleKeeper = new RoleKeeper(
-                config, slots, roleTable, peers, replies, catchUp, readRepairQueue, ports.journal());
+                config,
+                slots,
+                roleTable,
+                peers,
+                replies,
+                catchUp,
+                readRepairQueue,
+                ports.journal());
         leases = new GrantedLeases(config);
         termRecovery = new TermRecovery(
                 config,
@@ -213,7 +220,16 @@ final class NodeParts {
                 clock,
                 ports.random());
         evictions = new Evictions(
-                config, capacity, slots, rows, accessTimes, roleKeeper, peers, data.writes(), purges, clock);
+                config,
+                capacity,
+                slots,
+                rows,
+                accessTimes,
+                roleKeeper,
+                peers,
+                data.writes(),
+                purges,
+                clock);
         info = new NodeInfo(
                 config,
                 slots,
@@ -268,14 +284,14 @@ final class NodeParts {
                 () -> data.writes().admission().full(),
                 coordinator);
         promotion = new Promotion(config, roleKeeper, views, moveThrottle, coordinator);
-        movedSlotCleanup =
-                new MovedSlotCleanup(config, slots, roleTable, rows, views, moveThrottle, coordinator);
+        movedSlotCleanup = new MovedSlotCleanup(
+                config, slots, roleTable, rows, views, moveThrottle, coordinator);
         sizeReport = new SizeReport(roleKeeper, coordinator);
         shutdown = new GracefulShutdown(handoff, data, replies, subscriptions, coordinator);
         data.reads()
                 .leases()
-                .suspendWhile(() ->
-                        handoff.termSwitch().isHandingOff() || promotion.termSwitch().isHandingOff());
+                .suspendWhile(() -> handoff.termSwitch().isHandingOff()
+                        || promotion.termSwitch().isHandingOff());
         // The leases must see a new view before the role keeper, which makes this node's own
         // promise for each new term.
         views.listen(leases);

@@ -1,14 +1,12 @@
 package io.ringkv.node.core;
 
-
-import io.ringkv.protocol.actor.NodesOnly;
-import io.ringkv.protocol.Verb;
-
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.UserReplies;
+import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.view.ViewReplies;
 
 /** Dispatches each request to the component of the node that handles it. */

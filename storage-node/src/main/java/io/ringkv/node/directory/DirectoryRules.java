@@ -31,7 +31,8 @@ final class DirectoryRules {
                                 + " away");
             }
             String nodeId = options.nodeId() == null ? RandomIds.nodeId() : options.nodeId();
-            return new Identity(options.clusterId(), nodeId, Identity.Generation.create(), neverUsed());
+            return new Identity(
+                    options.clusterId(), nodeId, Identity.Generation.create(), neverUsed());
         }
         refuseAnotherNode(directory, found, options);
         if (options.clusterId() != null) {
@@ -60,7 +61,8 @@ final class DirectoryRules {
     }
 
     /** Returns the identity to save before the node serves anything. */
-    static Identity identityForStart(Identity found, OpenOptions options, StoreFolder store, StoreHealth health) {
+    static Identity identityForStart(
+            Identity found, OpenOptions options, StoreFolder store, StoreHealth health) {
         Identity.Generation generation = health == StoreHealth.EMPTY
                 ? Identity.Generation.create()
                 : found.generation().withSuspect(health == StoreHealth.DOUBTFUL);

@@ -171,7 +171,8 @@ final class StoreFolder {
             if (!found.equals(dataId)) {
                 throw new StoreException(
                         Kind.CORRUPT,
-                        folder + " belongs to another generation of this disk (its data id is " + found
+                        folder + " belongs to another generation of this disk (its data id is "
+                                + found
                                 + ", the"
                                 + " node's is " + dataId
                                 + "): move it away, and the node copies its data"

@@ -65,7 +65,9 @@ record Uptime(String bootId, String mountId) {
                 }
             }
             return "";
-        } catch (IOException | UnsupportedOperationException | IllegalArgumentException unavailable) {
+        } catch (IOException
+                | UnsupportedOperationException
+                | IllegalArgumentException unavailable) {
             return "";
         }
     }

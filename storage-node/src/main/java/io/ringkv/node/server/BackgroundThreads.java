@@ -31,8 +31,8 @@ final class BackgroundThreads implements Background, AutoCloseable {
     /** @param heapBytes the heap excluding a memory store; a small heap allows one script at a time */
     BackgroundThreads(ActorLoop loop, long heapBytes) {
         this.loop = loop;
-        this.concurrency =
-                (int) Math.max(1, Math.min(CONCURRENCY_MAX, (heapBytes - OTHER_BYTES) / SCRIPT_BYTES));
+        this.concurrency = (int)
+                Math.max(1, Math.min(CONCURRENCY_MAX, (heapBytes - OTHER_BYTES) / SCRIPT_BYTES));
     }
 
     @Override
@@ -74,7 +74,9 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
         @Override
         public boolean isCancelled() {
-            return cancelled || System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted();
+            return cancelled
+                    || System.nanoTime() - deadline > 0
+                    || Thread.currentThread().isInterrupted();
         }
 
         @Override

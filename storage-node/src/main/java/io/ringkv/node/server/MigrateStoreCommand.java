@@ -1,7 +1,7 @@
 package io.ringkv.node.server;
 
-import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;

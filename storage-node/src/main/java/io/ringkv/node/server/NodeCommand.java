@@ -38,7 +38,8 @@ public final class NodeCommand implements ServerCommand {
     @Option(
             names = "--coordinator",
             paramLabel = "HOST:PORT[,...]",
-            description = "Addresses of the coordinators; the address of any node of the cluster works too.")
+            description =
+                    "Addresses of the coordinators; the address of any node of the cluster works too.")
     private @Nullable String coordinator;
 
     @Mixin

@@ -46,10 +46,14 @@ public final class NodeOptions {
     @Option(
             names = "--cluster-port",
             paramLabel = "PORT",
-            description = "Port on which this node serves Redis Cluster clients; 0 picks a free port (default: --port plus 10000).")
+            description =
+                    "Port on which this node serves Redis Cluster clients; 0 picks a free port (default: --port plus 10000).")
     private @Nullable String clusterPort;
 
-    @Option(names = "--zone", paramLabel = "NAME", description = "Failure zone of this node; replicas are spread across zones.")
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "Failure zone of this node; replicas are spread across zones.")
     private @Nullable String zone;
 
     @Option(
@@ -110,8 +114,9 @@ public final class NodeOptions {
             names = "--sweep-interval",
             defaultValue = "24h",
             paramLabel = "DURATION",
-            description = "Scrub interval: the time in which all slots are compared with their replicas, from the disks"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Scrub interval: the time in which all slots are compared with their replicas, from the disks"
+                            + " (default: ${DEFAULT-VALUE}).")
     private String sweepInterval = "24h";
 
     @Option(
@@ -143,7 +148,8 @@ public final class NodeOptions {
         String zoneName = problems.name("--zone", zone);
         int valueBytesMax =
                 problems.number("--max-value-bytes", maxValueBytes, 1, Limits.VALUE_BYTES_CEILING);
-        StoreKind kind = store == null ? null : problems.enumValue("--store", store, StoreKind.class);
+        StoreKind kind =
+                store == null ? null : problems.enumValue("--store", store, StoreKind.class);
         return new NodeSettings(
                 id,
                 listen,

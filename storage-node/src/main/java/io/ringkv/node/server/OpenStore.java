@@ -2,8 +2,8 @@ package io.ringkv.node.server;
 
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;

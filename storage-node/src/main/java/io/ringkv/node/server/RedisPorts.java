@@ -61,7 +61,8 @@ record RedisPorts(int standalone, int cluster) {
         if (given != null) {
             return loop.bind(host, given, PortKind.REDIS_CLUSTER);
         }
-        int defaultPort = settings.listen().port() == 0 ? 0 : Port.forClusterClients(loop.boundPort());
+        int defaultPort =
+                settings.listen().port() == 0 ? 0 : Port.forClusterClients(loop.boundPort());
         try {
             return loop.bind(host, defaultPort, PortKind.REDIS_CLUSTER);
         } catch (IOException taken) {

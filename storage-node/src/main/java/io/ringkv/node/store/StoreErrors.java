@@ -26,7 +26,8 @@ public final class StoreErrors {
     public static StoreException of(String action, Path where, IOException cause) {
         String text = cause.getMessage();
         // Some exceptions of file systems only name the path. Their class then tells the reason.
-        boolean hasNoReason = cause instanceof FileSystemException named && named.getReason() == null;
+        boolean hasNoReason =
+                cause instanceof FileSystemException named && named.getReason() == null;
         String reason = hasNoReason ? cause.getClass().getSimpleName() + " " + text : text;
         return new StoreException(
                 isFull(text) ? Kind.FULL : Kind.IO, message(action, where, reason), cause);

@@ -17,13 +17,13 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.node.core.slot.WatermarkCleanup;
-import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.DirtySlots;
-import io.ringkv.node.core.slot.SlotWatermarks;
+import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.StoredBytes;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
@@ -141,7 +141,8 @@ class CopyTest {
     private void assertSameContent() {
         target.rows.flush();
         assertThat(target.slot.digest()).isEqualTo(source.slot.digest());
-        assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected()).isTrue();
+        assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected())
+                .isTrue();
     }
 
     @Test
@@ -187,7 +188,8 @@ class CopyTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void an_incremental_transfer_suffices_when_an_acknowledged_id_was_dropped(boolean othersAreKept) {
+    void an_incremental_transfer_suffices_when_an_acknowledged_id_was_dropped(
+            boolean othersAreKept) {
         source.put(1, FIRST);
         target.put(1, FIRST);
         source.apply(KEY, Replica.row(2, SECOND), new Version(5, 1), null);
@@ -248,7 +250,8 @@ class CopyTest {
         source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
         source.note(2, 3000);
         source.floor(7, 2000);
-        TransferChunk firstChunk = TestChunks.read(new TransferReader(source.rows, 1, 1), source.slot, null, null);
+        TransferChunk firstChunk =
+                TestChunks.read(new TransferReader(source.rows, 1, 1), source.slot, null, null);
         assertThat(firstChunk.last()).isFalse();
         applyChunk(firstChunk);
         target.rows.flush();
@@ -325,7 +328,8 @@ class CopyTest {
             batch.put(RowSpace.DATA, SLOT, KEY.bytes(), row);
             target.store.write(batch);
         }
-        assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected()).isFalse();
+        assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected())
+                .isFalse();
         assertThat(applyChunk(whole)).isTrue();
         assertSameContent();
     }
@@ -338,7 +342,8 @@ class CopyTest {
         source.apply(OTHER_KEY, tombstone, Version.NONE, null);
         source.note(3, 400);
         source.rows.flush();
-        WatermarkCleanup.raise(new Rows(recordingScans, 1 << 20), source.slot, SlotWatermarks.NONE.withFloor(500));
+        WatermarkCleanup.raise(
+                new Rows(recordingScans, 1 << 20), source.slot, SlotWatermarks.NONE.withFloor(500));
         assertThat(scanned).containsExactly(RowSpace.REQUEST);
         assertThat(source.slot.sessions().mayHave(SECOND)).isTrue();
     }

@@ -6,18 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.copy.SyncedRange;
 import io.ringkv.node.core.copy.TransferChunk;
 import io.ringkv.node.core.copy.TransferReader;
 import io.ringkv.node.core.copy.TransferWriter;
-import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.DirtySlots;
+import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.StoredBytes;
 import io.ringkv.node.port.RowCursor;
@@ -73,7 +73,9 @@ class RandomCopiesTest {
         }
 
         void assertConsistent(String which) {
-            assertThat(new SlotScan(rows, slot).readAll().matchesExpected()).as(which).isTrue();
+            assertThat(new SlotScan(rows, slot).readAll().matchesExpected())
+                    .as(which)
+                    .isTrue();
             assertThat(indexedTombstones()).as(which).isEqualTo(tombstones());
         }
 
@@ -138,8 +140,9 @@ class RandomCopiesTest {
                 other.apply(record);
             }
             target.slot.markSynced(term, sequence);
-            syncedRange =
-                    random.nextBoolean() ? new SyncedRange(null, new Version(term, sequence)) : null;
+            syncedRange = random.nextBoolean()
+                    ? new SyncedRange(null, new Version(term, sequence))
+                    : null;
             if (syncedRange == null) {
                 addUncommittedWrites();
                 term++;
@@ -203,7 +206,8 @@ class RandomCopiesTest {
             }
             RememberedId displaced = previous == null || acknowledged.contains(previous.requestId())
                     ? null
-                    : RequestIds.rowForOverwrittenOnReplica(previous, primary.slot.marks().floorMs());
+                    : RequestIds.rowForOverwrittenOnReplica(
+                            previous, primary.slot.marks().floorMs());
             return new ReplicatedRecord(
                     SLOT,
                     term,
@@ -240,7 +244,8 @@ class RandomCopiesTest {
             byte[] after = null;
             for (int chunks = 0; chunks < chunksMax; chunks++) {
                 TransferChunk chunk = read(reader, after, synced);
-                boolean same = writer.apply(target.slot, term, TransferChunk.decode(chunk.encode()));
+                boolean same =
+                        writer.apply(target.slot, term, TransferChunk.decode(chunk.encode()));
                 assertThat(same).as(name + ", piece " + chunks).isTrue();
                 assertThatEachKeyIsOldOrNew();
                 if (chunk.last()) {

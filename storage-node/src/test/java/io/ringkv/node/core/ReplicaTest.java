@@ -1,8 +1,8 @@
 package io.ringkv.node.core;
 
-import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
+import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.view;
 
@@ -76,9 +76,11 @@ class ReplicaTest {
                 .option(Option.SLOT, SLOT)
                 .option(Option.TERM, 5)
                 .build();
-        TransferChunk first = TransferChunk.decode(node.requestFrom("n2", everything).block());
+        TransferChunk first =
+                TransferChunk.decode(node.requestFrom("n2", everything).block());
         assertThat(first.digest()).isNotEqualTo(emptyDigest);
-        TransferChunk copy = TransferChunk.decode(node.requestFrom("n2", everything).block());
+        TransferChunk copy =
+                TransferChunk.decode(node.requestFrom("n2", everything).block());
         assertThat(copy.keys()).isEmpty();
         assertThat(copy.digest()).isEqualTo(emptyDigest);
     }
@@ -95,13 +97,16 @@ class ReplicaTest {
     @Test
     void with_an_exhausted_disk_a_replica_refuses_puts_and_accepts_deletes() {
         bringInSync();
-        assertThat(node.requestFrom("n2", replicate(1, record(5, 1, "a"))).items()).isEmpty();
+        assertThat(node.requestFrom("n2", replicate(1, record(5, 1, "a"))).items())
+                .isEmpty();
         node.turn(() -> node.core.diskExhausted(true));
-        assertThat(node.requestFrom("n2", replicate(2, record(5, 2, "b"))).items()).hasSize(1);
+        assertThat(node.requestFrom("n2", replicate(2, record(5, 2, "b"))).items())
+                .hasSize(1);
         assertThat(node.requestFrom("n2", replicate(3, Messages.deletion(5, 2))).items())
                 .isEmpty();
         node.turn(() -> node.core.diskExhausted(false));
-        assertThat(node.requestFrom("n2", replicate(4, record(5, 3, "c"))).items()).isEmpty();
+        assertThat(node.requestFrom("n2", replicate(4, record(5, 3, "c"))).items())
+                .isEmpty();
     }
 
     @Test
@@ -115,7 +120,8 @@ class ReplicaTest {
     @Test
     void a_gap_in_the_stream_breaks_the_connection() {
         bringInSync();
-        assertThat(node.requestFrom("n2", replicate(7, record(5, 1, "a"))).isError()).isTrue();
+        assertThat(node.requestFrom("n2", replicate(7, record(5, 1, "a"))).isError())
+                .isTrue();
         assertThat(node.network.closed()).contains(ScriptedNode.from("n2"));
     }
 
@@ -123,7 +129,8 @@ class ReplicaTest {
     void messages_from_an_older_connection_are_never_applied() {
         bringInSync();
         node.handshake("n2", 202);
-        assertThat(node.requestFrom("n2", replicate(1, record(5, 1, "a"))).isError()).isTrue();
+        assertThat(node.requestFrom("n2", replicate(1, record(5, 1, "a"))).isError())
+                .isTrue();
         assertThat(node.send(202, replicate(0, record(5, 1, "a"))).items()).isEmpty();
     }
 
@@ -155,8 +162,10 @@ class ReplicaTest {
     void records_of_a_lower_term_or_from_a_non_primary_are_refused() {
         bringInSync();
         node.push(view(6, 6, "n3", "n2"));
-        assertThat(node.requestFrom("n2", replicate(1, record(5, 1, "a"))).items()).hasSize(1);
-        assertThat(node.requestFrom("n2", replicate(2, record(6, 1, "a"))).items()).hasSize(1);
+        assertThat(node.requestFrom("n2", replicate(1, record(5, 1, "a"))).items())
+                .hasSize(1);
+        assertThat(node.requestFrom("n2", replicate(2, record(6, 1, "a"))).items())
+                .hasSize(1);
         assertThat(node.requestFrom("n3", termBump(0, 6, 0, 0)).items()).isEmpty();
     }
 

@@ -11,14 +11,14 @@ import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.node.core.slot.WatermarkCleanup;
-import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.DirtySlots;
+import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotDigest;
-import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.StoredBytes;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
@@ -277,7 +277,6 @@ class SlotContentTest {
 
     @Test
     void every_slot_of_a_suspect_store_is_suspect() {
-        assertThat(SlotTable.load(store, StoreHealth.DOUBTFUL).get(7).suspect())
-                .isTrue();
+        assertThat(SlotTable.load(store, StoreHealth.DOUBTFUL).get(7).suspect()).isTrue();
     }
 }

@@ -1,8 +1,8 @@
 package io.ringkv.node.core;
 
-import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
+import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.view;
 

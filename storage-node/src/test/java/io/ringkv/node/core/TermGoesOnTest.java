@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.copy.TransferChunk;
 import io.ringkv.node.core.slot.SlotDigest;
-import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -132,7 +132,8 @@ class TermGoesOnTest {
         node.confirms("n2");
         long emptyDigest = SlotDigest.of(SlotWatermarks.NONE);
         node.promiseFrom("n2", report(6, 2, emptyDigest));
-        TransferChunk all = new TransferChunk(false, 2, emptyDigest, SlotWatermarks.NONE, null, null, List.of());
+        TransferChunk all = new TransferChunk(
+                false, 2, emptyDigest, SlotWatermarks.NONE, null, null, List.of());
         node.replies(
                 "n2", node.newestTo("n2", Verb.FETCH_SLOT), Reply.ok().withBlock(all.encode()));
         node.push(view(8, 8, "n1", "n1"));

@@ -1,9 +1,9 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.copy.SyncedRange;
 import io.ringkv.node.core.copy.TransferChunk;
 import io.ringkv.node.core.copy.TransferReader;
-import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.slot.Slot;
 
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,10 @@ final class TestChunks {
     private TestChunks() {}
 
     static TransferChunk read(
-            TransferReader reader, Slot slot, byte @Nullable [] after, @Nullable SyncedRange synced) {
+            TransferReader reader,
+            Slot slot,
+            byte @Nullable [] after,
+            @Nullable SyncedRange synced) {
         try (ChunkReader reading = reader.begin(slot, after, synced)) {
             while (!reading.done()) {
                 reading.read(Integer.MAX_VALUE);

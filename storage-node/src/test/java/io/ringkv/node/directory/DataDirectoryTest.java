@@ -23,7 +23,8 @@ import java.nio.file.Path;
 class DataDirectoryTest {
 
     private static final OpenOptions N1 = new OpenOptions("n1", null, false, StoreKind.ROCKSDB);
-    private static final OpenOptions N1_SYNCS_EACH = new OpenOptions("n1", null, true, StoreKind.ROCKSDB);
+    private static final OpenOptions N1_SYNCS_EACH =
+            new OpenOptions("n1", null, true, StoreKind.ROCKSDB);
 
     @TempDir
     Path temp;

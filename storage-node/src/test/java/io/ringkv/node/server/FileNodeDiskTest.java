@@ -2,8 +2,8 @@ package io.ringkv.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.StoreException;
@@ -39,8 +39,7 @@ class FileNodeDiskTest {
     Path path;
 
     @Test
-    void a_corrupt_disk_stops_the_process_and_is_suspect_at_its_next_start()
-            throws Exception {
+    void a_corrupt_disk_stops_the_process_and_is_suspect_at_its_next_start() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
         StoreException why = new StoreException(StoreException.Kind.CORRUPT, "rows are gone");
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
@@ -61,8 +60,7 @@ class FileNodeDiskTest {
     }
 
     @Test
-    void coalesced_views_are_all_reported_as_saved_once_the_newest_is()
-            throws Exception {
+    void coalesced_views_are_all_reported_as_saved_once_the_newest_is() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
         SavedViews listener = new SavedViews();

@@ -3,8 +3,8 @@ package io.ringkv.node.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.port.FrozenRows;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;

@@ -3,8 +3,8 @@ package io.ringkv.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreException.Kind;
 import io.ringkv.node.port.StoreHealth;
@@ -111,7 +111,8 @@ class DataDirectoryRefusalTest {
     void another_node_and_another_cluster_are_refused_in_one_line() {
         open(new OpenOptions("n1", "c1", false, StoreKind.ROCKSDB)).close();
         assertRefused(
-                new OpenOptions("n2", "c1", false, StoreKind.ROCKSDB), "belongs to node n1, not to n2");
+                new OpenOptions("n2", "c1", false, StoreKind.ROCKSDB),
+                "belongs to node n1, not to n2");
         assertRefused(
                 new OpenOptions("n1", "c2", false, StoreKind.ROCKSDB),
                 "belongs to cluster c1, not to c2");

@@ -23,7 +23,8 @@ class DiskSpaceTest {
     }
 
     private static boolean isFull(long megabytes, long freeMegabytes, boolean wasFull) {
-        return new DiskSpace.DiskUsage((megabytes - freeMegabytes) * MB, freeMegabytes * MB, 0).isFull(wasFull);
+        return new DiskSpace.DiskUsage((megabytes - freeMegabytes) * MB, freeMegabytes * MB, 0)
+                .isFull(wasFull);
     }
 
     @Test

@@ -97,10 +97,12 @@ public abstract class FrozenRowsContract extends ScanContract {
             if (random.nextInt(30) == 0) {
                 open.add(new SnapshotReader(store.freeze(FROZEN), new TreeMap<>(model)));
             }
-            open.removeIf(reading -> random.nextInt(4) == 0 && readUntilEnd(reading, random.nextInt(400)));
+            open.removeIf(reading ->
+                    random.nextInt(4) == 0 && readUntilEnd(reading, random.nextInt(400)));
         }
         assertThat(model).hasSizeGreaterThan(1_000);
-        open.forEach(reading -> assertThat(readUntilEnd(reading, Integer.MAX_VALUE)).isTrue());
+        open.forEach(
+                reading -> assertThat(readUntilEnd(reading, Integer.MAX_VALUE)).isTrue());
     }
 
     @Test

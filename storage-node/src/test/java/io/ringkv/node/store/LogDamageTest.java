@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.DataDirectory;
+import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreException.Kind;
 import io.ringkv.node.port.StoreHealth;
@@ -169,7 +169,9 @@ class LogDamageTest {
             copy(intact, damaged);
             cutEndOfFirst(bytes);
             List<String> recovered = openAndScan();
-            assertThat(recovered).as("%d bytes less", bytes).isEqualTo(all.subList(0, recovered.size()));
+            assertThat(recovered)
+                    .as("%d bytes less", bytes)
+                    .isEqualTo(all.subList(0, recovered.size()));
         }
     }
 
@@ -212,7 +214,9 @@ class LogDamageTest {
         truncate(log(1), end + 40_000);
         assertThat(health()).isEqualTo(StoreHealth.WHOLE);
         List<String> recovered = openAndScan();
-        assertThat(recovered).isEqualTo(all.subList(0, recovered.size())).hasSizeLessThan(all.size());
+        assertThat(recovered)
+                .isEqualTo(all.subList(0, recovered.size()))
+                .hasSizeLessThan(all.size());
     }
 
     /** Record types are small numbers: a flipped bit turns one into another, or into one on which the reader hangs. */

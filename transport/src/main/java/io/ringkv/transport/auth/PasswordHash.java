@@ -1,6 +1,5 @@
 package io.ringkv.transport.auth;
 
-
 import io.ringkv.protocol.access.StoredPassword;
 
 import java.nio.charset.StandardCharsets;

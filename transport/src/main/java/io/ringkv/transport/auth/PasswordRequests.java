@@ -1,6 +1,5 @@
 package io.ringkv.transport.auth;
 
-
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Refusal;
@@ -38,7 +37,8 @@ public final class PasswordRequests {
      * The callbacks that wait for each pending password check. After a restart, many clients log in with the same
      * credentials at once.
      */
-    private final Map<String, List<Consumer<@Nullable StoredPassword>>> pendingChecks = new HashMap<>();
+    private final Map<String, List<Consumer<@Nullable StoredPassword>>> pendingChecks =
+            new HashMap<>();
 
     private final Map<String, Long> failures =
             new TreeMap<>(Map.of("password", 0L, "user", 0L, "busy", 0L));

@@ -1,6 +1,5 @@
 package io.ringkv.transport.auth;
 
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;

@@ -1,6 +1,5 @@
 package io.ringkv.transport.auth;
 
-
 import io.ringkv.protocol.access.StoredPassword;
 
 import org.jspecify.annotations.Nullable;

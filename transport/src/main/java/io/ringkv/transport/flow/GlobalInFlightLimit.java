@@ -1,6 +1,5 @@
 package io.ringkv.transport.flow;
 
-
 /**
  * Limits the in-flight requests of all connections together. Beyond a few thousand, further requests add no throughput:
  * they only wait, and the garbage collector copies them meanwhile. So each client is then limited to a short pipeline,

@@ -1,6 +1,5 @@
 package io.ringkv.transport.flow;
 
-
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 

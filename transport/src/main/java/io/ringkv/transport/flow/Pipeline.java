@@ -1,6 +1,5 @@
 package io.ringkv.transport.flow;
 
-
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -1,7 +1,5 @@
 package io.ringkv.transport.flow;
 
-
-
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -52,7 +50,9 @@ public final class ReadSlice {
 
     private static boolean isCheap(Inbound found) {
         return found instanceof Request request
-                && (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL && request.keys().size() == 1);
+                && (request.verb() == Verb.GET
+                        || request.verb() == Verb.PUT
+                        || request.verb() == Verb.CALL && request.keys().size() == 1);
     }
 
     /**

@@ -129,14 +129,14 @@ public final class ListenOptions {
 
     @Option(
             names = TLS_REQUIRED,
-            description =
-                    "Reject plaintext connections, and use TLS to all other servers.")
+            description = "Reject plaintext connections, and use TLS to all other servers.")
     boolean tlsRequired;
 
     @Option(
             names = "--tls-client-ca",
             paramLabel = "FILE",
-            description = "CAs (PEM) whose client certificates authenticate users: CN is the user name.")
+            description =
+                    "CAs (PEM) whose client certificates authenticate users: CN is the user name.")
     @Nullable
     String tlsClientCa;
 
@@ -268,7 +268,8 @@ public final class ListenOptions {
     private @Nullable Tls tls(Problems problems) {
         if (tlsRequired && secretFile == null) {
             problems.add(
-                    TLS_REQUIRED + " needs --secret-file: servers authenticate each other with certificates derived from the cluster secret");
+                    TLS_REQUIRED
+                            + " needs --secret-file: servers authenticate each other with certificates derived from the cluster secret");
         }
         if (tlsCert == null && tlsKey == null) {
             if (tlsRequired || tlsClientCa != null) {

@@ -31,7 +31,8 @@ public final class OptionValue {
             int equals = args[i].startsWith("--") ? args[i].indexOf('=') : -1;
             if (equals > 0) {
                 String option = args[i].substring(0, equals);
-                cleanArguments[i] = option + "=" + read(option, args[i].substring(equals + 1), problems);
+                cleanArguments[i] =
+                        option + "=" + read(option, args[i].substring(equals + 1), problems);
             } else if (i > 0 && args[i - 1].startsWith("--") && !args[i - 1].contains("=")) {
                 cleanArguments[i] = read(args[i - 1], args[i], problems);
             }

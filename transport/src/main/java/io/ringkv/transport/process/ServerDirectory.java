@@ -103,7 +103,8 @@ public final class ServerDirectory {
         }
     }
 
-    private static ServerMain.OperatorError unusable(Path directory, String how, IOException cause) {
+    private static ServerMain.OperatorError unusable(
+            Path directory, String how, IOException cause) {
         String advice =
                 Files.isDirectory(directory) && !FileProblem.owner(directory).isEmpty()
                         ? "give it to this user with chown -R, or name another --data-dir"

@@ -94,7 +94,8 @@ public final class UsageProblem {
                         + (known ? "another option" : "not a value");
             }
         }
-        return option.longestName() + " needs a value, and " + follows + "; write " + optionSyntax(option);
+        return option.longestName() + " needs a value, and " + follows + "; write "
+                + optionSyntax(option);
     }
 
     // ---- extra arguments
@@ -166,7 +167,8 @@ public final class UsageProblem {
         }
         String taken =
                 synopsis(command).substring(command.qualifiedName().length()).strip();
-        return "'" + truncated(word) + "' is one word too many: " + command.qualifiedName() + " takes "
+        return "'" + truncated(word) + "' is one word too many: " + command.qualifiedName()
+                + " takes "
                 + (taken.isEmpty() ? "options" : taken)
                 + " alone; leave it out"
                 + (taken.isEmpty() ? "" : ", or quote words that belong together");
@@ -200,8 +202,9 @@ public final class UsageProblem {
         String what = option
                 ? ((OptionSpec) argument).longestName() + "=" + truncated(value)
                 : "'" + truncated(value) + "'";
-        String write =
-                option ? "write " + optionSyntax((OptionSpec) argument) : "write: " + synopsis(command);
+        String write = option
+                ? "write " + optionSyntax((OptionSpec) argument)
+                : "write: " + synopsis(command);
         Class<?> type = argument.type();
         if (type == boolean.class || type == Boolean.class) {
             return what + " has a value, but takes none; " + write;

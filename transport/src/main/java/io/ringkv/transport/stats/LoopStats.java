@@ -1,6 +1,5 @@
 package io.ringkv.transport.stats;
 
-
 import java.util.List;
 import java.util.Map;
 
@@ -43,5 +42,6 @@ public record LoopStats(
      * @param outcomes the number of requests that succeeded, had another status, or failed with each error class
      * @param buckets the latency histogram, by {@link #BOUNDS_MICROS}
      */
-    public record CommandStats(String name, Map<String, Long> outcomes, long[] buckets, long nanos) {}
+    public record CommandStats(
+            String name, Map<String, Long> outcomes, long[] buckets, long nanos) {}
 }

@@ -1,14 +1,12 @@
 package io.ringkv.transport.stats;
 
-
-import io.ringkv.protocol.Invocation;
-import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespValue;
-
 import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,8 @@ public final class RequestCounts {
     private static final long[] BUCKET_BOUNDS_MICROS =
             LoopStats.BOUNDS_MICROS.stream().mapToLong(Long::longValue).toArray();
 
-    private final @Nullable CommandCounters[] byVerb = new @Nullable CommandCounters[Verb.values().length];
+    private final @Nullable CommandCounters[] byVerb =
+            new @Nullable CommandCounters[Verb.values().length];
 
     /**
      * The counters of all Redis commands and verbs, by name. A command and a verb with the same name share their
@@ -88,7 +87,8 @@ public final class RequestCounts {
 
     public List<LoopStats.CommandStats> read() {
         List<LoopStats.CommandStats> read = new ArrayList<>();
-        byName.forEach((name, counts) -> read.add(new LoopStats.CommandStats(name, outcomes(counts), counts.buckets.clone(), counts.nanos)));
+        byName.forEach((name, counts) -> read.add(new LoopStats.CommandStats(
+                name, outcomes(counts), counts.buckets.clone(), counts.nanos)));
         return read;
     }
 

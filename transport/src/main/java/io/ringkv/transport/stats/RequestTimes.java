@@ -1,7 +1,5 @@
 package io.ringkv.transport.stats;
 
-
-
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 

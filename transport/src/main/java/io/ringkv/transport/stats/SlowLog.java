@@ -1,6 +1,5 @@
 package io.ringkv.transport.stats;
 
-
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 

@@ -27,7 +27,9 @@ public final class TextInput {
         if (readBom(ahead, 0xFF, 0xFE)) {
             return new Utf8Transcoder(ahead, StandardCharsets.UTF_16LE);
         }
-        return readBom(ahead, 0xFE, 0xFF) ? new Utf8Transcoder(ahead, StandardCharsets.UTF_16BE) : ahead;
+        return readBom(ahead, 0xFE, 0xFF)
+                ? new Utf8Transcoder(ahead, StandardCharsets.UTF_16BE)
+                : ahead;
     }
 
     /** Whether the input continues with these bytes; if so, they are consumed. */

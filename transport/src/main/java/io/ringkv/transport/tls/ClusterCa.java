@@ -74,8 +74,8 @@ public final class ClusterCa {
 
     private ClusterCa(KeyPair keys) throws GeneralSecurityException, IOException {
         signer = keys.getPrivate();
-        certificate = certificate(
-                CA_NAME, keys, Extension.basicConstraints, new BasicConstraints(true));
+        certificate =
+                certificate(CA_NAME, keys, Extension.basicConstraints, new BasicConstraints(true));
     }
 
     /** Derives the CA. This is slow on purpose, because people choose weak secrets. */
@@ -130,8 +130,10 @@ public final class ClusterCa {
         ECParameterSpec curve = parameters.getParameterSpec(ECParameterSpec.class);
         BigInteger orderMinusOne = curve.getOrder().subtract(BigInteger.ONE);
         BigInteger privateScalar = new BigInteger(1, seed).mod(orderMinusOne).add(BigInteger.ONE);
-        ECPoint point =
-                CustomNamedCurves.getByName(CURVE).getG().multiply(privateScalar).normalize();
+        ECPoint point = CustomNamedCurves.getByName(CURVE)
+                .getG()
+                .multiply(privateScalar)
+                .normalize();
         java.security.spec.ECPoint publicPoint = new java.security.spec.ECPoint(
                 point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());
         KeyFactory keys = KeyFactory.getInstance("EC");

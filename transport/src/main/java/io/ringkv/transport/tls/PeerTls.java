@@ -110,7 +110,9 @@ final class PeerTls implements Outgoing {
 
     @Override
     public @Nullable Reply refusal(@Nullable Throwable failure) {
-        return HandshakeProblem.isSecretMismatch(failure) ? new ClusterSecret(secret).refusal() : null;
+        return HandshakeProblem.isSecretMismatch(failure)
+                ? new ClusterSecret(secret).refusal()
+                : null;
     }
 
     @Override

@@ -17,7 +17,8 @@ import java.util.concurrent.ScheduledExecutorService;
 /** The certificate that a process presents to TLS clients. */
 final class ServerCertificate {
     /** @param end when the certificate expires */
-    private record LoadedContext(SslContext context, Instant end) implements CertificateReloader.Certified {}
+    private record LoadedContext(SslContext context, Instant end)
+            implements CertificateReloader.Certified {}
 
     private final Tls files;
     private final CertificateReloader<LoadedContext> loaded;
@@ -40,8 +41,7 @@ final class ServerCertificate {
     }
 
     private LoadedContext load(byte[][] content) throws IOException {
-        List<X509Certificate> cas =
-                authenticatesUsers() ? clientCas(content[2]) : List.of();
+        List<X509Certificate> cas = authenticatesUsers() ? clientCas(content[2]) : List.of();
         try {
             Identity identity = Identity.read(content[0], content[1]);
             SslContextBuilder builder = SslContextBuilder.forServer(

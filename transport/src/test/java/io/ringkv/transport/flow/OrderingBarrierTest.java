@@ -1,6 +1,5 @@
 package io.ringkv.transport.flow;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Request;

@@ -110,8 +110,7 @@ class OptionSourcesTest {
                 "${HOME}/d1|has ${HOME}, which only a shell replaces",
                 "%APPDATA%/d1|has %APPDATA%, which only a shell replaces",
             })
-    void unexpanded_shell_syntax_is_rejected(String value, String message)
-            throws IOException {
+    void unexpanded_shell_syntax_is_rejected(String value, String message) throws IOException {
         String file = config("data-dir=" + value + "\n");
         assertThat(problems(Map.of(), file))
                 .singleElement()

@@ -1,6 +1,5 @@
 package io.ringkv.transport.stats;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Reply;

@@ -1,6 +1,5 @@
 package io.ringkv.transport.stats;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.TimeUnit.MINUTES;

@@ -39,8 +39,7 @@ class TextLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void a_byte_order_mark_selects_the_encoding_and_is_removed(String charset)
-            throws IOException {
+    void a_byte_order_mark_selects_the_encoding_and_is_removed(String charset) throws IOException {
         assertThat(lines((BOM + TEXT).getBytes(Charset.forName(charset))))
                 .containsExactlyElementsOf(TEXT.lines().toList());
     }

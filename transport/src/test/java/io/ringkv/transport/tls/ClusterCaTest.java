@@ -63,10 +63,6 @@ class ClusterCaTest {
     }
 
     private static Collection<List<?>> namesOf(String host) throws Exception {
-        return ClusterCa.of("s3cret")
-                .issue(host)
-                .chain()
-                .get(0)
-                .getSubjectAlternativeNames();
+        return ClusterCa.of("s3cret").issue(host).chain().get(0).getSubjectAlternativeNames();
     }
 }

@@ -135,7 +135,10 @@ public final class TestCertificate {
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trustStore);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(clientCertificate == null ? null : clientCertificate.keyManagers(), trust.getTrustManagers(), null);
+        context.init(
+                clientCertificate == null ? null : clientCertificate.keyManagers(),
+                trust.getTrustManagers(),
+                null);
         return context;
     }
 

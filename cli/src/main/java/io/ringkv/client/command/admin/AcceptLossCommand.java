@@ -1,9 +1,9 @@
 package io.ringkv.client.command.admin;
 
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.ConfirmedChange;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.cluster.ConfirmedChange;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
@@ -77,7 +77,8 @@ public final class AcceptLossCommand extends InspectCommand {
             return coordinator.status().items().stream()
                     .filter(item -> "accept-loss".equals(item.field("next")))
                     .findFirst()
-                    .map(item -> new Loss(coordinator, item.line().text(), item.longField("slots", 0)))
+                    .map(item ->
+                            new Loss(coordinator, item.line().text(), item.longField("slots", 0)))
                     .orElse(new Loss(coordinator, "", 0));
         }
 

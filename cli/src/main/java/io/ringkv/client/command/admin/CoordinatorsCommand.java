@@ -75,8 +75,8 @@ public final class CoordinatorsCommand extends InspectCommand {
                     + (action == Action.add ? "add c2=10.0.0.2:5000" : "remove c2"));
         }
         if (given != null) {
-            warnOfEvenCount(
-                    cluster.sendChecked(action == Action.add ? addRequest(given) : removeRequest(given)));
+            warnOfEvenCount(cluster.sendChecked(
+                    action == Action.add ? addRequest(given) : removeRequest(given)));
         }
         Reply listed = cluster.sendChecked(Request.of(Verb.LIST_COORDINATORS));
         write(list(listed));
@@ -118,8 +118,8 @@ public final class CoordinatorsCommand extends InspectCommand {
 
     private static Request removeRequest(String coordinator) {
         if (!coordinator.matches("[A-Za-z0-9._-]{1,64}")) {
-            throw usage("'" + coordinator + "' is not a coordinator's id; kv coordinators list shows "
-                    + "the ids");
+            throw usage("'" + coordinator
+                    + "' is not a coordinator's id; kv coordinators list shows " + "the ids");
         }
         return Request.builder(Verb.REMOVE_COORDINATOR).argument(coordinator).build();
     }

@@ -59,9 +59,11 @@ public final class DrainCommand extends InspectCommand {
         NodeDrain.Snapshot snapshot = drain.poll();
         String message = cancel
                 ? node + " stays, and its share comes back to it; see: kv rebalance status"
-                : "the drain of " + node + " goes on" + hint + snapshot.pendingMoves().pausedNote();
+                : "the drain of " + node + " goes on" + hint
+                        + snapshot.pendingMoves().pausedNote();
         if (!cancel && change.waits()) {
-            snapshot = drain.await(new ProgressWaiter(options(), message), NodeDrain.Snapshot::empty);
+            snapshot =
+                    drain.await(new ProgressWaiter(options(), message), NodeDrain.Snapshot::empty);
             message = node + " holds nothing, and can be stopped now; "
                     + (snapshot.removed()
                             ? "it is out of the cluster already"

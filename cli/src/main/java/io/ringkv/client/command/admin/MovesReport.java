@@ -22,7 +22,9 @@ final class MovesReport {
     static Report planned(Cluster cluster, Request.Builder change) {
         Request plan = change.option(io.ringkv.protocol.Option.PLAN).build();
         return ofPlan(
-                new PendingMoves(CoordinatorStatus.fetch(cluster).requireCoordinator().sendChecked(cluster, plan)),
+                new PendingMoves(CoordinatorStatus.fetch(cluster)
+                        .requireCoordinator()
+                        .sendChecked(cluster, plan)),
                 -1);
     }
 

@@ -31,7 +31,10 @@ final class NewPassword {
             description = "Prompts for the user's new password, or reads it from stdin.")
     private boolean asked;
 
-    @Option(names = FILE, paramLabel = "FILE", description = "Reads the user's new password from a file.")
+    @Option(
+            names = FILE,
+            paramLabel = "FILE",
+            description = "Reads the user's new password from a file.")
     private @Nullable Path file;
 
     /** Rejects these options for an action that sets no password. */

@@ -1,8 +1,8 @@
 package io.ringkv.client.command.admin;
 
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.cluster.NamedNode;
+import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -20,7 +20,8 @@ final class NodeDrain {
     private long epoch;
 
     /** The node's state at one poll. */
-    record Snapshot(String node, String state, long slots, boolean cancelled, PendingMoves pendingMoves)
+    record Snapshot(
+            String node, String state, long slots, boolean cancelled, PendingMoves pendingMoves)
             implements ProgressWaiter.Progress {
         boolean removed() {
             return state.equals(NamedNode.REMOVED);
@@ -71,10 +72,12 @@ final class NodeDrain {
         PendingMoves pendingMoves = node.pendingMoves();
         // The responding server may not know of the request yet. After a cancellation, a DOWN node
         // stays DOWN, but is assigned slots again.
-        boolean isCurrent =
-                nodes.longField("epoch", 0) >= epoch && pendingMoves.reply().longField("epoch", 0) >= epoch;
-        boolean cancelled = isCurrent && (state.equals("UP") || pendingMoves.slotsFor(node.id()) > 0);
-        return new Snapshot(node.id(), state, pendingMoves.slotsNeeding(node.id()), cancelled, pendingMoves);
+        boolean isCurrent = nodes.longField("epoch", 0) >= epoch
+                && pendingMoves.reply().longField("epoch", 0) >= epoch;
+        boolean cancelled =
+                isCurrent && (state.equals("UP") || pendingMoves.slotsFor(node.id()) > 0);
+        return new Snapshot(
+                node.id(), state, pendingMoves.slotsNeeding(node.id()), cancelled, pendingMoves);
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.ringkv.client.command.admin;
 
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.ConfirmedChange;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.PendingMoves;
-import io.ringkv.client.command.cluster.ConfirmedChange;
 import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.Confirmation;
@@ -94,13 +94,16 @@ public final class RemoveCommand extends InspectCommand {
         long blockedSlots = 0;
         if (force) {
             blockedSlots = startForced(drain).blockedSlots();
-            message = blockedSlots == 0 ? message : SlotsAtRisk.blocked(blockedSlots) + ". Then " + message;
+            message = blockedSlots == 0
+                    ? message
+                    : SlotsAtRisk.blocked(blockedSlots) + ". Then " + message;
         } else {
             drain.begin(confirmedRequest(cluster.view().member(node)));
         }
         NodeDrain.Snapshot snapshot = drain.poll();
         if (change.waits() && blockedSlots == 0) {
-            snapshot = drain.await(new ProgressWaiter(options(), message), NodeDrain.Snapshot::removed);
+            snapshot = drain.await(
+                    new ProgressWaiter(options(), message), NodeDrain.Snapshot::removed);
         }
         message += snapshot.pendingMoves().pausedNote();
         if (snapshot.removed()) {

@@ -32,8 +32,8 @@ public final class SafeToStopCommand extends InspectCommand {
     @Override
     public int inspect(Cluster cluster) {
         NamedNode named = NamedNode.of(cluster, node);
-        Reply reply =
-                named.sendChecked(Request.builder(Verb.SAFE_TO_STOP).argument(node).build());
+        Reply reply = named.sendChecked(
+                Request.builder(Verb.SAFE_TO_STOP).argument(node).build());
         boolean safe = "yes".equals(reply.field("safe"));
         byte[] block = reply.block();
         String atRisk = block == null ? "" : new String(block, StandardCharsets.US_ASCII);
@@ -54,7 +54,6 @@ public final class SafeToStopCommand extends InspectCommand {
         return replicas < MIN_REPLICAS_TO_STOP_ONE
                 ? "a node can be stopped only with three replicas of each key: start nodes until "
                         + "there are three, then: kv set-replicas 3"
-                : "retry once all replicas are up, in sync, and not moving; see: kv "
-                        + "status";
+                : "retry once all replicas are up, in sync, and not moving; see: kv " + "status";
     }
 }

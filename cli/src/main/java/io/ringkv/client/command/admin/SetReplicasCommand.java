@@ -61,7 +61,8 @@ public final class SetReplicasCommand extends InspectCommand {
         if (change.waits()) {
             moves = new ProgressWaiter(options(), message)
                     .until(() -> PendingMoves.fetch(cluster, coordinator), PendingMoves::isEmpty);
-            long current = CoordinatorStatus.fetch(cluster).status().longField("replicas", replicas);
+            long current =
+                    CoordinatorStatus.fetch(cluster).status().longField("replicas", replicas);
             if (current != replicas) {
                 throw new CommandException(
                         ExitCode.NOT_FOUND,

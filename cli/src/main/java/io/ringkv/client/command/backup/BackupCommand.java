@@ -100,7 +100,8 @@ public final class BackupCommand extends InspectCommand {
                 backup.add(database, keys);
                 transfer.show(backup.keys());
             });
-            Manifest manifest = backup.finish(snapshot.beginReply(), cluster.view().clusterId());
+            Manifest manifest =
+                    backup.finish(snapshot.beginReply(), cluster.view().clusterId());
             transfer.end(manifest.keys());
             snapshot.reportSaved(this::warn);
             printSummary(backup.path(), manifest);
@@ -137,8 +138,8 @@ public final class BackupCommand extends InspectCommand {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.FOUND_PROBLEMS,
-                    folder + " is not a complete backup: " + Manifest.NAME + ": " + FileProblem.why(e)
-                            + ". List the complete ones with: kv backup list");
+                    folder + " is not a complete backup: " + Manifest.NAME + ": "
+                            + FileProblem.why(e) + ". List the complete ones with: kv backup list");
         }
     }
 

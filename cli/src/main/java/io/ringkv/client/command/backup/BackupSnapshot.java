@@ -90,7 +90,8 @@ final class BackupSnapshot implements AutoCloseable {
                 .argument("READ")
                 .argument(String.valueOf(beginReply.field("backup")))
                 .build();
-        unsent.add(() -> new PendingPage(node, address, client.request(read, address, pageTimeout), page));
+        unsent.add(() ->
+                new PendingPage(node, address, client.request(read, address, pageTimeout), page));
         sendUnsent();
     }
 

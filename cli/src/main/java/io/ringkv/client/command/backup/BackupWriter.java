@@ -169,8 +169,8 @@ final class BackupWriter implements AutoCloseable {
             }
             Files.delete(folder);
         } catch (IOException e) {
-            warn.accept(
-                    folder + " is an incomplete backup that could not be removed: " + FileProblem.why(e) + "; remove it");
+            warn.accept(folder + " is an incomplete backup that could not be removed: "
+                    + FileProblem.why(e) + "; remove it");
         }
     }
 }

@@ -43,7 +43,8 @@ final class EpochBump {
                 }
             }
         } catch (KvException e) {
-            throw new CommandException(ExitCode.of(e), FailureMessage.text(e) + "; no key was written");
+            throw new CommandException(
+                    ExitCode.of(e), FailureMessage.text(e) + "; no key was written");
         }
     }
 

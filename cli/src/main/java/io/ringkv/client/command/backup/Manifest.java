@@ -82,7 +82,8 @@ record Manifest(
         document.put("files", names);
         String text = Json.write(document);
         String unclosedJson = text.substring(0, text.length() - 1);
-        return (unclosedJson + CHECKSUM + Sha256.of(unclosedJson.getBytes(StandardCharsets.UTF_8)) + "\"}\n")
+        return (unclosedJson + CHECKSUM + Sha256.of(unclosedJson.getBytes(StandardCharsets.UTF_8))
+                        + "\"}\n")
                 .getBytes(StandardCharsets.UTF_8);
     }
 

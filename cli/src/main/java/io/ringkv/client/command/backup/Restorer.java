@@ -7,8 +7,8 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.hashing.Slots;
@@ -84,8 +84,8 @@ final class Restorer {
                     }
                 });
         try (RingKvClient client = options.connect("kv-restore");
-                InterruptHook interruption =
-                        new InterruptHook(() -> options.printMessage("interrupted; " + RETRY_HINT))) {
+                InterruptHook interruption = new InterruptHook(
+                        () -> options.printMessage("interrupted; " + RETRY_HINT))) {
             Objects.requireNonNull(interruption);
             for (Manifest.DataFile file : files.dataFiles()) {
                 RingKvClient database = client.database(file.database());

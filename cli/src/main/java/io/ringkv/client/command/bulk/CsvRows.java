@@ -38,7 +38,8 @@ final class CsvRows {
     private static final byte[] END_SENTINEL = {'\n', -1};
 
     /** Excel reads the separator from such a first line. */
-    private static final Pattern SEPARATOR_DECLARATION = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
+    private static final Pattern SEPARATOR_DECLARATION =
+            Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
 
     private static final Pattern FIRST_SEPARATOR =
             Pattern.compile("(?:\"[^\"]*+\"|[^\",;\t]++)*+([,;\t])( ?)");

@@ -31,7 +31,8 @@ final class EntryFields {
     private static final Pattern NO_EXPIRY = caseInsensitive("-1|0|null");
     private static final Pattern DATABASE = caseInsensitive("db|database");
     private static final Pattern NUMBER = caseInsensitive("[0-9]{1,9}");
-    private static final Pattern OTHER_TYPE = caseInsensitive("hash|list|z?set|sortedset|stream|ReJSON-RL");
+    private static final Pattern OTHER_TYPE =
+            caseInsensitive("hash|list|z?set|sortedset|stream|ReJSON-RL");
     /** The last four are Redis object encodings, which say nothing about the file's encoding. */
     private static final Pattern PLAIN = caseInsensitive("utf-?8|text|string|raw|embstr|int");
     /** Events written by kv follow that are not writes. */
@@ -149,8 +150,8 @@ final class EntryFields {
     private static void require(boolean holds, String field, String text, String problem)
             throws IOException {
         if (!holds) {
-            throw new IOException(excerpt(field) + " is " + excerpt(text) + ", " + problem + ", or add "
-                    + IGNORE + "=" + excerpt(field));
+            throw new IOException(excerpt(field) + " is " + excerpt(text) + ", " + problem
+                    + ", or add " + IGNORE + "=" + excerpt(field));
         }
     }
 

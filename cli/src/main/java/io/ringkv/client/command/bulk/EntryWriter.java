@@ -66,9 +66,17 @@ public final class EntryWriter {
                 byte[] value = Objects.requireNonNullElse(entry.value(), NO_VALUE);
                 switch (format) {
                     case jsonl -> json(entry.key(), value, entry.expiryMs());
-                    case csv -> csv(escapeForTerminal(entry.key()), escapeForTerminal(value), entry.expiryMs());
+                    case csv ->
+                        csv(
+                                escapeForTerminal(entry.key()),
+                                escapeForTerminal(value),
+                                entry.expiryMs());
                     case lines -> line(entry.key(), value, entry.expiryMs());
-                    case resp -> command(escapeForTerminal(entry.key()), escapeForTerminal(value), entry.expiryMs());
+                    case resp ->
+                        command(
+                                escapeForTerminal(entry.key()),
+                                escapeForTerminal(value),
+                                entry.expiryMs());
                 }
             }
             text.flush();

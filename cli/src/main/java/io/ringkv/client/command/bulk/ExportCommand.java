@@ -44,14 +44,18 @@ public final class ExportCommand extends InspectCommand {
     public int inspect(Cluster cluster) {
         PrintStream out = options().streams().out();
         EntryWriter writer = new EntryWriter(
-                fileFormat, out, selection.cursor().isEmpty(), options().context().screen());
+                fileFormat,
+                out,
+                selection.cursor().isEmpty(),
+                options().context().screen());
         Request.Builder scan = selection.scan().option(Option.VALUES);
         scan.option(
-                Option.TIMEOUT, LargeValues.timeout(options().requestTimeout(), cluster).toMillis() + "ms");
+                Option.TIMEOUT,
+                LargeValues.timeout(options().requestTimeout(), cluster).toMillis() + "ms");
         KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
         TransferProgress transfer = new TransferProgress(options(), "exported");
-        try (InterruptHook interruption =
-                new InterruptHook(() -> options().printMessage("interrupted; " + pages.interrupted()))) {
+        try (InterruptHook interruption = new InterruptHook(
+                () -> options().printMessage("interrupted; " + pages.interrupted()))) {
             Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
                 writer.write(page);

@@ -93,7 +93,8 @@ public final class FollowCommand extends InspectCommand {
         private final PrintStream out = options().streams().out();
         private final ChangeWriter writer =
                 new ChangeWriter(format(), out, options().context().screen());
-        private final long startDeadline = System.nanoTime() + options().requestTimeout().toNanos();
+        private final long startDeadline =
+                System.nanoTime() + options().requestTimeout().toNanos();
         private boolean hasCursor;
         /**
          * Whether a node has accepted the subscription and there is a cursor. Without a cursor, another node could not

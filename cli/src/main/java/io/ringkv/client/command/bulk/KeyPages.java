@@ -93,7 +93,8 @@ final class KeyPages {
                     .build());
         } catch (KvException e) {
             throw new CommandException(
-                    ExitCode.of(e), FailureMessage.text(e) + (count == 0 ? "" : "; " + resumeHint()));
+                    ExitCode.of(e),
+                    FailureMessage.text(e) + (count == 0 ? "" : "; " + resumeHint()));
         }
     }
 }

@@ -154,8 +154,8 @@ public final class LoadCommand implements Callable<Integer> {
 
     /** Whether the source is a Redis server. That excludes a file, and the options that describe a file. */
     private boolean fromRedis() {
-        boolean chosen =
-                redis.isSelected(!file.isEmpty() || givenFormat != null || skip != 0 || ignored != null);
+        boolean chosen = redis.isSelected(
+                !file.isEmpty() || givenFormat != null || skip != 0 || ignored != null);
         if (!chosen && file.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -1,6 +1,5 @@
 package io.ringkv.client.command.bulk;
 
-
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.LargeValues;

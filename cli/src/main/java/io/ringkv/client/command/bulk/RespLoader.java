@@ -1,8 +1,5 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.redis.RespCodec;
-import io.ringkv.redis.wire.RespValue;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.KvException;
@@ -14,7 +11,8 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-
+import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.wire.RespValue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +35,9 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
     private static final Pattern NOT_ATOMIC =
             Pattern.compile("-CROSSSLOT |-EXECABORT Transaction discarded: FLUSH");
 
-    private final RespCodec codec = RespCodec.forClient(Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING), System::currentTimeMillis);
+    private final RespCodec codec = RespCodec.forClient(
+            Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
+            System::currentTimeMillis);
     private final RingKvClient client;
     private final LoadProgress progress;
     private final RequestPipeline inFlight;
@@ -134,7 +134,8 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
 
     @Override
     public void onFailure(KvException cause) {
-        throw progress.failure(commandNumbers.remove(), ExitCode.of(cause), FailureMessage.text(cause));
+        throw progress.failure(
+                commandNumbers.remove(), ExitCode.of(cause), FailureMessage.text(cause));
     }
 
     private void complete(long number, String reply, int exitCode) {
@@ -144,7 +145,8 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
                     exitCode,
                     "a watched key has changed, so this transaction is not executed");
         }
-        String error = RespValue.parse(reply.getBytes(StandardCharsets.ISO_8859_1)).firstError();
+        String error =
+                RespValue.parse(reply.getBytes(StandardCharsets.ISO_8859_1)).firstError();
         if (error != null) {
             throw progress.failure(
                     number,

@@ -120,7 +120,8 @@ final class DoctorChecks {
         }
         if (minFileLimit >= FILES_MIN && minFileLimit < Long.MAX_VALUE) {
             findings.add(Finding.fine(
-                    "limits", "each server may open " + minFileLimit + " files and sockets or more"));
+                    "limits",
+                    "each server may open " + minFileLimit + " files and sockets or more"));
         }
     }
 
@@ -156,7 +157,8 @@ final class DoctorChecks {
         ServerProcessInfo facts;
         try {
             Request request = Request.builder(Verb.INFO).argument("process").build();
-            facts = ServerProcessInfo.of(Cluster.throwIfError(cluster.send(request, address, PROBE_TIMEOUT)));
+            facts = ServerProcessInfo.of(
+                    Cluster.throwIfError(cluster.send(request, address, PROBE_TIMEOUT)));
         } catch (KvException e) {
             String problem = String.valueOf(e.getMessage());
             String next = e.errorClass() == ErrorClass.AUTH
@@ -173,8 +175,10 @@ final class DoctorChecks {
     private void checkStore(String subject, HostAndPort address) {
         try {
             Request hello = Request.builder(Verb.HELLO).argument("1").build();
-            recordValueLimit(subject, Cluster.throwIfError(cluster.send(hello, address, PROBE_TIMEOUT)));
-            Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address, PROBE_TIMEOUT));
+            recordValueLimit(
+                    subject, Cluster.throwIfError(cluster.send(hello, address, PROBE_TIMEOUT)));
+            Reply stats = Cluster.throwIfError(
+                    cluster.send(Request.of(Verb.STATS), address, PROBE_TIMEOUT));
             Finding found = FsyncCheck.of(subject, stats);
             if (found != null) {
                 findings.add(found);
@@ -268,7 +272,8 @@ final class DoctorChecks {
             CoordinatorStatus coordinatorStatus = CoordinatorStatus.fetch(cluster);
             status = coordinatorStatus.status();
             if (!coordinatorStatus.fallbackWarning().isEmpty()) {
-                findings.add(Finding.wrong("coordinator", coordinatorStatus.fallbackWarning(), COORDINATOR_FIX));
+                findings.add(Finding.wrong(
+                        "coordinator", coordinatorStatus.fallbackWarning(), COORDINATOR_FIX));
             }
         } catch (KvException e) {
             findings.add(Finding.wrong("health", String.valueOf(e.getMessage()), "kv status"));

@@ -39,7 +39,8 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
         count = 0;
         for (Member member : view.members()) {
             if (member.state() != MemberState.REMOVED) {
-                count += Math.max(0, storedSlots(cluster, member) - assignedSlots(view, member.disk()));
+                count += Math.max(
+                        0, storedSlots(cluster, member) - assignedSlots(view, member.disk()));
             }
         }
         stalledPolls = count < before ? 0 : stalledPolls + 1;

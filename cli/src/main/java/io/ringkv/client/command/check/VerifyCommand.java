@@ -52,7 +52,8 @@ public final class VerifyCommand extends InspectCommand {
         report.field("orphaned", orphans);
         List<String> problems = problems(scrub, repaired, underReplicated, orphans);
         if (problems.isEmpty()) {
-            report.footer("every slot was compared with all of its replicas, and all of them match");
+            report.footer(
+                    "every slot was compared with all of its replicas, and all of them match");
         }
         problems.forEach(report::footer);
         write(report);
@@ -62,7 +63,8 @@ public final class VerifyCommand extends InspectCommand {
     private ClusterScrub runScrub(Cluster cluster) {
         ClusterScrub scrub = ClusterScrub.of(cluster);
         List<String> unused = scrub.start();
-        return new ProgressWaiter(options(), "the sweeps go on; kv repair status shows their progress")
+        return new ProgressWaiter(
+                        options(), "the sweeps go on; kv repair status shows their progress")
                 .until(scrub::advance, ClusterScrub::finished);
     }
 
@@ -85,7 +87,8 @@ public final class VerifyCommand extends InspectCommand {
         return !isComplete(scrub) && scrub.unreachable().isEmpty();
     }
 
-    private static List<String> problems(ClusterScrub scrub, long repaired, long underReplicated, long orphans) {
+    private static List<String> problems(
+            ClusterScrub scrub, long repaired, long underReplicated, long orphans) {
         List<String> problems = new ArrayList<>();
         if (underReplicated > 0) {
             problems.add("slots with fewer replicas than they should have: " + underReplicated
@@ -102,8 +105,8 @@ public final class VerifyCommand extends InspectCommand {
         }
         long notComparable = scrub.total("not-comparable");
         if (notComparable > 0) {
-            problems.add("replicas that could not be compared: " + notComparable + "; they are down, out of"
-                    + " sync, or have changed their primary meanwhile");
+            problems.add("replicas that could not be compared: " + notComparable
+                    + "; they are down, out of" + " sync, or have changed their primary meanwhile");
         }
         if (repaired > 0) {
             problems.add("replicas that held other rows than their primary, and got a copy: "

@@ -1,6 +1,5 @@
 package io.ringkv.client.command.cluster;
 
-
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.KvException;

@@ -22,7 +22,10 @@ public final class ConfirmedChange {
      * slots move, it starts over. The user must confirm again only if the state differs.
      */
     public static <S, R> R decide(
-            Supplier<S> read, BiPredicate<S, S> same, Consumer<S> confirm, Function<S, R> decision) {
+            Supplier<S> read,
+            BiPredicate<S, S> same,
+            Consumer<S> confirm,
+            Function<S, R> decision) {
         @Nullable S confirmed = null;
         for (int tries = 1; ; tries++) {
             S state = read.get();

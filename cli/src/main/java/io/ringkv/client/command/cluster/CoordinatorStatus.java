@@ -28,7 +28,10 @@ import java.util.Set;
  * @param unreachableError in that case, an error text that lists the unreachable coordinators
  */
 public record CoordinatorStatus(
-        Reply status, @Nullable HostAndPort coordinator, String fallbackWarning, String unreachableError) {
+        Reply status,
+        @Nullable HostAndPort coordinator,
+        String fallbackWarning,
+        String unreachableError) {
     static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     static final int PROBES_MAX = 10;
     static final String ANSWERED_BY_FIELD = "answered-by";
@@ -48,8 +51,8 @@ public record CoordinatorStatus(
                 continue;
             }
             try {
-                Reply reply =
-                        Cluster.throwIfError(cluster.send(Request.of(Verb.STATUS), address, PROBE_TIMEOUT));
+                Reply reply = Cluster.throwIfError(
+                        cluster.send(Request.of(Verb.STATUS), address, PROBE_TIMEOUT));
                 if (reply.field(ANSWERED_BY_FIELD) == null) {
                     return new CoordinatorStatus(
                             LeaderlessStatus.resolve(cluster, reply), address, "", "");

@@ -22,8 +22,7 @@ public final class LargeValues {
 
     /** Returns the timeout for transferring the given number of bytes. */
     public static Duration timeout(Duration base, long bytes) {
-        return base.plusSeconds(
-                Math.min(bytes, Limits.VALUE_BYTES_CEILING) / BYTES_PER_SECOND_MIN);
+        return base.plusSeconds(Math.min(bytes, Limits.VALUE_BYTES_CEILING) / BYTES_PER_SECOND_MIN);
     }
 
     /** Returns the timeout for a reply that may hold the largest value that the cluster accepts. */

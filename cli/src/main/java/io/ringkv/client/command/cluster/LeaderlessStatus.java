@@ -26,7 +26,8 @@ final class LeaderlessStatus {
      */
     static Reply resolve(Cluster cluster, Reply coordinatorStatus) {
         if (!"no".equals(coordinatorStatus.field("led"))
-                || coordinatorStatus.items().stream().anyMatch(item -> item.field("forming") != null)) {
+                || coordinatorStatus.items().stream()
+                        .anyMatch(item -> item.field("forming") != null)) {
             return coordinatorStatus;
         }
         List<Item> reasons = new ArrayList<>();

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PendingMoves(Reply reply) implements ProgressWaiter.Progress {
     public static PendingMoves fetch(Cluster cluster, CoordinatorStatus coordinator) {
-        return new PendingMoves(coordinator.sendChecked(cluster, request("STATUS").build()));
+        return new PendingMoves(
+                coordinator.sendChecked(cluster, request("STATUS").build()));
     }
 
     public static Request.Builder request(String action) {
@@ -72,7 +73,8 @@ public record PendingMoves(Reply reply) implements ProgressWaiter.Progress {
     public String text() {
         return transfers() == 0
                 ? drops() + " slot replicas to drop" + pausedNote()
-                : transfers() + " slot replicas to move, about " + Sizes.text(bytes()) + pausedNote();
+                : transfers() + " slot replicas to move, about " + Sizes.text(bytes())
+                        + pausedNote();
     }
 
     /** Returns a note that moves are paused or cancelled, with the command that resumes them; empty while they run. */

@@ -4,8 +4,8 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.output.ProgressLine;
 
 import java.util.function.Predicate;
@@ -50,7 +50,8 @@ public final class ProgressWaiter {
             int stalledPolls = 0;
             T progress = poll.get();
             while (!done.test(progress)) {
-                line.show(progress.text() + (stalledPolls < STALLED_POLLS_MAX ? "" : "; slow: see kv status"));
+                line.show(progress.text()
+                        + (stalledPolls < STALLED_POLLS_MAX ? "" : "; slow: see kv status"));
                 Thread.sleep(pause);
                 pause = Math.min(2 * pause, PAUSE_MILLIS_MAX);
                 long before = progress.remaining();
@@ -59,7 +60,8 @@ public final class ProgressWaiter {
             }
             return progress;
         } catch (KvException | CommandException e) {
-            throw new CommandException(ExitCode.of(e), FailureMessage.text(e) + "; " + detachMessage);
+            throw new CommandException(
+                    ExitCode.of(e), FailureMessage.text(e) + "; " + detachMessage);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandException(ExitCode.INTERRUPTED, "interrupted; " + detachMessage);

@@ -1,13 +1,12 @@
 package io.ringkv.client.command.help;
 
-
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.RedisCommands;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.VerbHelp;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Command;
 
 import java.util.Arrays;
 import java.util.Collection;
@@ -20,7 +19,8 @@ import java.util.stream.Collectors;
 /** The texts of the {@code help} command in the shell and in piped input. They need no server. */
 public final class Help {
     /** Commands that cannot be run from within the shell. There, a line that starts with {@code call} is the verb. */
-    private static final Set<String> NOT_IN_SHELL = Set.of("shell", "quickstart", "completion", "call");
+    private static final Set<String> NOT_IN_SHELL =
+            Set.of("shell", "quickstart", "completion", "call");
 
     private Help() {}
 
@@ -69,7 +69,10 @@ public final class Help {
     static String lines(Collection<String> commands) {
         return all()
                 + "In lower case, these work as they do after kv, with options, @FILE and quotes:\n"
-                + commands.stream().filter(Help::isAvailableInShell).collect(Collectors.joining(", ")) + ".\n"
+                + commands.stream()
+                        .filter(Help::isAvailableInShell)
+                        .collect(Collectors.joining(", "))
+                + ".\n"
                 + "A value may have several words: it is the rest of the line. Put -- before a\n"
                 + "value that begins with --. All other lines, and verbs in capitals, are lines of\n"
                 + "the protocol, where the value of a PUT is the rest of the line.\n"
@@ -102,12 +105,15 @@ public final class Help {
 
     private static String of(Command command) {
         return (command.subcommands().isEmpty() ? List.of(command) : command.subcommands())
-                .stream().map(each -> each.syntax() + "\n  " + each.summary() + "\n").collect(Collectors.joining());
+                .stream()
+                        .map(each -> each.syntax() + "\n  " + each.summary() + "\n")
+                        .collect(Collectors.joining());
     }
 
     private static String redisCommands() {
         return RedisCommands.TABLE.commands().stream()
-                .map(command -> String.format(Locale.ROOT, "%-18s %s%n", command.title(), command.summary()))
+                .map(command -> String.format(
+                        Locale.ROOT, "%-18s %s%n", command.title(), command.summary()))
                 .collect(Collectors.joining());
     }
 }

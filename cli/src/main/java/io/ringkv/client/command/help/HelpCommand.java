@@ -1,11 +1,10 @@
 package io.ringkv.client.command.help;
 
-
-import io.ringkv.redis.RedisCommands;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.RedisCommands;
 import io.ringkv.transport.process.UsageProblem;
 
 import org.jspecify.annotations.Nullable;
@@ -96,7 +95,7 @@ public final class HelpCommand implements Callable<Integer> {
                 .toList();
         return new CommandException(
                 ExitCode.USAGE,
-                "there is no command or verb '" + topic + "'" + UsageProblem.suggestion(topic, names)
-                        + " (kv help lists them all)");
+                "there is no command or verb '" + topic + "'"
+                        + UsageProblem.suggestion(topic, names) + " (kv help lists them all)");
     }
 }

@@ -71,7 +71,11 @@ public final class ServerPrograms {
             "coordinator",
             server("Keeps the list of members, and assigns slots to nodes.", COORDINATOR_OPTIONS),
             "node",
-            server("Stores data and serves it.", NODE_OPTIONS, "--id=ID", "--coordinator=HOST:PORT"),
+            server(
+                    "Stores data and serves it.",
+                    NODE_OPTIONS,
+                    "--id=ID",
+                    "--coordinator=HOST:PORT"),
             "server",
             new ServerProgram(
                     "Runs a coordinator and a node in one process.",

@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
                 "Shows a key's slot, its walk over the ring, the state of each replica, and the "
                         + "effect of its loss.")
 public final class ExplainCommand extends InspectCommand {
-    private static final List<String> REPLICA_FIELDS = List.of("role", "synced-term", "position", "v");
+    private static final List<String> REPLICA_FIELDS =
+            List.of("role", "synced-term", "position", "v");
 
     @Parameters(paramLabel = "KEY", description = "The key; it need not exist.")
     private String key = "";
@@ -116,7 +117,8 @@ public final class ExplainCommand extends InspectCommand {
     /** Returns a replica's state for the key; an empty reply if the node is unreachable. */
     private Reply replicaState(Cluster cluster, Item item) {
         try {
-            return Cluster.throwIfError(cluster.send(explainRequest(), HostAndPort.parse(item.word(2))));
+            return Cluster.throwIfError(
+                    cluster.send(explainRequest(), HostAndPort.parse(item.word(2))));
         } catch (KvException | IllegalArgumentException e) {
             partial = true;
             warn(FailureMessage.text(e, "the other replicas are shown"));

@@ -16,7 +16,8 @@ import java.util.List;
 /** {@code kv nodes}: lists the members with their addresses, states and moving slots. */
 @Command(
         name = "nodes",
-        description = "Lists the storage nodes: address, state, slots, and incoming and outgoing slots.")
+        description =
+                "Lists the storage nodes: address, state, slots, and incoming and outgoing slots.")
 public final class NodesCommand extends InspectCommand {
     private static final List<String> FIELDS =
             List.of("state", "zone", "weight", "slots", "comes", "goes", "primaries", "store");

@@ -86,7 +86,8 @@ public abstract class CommonOptions {
 
     /** Writes a message to stderr. It may quote files and replies, so control characters are escaped. */
     public final void printMessage(String text) {
-        streams.err().print("kv: " + context.errorPrefix().get() + TerminalEscaper.escape(text) + "\n");
+        streams.err()
+                .print("kv: " + context.errorPrefix().get() + TerminalEscaper.escape(text) + "\n");
         streams.err().flush();
     }
 

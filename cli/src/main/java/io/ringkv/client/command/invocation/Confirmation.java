@@ -42,7 +42,11 @@ public final class Confirmation {
      * @param option the name of that option
      */
     public void requireTyped(
-            @Nullable String optionValue, String option, String expected, String effect, String declinedMessage) {
+            @Nullable String optionValue,
+            String option,
+            String expected,
+            String effect,
+            String declinedMessage) {
         String typed = optionValue;
         if (typed == null && !prompter.isInteractive()) {
             throw new CommandException(

@@ -32,8 +32,8 @@ public final class ConnectionOptions {
             names = "--server",
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT[,...]",
-            description = "Coordinators or nodes to connect to (default: $KV_SERVER, or " + SERVER_DEFAULT
-                    + ").")
+            description = "Coordinators or nodes to connect to (default: $KV_SERVER, or "
+                    + SERVER_DEFAULT + ").")
     private @Nullable String server;
 
     @Option(

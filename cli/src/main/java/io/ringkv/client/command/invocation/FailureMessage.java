@@ -13,7 +13,9 @@ public final class FailureMessage {
     public static String text(Throwable failure) {
         String text = String.valueOf(failure.getMessage());
         boolean hasHint = text.contains("--server");
-        return failure instanceof CannotConnectException && !hasHint ? text + OTHER_SERVER_HINT : text;
+        return failure instanceof CannotConnectException && !hasHint
+                ? text + OTHER_SERVER_HINT
+                : text;
     }
 
     /** Returns the message for a failure that the command continued after. */

@@ -43,14 +43,16 @@ final class TlsOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             description =
-                    "Uses TLS, and presents this client certificate (PEM), which servers may map to a user (default: $" + CERTIFICATE_VARIABLE + ").")
+                    "Uses TLS, and presents this client certificate (PEM), which servers may map to a user (default: $"
+                            + CERTIFICATE_VARIABLE + ").")
     private @Nullable Path certificate;
 
     @Option(
             names = KEY,
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "The client certificate's key (PEM, PKCS #8, not encrypted; default: $" + KEY_VARIABLE + ").")
+            description = "The client certificate's key (PEM, PKCS #8, not encrypted; default: $"
+                    + KEY_VARIABLE + ").")
     private @Nullable Path key;
 
     /** Returns these options as arguments for another command line. */

@@ -31,7 +31,8 @@ public final class TransferProgress {
     /** Shows progress in an interactive session; otherwise only the final total is printed. */
     public void show(long keys) {
         long now = System.nanoTime();
-        if (now - shownAt > UPDATE_INTERVAL_NANOS && options.context().prompter().isInteractive()) {
+        if (now - shownAt > UPDATE_INTERVAL_NANOS
+                && options.context().prompter().isInteractive()) {
             shownAt = now;
             line.show(text(keys, now));
         }

@@ -1,7 +1,5 @@
 package io.ringkv.client.command.keys;
 
-
-import io.ringkv.redis.RedisCommands;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.command.cluster.Cluster;
@@ -16,6 +14,7 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.redis.RedisCommands;
 
 import org.jspecify.annotations.Nullable;
 
@@ -83,13 +82,15 @@ public final class BatchCommand implements Callable<Integer> {
             lines.append('\n').append(request);
         }
         ByteBuf bytes = Unpooled.copiedBuffer(lines.append('\n'), StandardCharsets.UTF_8);
-        Inbound found = new RequestDecoder(Limits.DEFAULT, any -> true, RedisCommands::has).next(bytes);
+        Inbound found =
+                new RequestDecoder(Limits.DEFAULT, any -> true, RedisCommands::has).next(bytes);
         if (found instanceof Request batch) {
             return batch;
         }
         Reply error = found instanceof Refusal refusal ? refusal.reply() : null;
-        String at =
-                error == null || error.field("at") == null ? "" : "request " + error.field("at") + ": ";
+        String at = error == null || error.field("at") == null
+                ? ""
+                : "request " + error.field("at") + ": ";
         throw new CommandException(
                 ExitCode.USAGE,
                 at

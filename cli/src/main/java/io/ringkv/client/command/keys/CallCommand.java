@@ -1,25 +1,27 @@
 package io.ringkv.client.command.keys;
 
-import java.util.ArrayList;
-import io.ringkv.redis.CallRequests;
-import java.util.concurrent.Callable;
+import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.ringkv.client.command.output.OutputFormat;
-import io.ringkv.protocol.Reply;
 import io.ringkv.client.command.output.ReplyWriter;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import java.nio.charset.StandardCharsets;
+import io.ringkv.redis.CallRequests;
 import io.ringkv.redis.TextReplies;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import io.ringkv.client.command.cluster.Cluster;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
 
 /** {@code kv call}: runs a Redis command. */
 @Command(
@@ -39,16 +41,22 @@ public final class CallCommand implements Callable<Integer> {
     @ParentCommand
     private @Nullable CommonOptions options;
 
-    @Parameters(arity = "1..*", paramLabel = "WORD", description = "The name of the command, and its arguments.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "WORD",
+            description = "The name of the command, and its arguments.")
     private List<String> words = new ArrayList<>();
 
     @Override
     public Integer call() {
         CommonOptions common = Objects.requireNonNull(options);
-        Request request = request(words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
+        Request request = request(words.stream()
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList());
         try (Cluster cluster = Cluster.of(common)) {
             Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
-            new ReplyWriter(common.streams().out(), common.context().screen()).write(request, reply, common.output(OutputFormat.table));
+            new ReplyWriter(common.streams().out(), common.context().screen())
+                    .write(request, reply, common.output(OutputFormat.table));
             return ExitCode.of(reply);
         }
     }

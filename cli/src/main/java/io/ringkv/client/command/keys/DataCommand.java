@@ -70,7 +70,8 @@ public abstract class DataCommand implements Callable<Integer> {
     private Reply send(Cluster cluster, Request request) {
         boolean write = request.verb().supports(Option.REQUEST_ID);
         String message = "interrupted" + (write ? "; the write may have been applied" : "");
-        try (InterruptHook interruption = new InterruptHook(() -> options().printMessage(message))) {
+        try (InterruptHook interruption =
+                new InterruptHook(() -> options().printMessage(message))) {
             Objects.requireNonNull(interruption);
             return Cluster.throwIfError(cluster.send(request));
         }
@@ -80,7 +81,8 @@ public abstract class DataCommand implements Callable<Integer> {
         Streams streams = options().streams();
         ReplyWriter writer = new ReplyWriter(streams.out(), options().context().screen());
         byte[] value = reply.block();
-        boolean formatGiven = options().output(OutputFormat.table) == options().output(OutputFormat.raw);
+        boolean formatGiven =
+                options().output(OutputFormat.table) == options().output(OutputFormat.raw);
         if (value == null || formatGiven) {
             writer.write(request, reply, format);
             return;
@@ -89,8 +91,8 @@ public abstract class DataCommand implements Callable<Integer> {
         writer.value(value);
         boolean lacksNewline = value.length == 0 || value[value.length - 1] != '\n';
         // The newline only keeps the prompt off the value's line; it is not part of the value.
-        boolean interactive =
-                options().context().prompter().isInteractive() && options().context().screen();
+        boolean interactive = options().context().prompter().isInteractive()
+                && options().context().screen();
         streams.out().print(interactive && lacksNewline ? "\n" : "");
         streams.out().flush();
     }

@@ -167,6 +167,7 @@ public final class ValueOptions {
                                         + name().toUpperCase(Locale.ROOT)
                                         + " in capitals as a line"
                                 : "Check the path; to store a value that begins with @, pipe it "
-                                        + "into kv " + name() + " KEY -, or use " + protocolVerbHint()));
+                                        + "into kv " + name() + " KEY -, or use "
+                                        + protocolVerbHint()));
     }
 }

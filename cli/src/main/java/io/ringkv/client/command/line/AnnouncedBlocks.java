@@ -1,11 +1,10 @@
 package io.ringkv.client.command.line;
 
-
-import io.ringkv.redis.RedisCommands;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.redis.RedisCommands;
 
 import java.util.Arrays;
 

@@ -123,7 +123,8 @@ final class LineCommands {
             return ExitCode.OK;
         }
         List<String> arguments = new ArrayList<>();
-        boolean unshared = lineArguments.stream().anyMatch(word -> UNSHARED_OPTIONS.contains(optionName(word)));
+        boolean unshared = lineArguments.stream()
+                .anyMatch(word -> UNSHARED_OPTIONS.contains(optionName(word)));
         if (isDataCommand(name) && !unshared) {
             arguments.add(name);
             arguments.addAll(lineArguments);
@@ -141,19 +142,22 @@ final class LineCommands {
         arguments.addAll(lineArguments);
         return commands.run(
                 streamsFor(out),
-                new RunContext(source.prompter(), null, errorPrefix, toTerminal, known(lineArguments)),
+                new RunContext(
+                        source.prompter(), null, errorPrefix, toTerminal, known(lineArguments)),
                 arguments.toArray(String[]::new));
     }
 
     /** Returns the fallback servers; none if the line names a server with {@code --server}. */
     private Supplier<List<HostAndPort>> known(List<String> lineArguments) {
-        boolean named = lineArguments.stream().anyMatch(word -> optionName(word).equals("--server"));
+        boolean named =
+                lineArguments.stream().anyMatch(word -> optionName(word).equals("--server"));
         return named ? List::of : source.knownServers();
     }
 
     private CommandSpec command(String name) {
-        CommandLine all =
-                known == null ? commands.commandLine(streams, RunContext.standalone(streams)) : known;
+        CommandLine all = known == null
+                ? commands.commandLine(streams, RunContext.standalone(streams))
+                : known;
         known = all;
         return Objects.requireNonNull(all.getSubcommands().get(name)).getCommandSpec();
     }
@@ -177,7 +181,8 @@ final class LineCommands {
         CommandLine last = cachedParser;
         if (last == null || cachedParserOut != out) {
             last = commands.commandLine(
-                    streamsFor(out), new RunContext(source.prompter(), sharedSender, errorPrefix, false, List::of));
+                    streamsFor(out),
+                    new RunContext(source.prompter(), sharedSender, errorPrefix, false, List::of));
             cachedParser = last;
             cachedParserOut = out;
         }

@@ -1,6 +1,5 @@
 package io.ringkv.client.command.line;
 
-
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.admin.RemoveCommand;
 import io.ringkv.client.command.cluster.Cluster;
@@ -8,8 +7,8 @@ import io.ringkv.client.command.help.Help;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.Output;
 import io.ringkv.client.command.output.OutputFormat;
@@ -210,7 +209,8 @@ final class LineExecutor {
             RemoveCommand.confirm(prompter, request.argument(0), request.has(Option.FORCE));
         } else if (interactive && request.verb() == Verb.ACKNOWLEDGE_LOSS) {
             new Confirmation(prompter)
-                    .promptIfInteractive("the report of the possible loss ends", "the report goes on");
+                    .promptIfInteractive(
+                            "the report of the possible loss ends", "the report goes on");
         }
     }
 
@@ -223,7 +223,9 @@ final class LineExecutor {
         if (toProgram && noValue && !format.isMachineReadable()) {
             return fail(code, "there is no " + TerminalEscaper.key(request.argument(0)));
         }
-        boolean rawOutput = interactive && toProgram && (reply.status() == Status.VALUE || request.verb() == Verb.CALL);
+        boolean rawOutput = interactive
+                && toProgram
+                && (reply.status() == Status.VALUE || request.verb() == Verb.CALL);
         writer.write(
                 request,
                 reply.withTag(request.tag()),

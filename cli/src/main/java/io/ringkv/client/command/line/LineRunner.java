@@ -1,6 +1,5 @@
 package io.ringkv.client.command.line;
 
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.ringkv.client.KvException;
@@ -44,7 +43,8 @@ final class LineRunner {
     LineRunner(
             Cluster cluster, Streams streams, OutputFormat format, LineSource source, Commands kv) {
         numbered = source.numbered();
-        executor = new LineExecutor(cluster, streams, format, source.prompter(), this::errorPrefix, kv);
+        executor = new LineExecutor(
+                cluster, streams, format, source.prompter(), this::errorPrefix, kv);
         commands = new LineCommands(kv, streams, source, this::errorPrefix, executor::execute);
     }
 
@@ -78,7 +78,8 @@ final class LineRunner {
     /** Reports an error if the input ended between {@code MULTI} and {@code EXEC}. */
     void failIfInTransaction() {
         if (executor.isInTransaction()) {
-            fail("the input ended before the EXEC of a MULTI, so nothing of that transaction was applied");
+            fail(
+                    "the input ended before the EXEC of a MULTI, so nothing of that transaction was applied");
         }
     }
 
@@ -220,7 +221,8 @@ final class LineRunner {
     }
 
     private void runInClient(byte[] line) {
-        String encodingProblem = ScriptLine.isIgnored(line) ? null : ScriptLine.encodingProblem(line);
+        String encodingProblem =
+                ScriptLine.isIgnored(line) ? null : ScriptLine.encodingProblem(line);
         if (encodingProblem != null) {
             fail(encodingProblem + "; nothing was done for it");
         } else if (ScriptLine.isExit(line)) {
@@ -228,7 +230,10 @@ final class LineRunner {
         } else if (!ScriptLine.isIgnored(line)) {
             try {
                 executor.recordExitCode(commands.run(
-                        line, ScriptLine.lengthWithoutLineEnding(line), executor.out(), executor.toTerminal()));
+                        line,
+                        ScriptLine.lengthWithoutLineEnding(line),
+                        executor.out(),
+                        executor.toTerminal()));
             } catch (KvException | CommandException e) {
                 executor.fail(ExitCode.of(e), FailureMessage.text(e));
             }
@@ -277,8 +282,9 @@ final class LineRunner {
                 : ScriptLine.encodingProblem(line);
         if (encodingProblem != null) {
             encodingWarningShown = true;
-            executor.printError(encodingProblem + ", unless you mean these bytes: they are taken unchanged, "
-                    + "here and in the lines after it");
+            executor.printError(
+                    encodingProblem + ", unless you mean these bytes: they are taken unchanged, "
+                            + "here and in the lines after it");
         }
     }
 

@@ -28,7 +28,8 @@ record LineSource(
     /** The single line of {@code --command}. Its command may read stdin, because no other code does. */
     static LineSource option(CommonOptions options) {
         Streams streams = options.streams();
-        return new LineSource(streams.in(), options.toArguments(), Prompter.at(streams), false, List::of);
+        return new LineSource(
+                streams.in(), options.toArguments(), Prompter.at(streams), false, List::of);
     }
 
     static LineSource input(CommonOptions options) {

@@ -1,6 +1,5 @@
 package io.ringkv.client.command.line;
 
-
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.transport.process.FileProblem;

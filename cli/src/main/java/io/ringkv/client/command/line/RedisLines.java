@@ -1,32 +1,32 @@
 package io.ringkv.client.command.line;
 
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.ringkv.client.command.keys.CallCommand;
-import io.ringkv.redis.CallRequests;
-import io.ringkv.redis.session.ClientState;
+import io.netty.buffer.Unpooled;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.keys.CallCommand;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
-import java.util.List;
-import io.ringkv.protocol.access.Login;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Option;
-import io.ringkv.redis.RedisCommands;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.session.SessionHandler;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.TextReplies;
 import io.ringkv.redis.TypedTransactions;
-import io.netty.buffer.Unpooled;
-
 import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.Session;
+import io.ringkv.redis.session.SessionHandler;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * Runs the lines that are Redis commands. Lines do not keep a connection to one node, so a transaction is queued here, and
@@ -61,16 +61,25 @@ final class RedisLines {
         try {
             List<byte[]> words = CallRequests.words(line);
             Command command = RedisCommands.TABLE.find(words);
-            boolean isLocal = isInTransaction() || command != null && command.group() == CommandGroup.TRANSACTIONS;
-            if (command != null && command.name().equals("select") || isLocal && line.has(Option.DB)) {
-                throw rejected("start kv with --database N to work in another database; outside a transaction, a line can have --db=N too");
+            boolean isLocal = isInTransaction()
+                    || command != null && command.group() == CommandGroup.TRANSACTIONS;
+            if (command != null && command.name().equals("select")
+                    || isLocal && line.has(Option.DB)) {
+                throw rejected(
+                        "start kv with --database N to work in another database; outside a transaction, a line can have --db=N too");
             }
             checks.checkCommand(command, isInTransaction(), false);
-            if (isLocal && command != null && command.handler() instanceof SessionHandler && command.keySpecs().isEmpty()
+            if (isLocal
+                    && command != null
+                    && command.handler() instanceof SessionHandler
+                    && command.keySpecs().isEmpty()
                     && command.group() != CommandGroup.TRANSACTIONS) {
                 throw rejected(command + " names no key, so kv cannot queue it in a transaction");
             }
-            return TextReplies.withStatus(isLocal ? runInSession(words) : cluster.send(CallCommand.request(words).withOptionsOf(line)));
+            return TextReplies.withStatus(
+                    isLocal
+                            ? runInSession(words)
+                            : cluster.send(CallCommand.request(words).withOptionsOf(line)));
         } catch (RespException e) {
             throw rejected(e.error());
         }
@@ -85,12 +94,14 @@ final class RedisLines {
 
     private Reply runInSession(List<byte[]> words) {
         Session current = session == null ? newSession() : session;
-        // If a request fails with an exception, the session still waits for its reply, and cannot be used again.
+        // If a request fails with an exception, the session still waits for its reply, and cannot
+        // be used again.
         session = null;
         current.run(words);
         ByteBuf resp = Unpooled.buffer();
         for (Inbound next = current.poll(); next != null; next = current.poll()) {
-            current.write(next instanceof Request request ? cluster.send(request) : Reply.ok(), resp);
+            current.write(
+                    next instanceof Request request ? cluster.send(request) : Reply.ok(), resp);
         }
         session = current;
         return Reply.ok().withBlock(ByteBufUtil.getBytes(resp));
@@ -99,6 +110,12 @@ final class RedisLines {
     private Session newSession() {
         ClientState client = new ClientState(1, "", false);
         client.database(cluster.database());
-        return new Session(RedisCommands.TABLE, client, Login.ofServer(), Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING), any -> true, System::currentTimeMillis);
+        return new Session(
+                RedisCommands.TABLE,
+                client,
+                Login.ofServer(),
+                Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
+                any -> true,
+                System::currentTimeMillis);
     }
 }

@@ -88,7 +88,8 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
                 options.output(OutputFormat.table),
                 LineSource.shell(options, new ShellPrompter(() -> screen), () -> members),
                 commands);
-        CommandSpec all = commands.commandLine(streams, RunContext.standalone(streams)).getCommandSpec();
+        CommandSpec all =
+                commands.commandLine(streams, RunContext.standalone(streams)).getCommandSpec();
         this.vocabulary = new Vocabulary(words(all), CompletionTable.arguments(all));
         this.prompt = new HealthPrompt(this::health);
     }

@@ -1,6 +1,5 @@
 package io.ringkv.client.command.output;
 
-
 import io.ringkv.transport.text.Utf8;
 
 import java.io.IOException;

@@ -1,14 +1,15 @@
 package io.ringkv.client.command.output;
 
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.transport.text.Utf8;
+
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.io.PrintStream;
-import io.ringkv.redis.wire.RespValue;
-import java.nio.charset.StandardCharsets;
 
-import io.ringkv.transport.text.Utf8;
 /** Formats the reply to a Redis command: as redis-cli does for people, as bare values, or for JSON. */
 final class RedisOutput {
     private RedisOutput() {}
@@ -21,16 +22,22 @@ final class RedisOutput {
             case ERROR -> List.of("(error) " + TerminalEscaper.escape(value.bytes()));
             case INTEGER -> List.of("(integer) " + value.text());
             case BULK -> text(value.bytes());
-            case ARRAY -> value.elements().isEmpty() ? List.of("(empty array)") : numbered(value.elements());
+            case ARRAY ->
+                value.elements().isEmpty() ? List.of("(empty array)") : numbered(value.elements());
         };
     }
 
     /** Text that ends with a line break, such as that of {@code INFO}, is shown line by line, and other strings in quotes. */
     private static List<String> text(byte[] bytes) {
         if (bytes.length > 0 && bytes[bytes.length - 1] == '\n' && Utf8.isValid(bytes)) {
-            return new String(bytes, StandardCharsets.UTF_8).lines().map(TerminalEscaper::escape).toList();
+            return new String(bytes, StandardCharsets.UTF_8)
+                    .lines()
+                    .map(TerminalEscaper::escape)
+                    .toList();
         }
-        return List.of('"' + TerminalEscaper.escape(bytes).replace("\"", "\\\"").replace("\n", "\\n") + '"');
+        return List.of('"'
+                + TerminalEscaper.escape(bytes).replace("\"", "\\\"").replace("\n", "\\n")
+                + '"');
     }
 
     private static List<String> numbered(List<RespValue> elements) {

@@ -1,13 +1,12 @@
 package io.ringkv.client.command.output;
 
-import io.ringkv.redis.wire.RespValue;
-import io.ringkv.protocol.Verb;
-
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
+import io.ringkv.protocol.Verb;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -134,7 +133,10 @@ public final class ReplyWriter {
         }
         List<String> cells = new ArrayList<>();
         for (Object cell : document.values()) {
-            cells.add(cell instanceof Map || cell instanceof List || Json.NULL.equals(cell) ? Json.write(cell) : cell + "");
+            cells.add(
+                    cell instanceof Map || cell instanceof List || Json.NULL.equals(cell)
+                            ? Json.write(cell)
+                            : cell + "");
         }
         String line = Csv.line(cells) + "\n";
         out.print(screen ? TerminalEscaper.escape(line) : line);

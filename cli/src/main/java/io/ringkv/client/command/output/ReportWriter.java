@@ -53,7 +53,8 @@ public final class ReportWriter {
         if (!report.fields().isEmpty()) {
             StringJoiner summary = new StringJoiner("  ");
             report.fields()
-                    .forEach((name, value) -> summary.add(name + "=" + TerminalEscaper.escape(value.toString())));
+                    .forEach((name, value) ->
+                            summary.add(name + "=" + TerminalEscaper.escape(value.toString())));
             out.print(summary + "\n");
         }
         if (!report.rows().isEmpty()) {
@@ -72,7 +73,8 @@ public final class ReportWriter {
 
     private static void widen(int[] widths, List<? extends Object> cells) {
         for (int i = 0; i < cells.size(); i++) {
-            widths[i] = Math.max(widths[i], TerminalEscaper.escape(cells.get(i).toString()).length());
+            widths[i] = Math.max(
+                    widths[i], TerminalEscaper.escape(cells.get(i).toString()).length());
         }
     }
 

@@ -101,7 +101,8 @@ final class CopyPass {
     }
 
     private void copy(List<byte[]> page, boolean compares, Window<Copied> window) {
-        List<CompletableFuture<RedisKeyInfo>> kinds = page.stream().map(redis::keyInfo).toList();
+        List<CompletableFuture<RedisKeyInfo>> kinds =
+                page.stream().map(redis::keyInfo).toList();
         for (int i = 0; i < page.size(); i++) {
             byte[] key = page.get(i);
             RedisKeyInfo kind = Window.await(kinds.get(i));
@@ -118,8 +119,8 @@ final class CopyPass {
         CompletableFuture<Optional<Entry>> inRedis = redis.entry(key);
         CompletableFuture<Optional<Entry>> inRingKv =
                 compares ? target.entry(key) : CompletableFuture.completedFuture(Optional.empty());
-        return inRedis.thenCompose(
-                found -> inRingKv.thenCompose(own -> copy(key, found.orElse(null), own.orElse(null))));
+        return inRedis.thenCompose(found ->
+                inRingKv.thenCompose(own -> copy(key, found.orElse(null), own.orElse(null))));
     }
 
     private CompletableFuture<Copied> copy(

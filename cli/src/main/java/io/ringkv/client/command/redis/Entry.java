@@ -68,6 +68,8 @@ record Entry(byte[] value, long expiryMs) {
         if (!Arrays.equals(inRedis.value, inRingKv.value)) {
             return "value";
         }
-        return Math.abs(inRedis.expiryMs - inRingKv.expiryMs) > TTL_TOLERANCE_MS ? TIME_TO_LIVE : "";
+        return Math.abs(inRedis.expiryMs - inRingKv.expiryMs) > TTL_TOLERANCE_MS
+                ? TIME_TO_LIVE
+                : "";
     }
 }

@@ -60,8 +60,8 @@ final class ExtraKeys {
 
     void reconcile() {
         Window<RedisLookup> window = new Window<>(this::onLookup);
-        target.forEachPage(page -> page.forEach(key ->
-                window.add(redis.hasString(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
+        target.forEachPage(page -> page.forEach(key -> window.add(
+                redis.hasString(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
         window.finish();
         reconcileBatch();
     }
@@ -82,7 +82,10 @@ final class ExtraKeys {
         Window<Resolved> window = new Window<>(this::count);
         batch.forEach((text, version) -> {
             byte[] key = text.getBytes(ISO_8859_1);
-            window.add(disposition(key, version).thenApply(disposition -> new Resolved(key, disposition)), 0);
+            window.add(
+                    disposition(key, version)
+                            .thenApply(disposition -> new Resolved(key, disposition)),
+                    0);
         });
         window.finish();
         batch.clear();

@@ -33,7 +33,9 @@ final class PreflightScan {
     void run(RedisSource redis, long valueBytesMax) {
         Window<CheckedKey> window = new Window<>(this::onChecked);
         redis.forEachPage(page -> page.forEach(key -> window.add(
-                redis.keyInfo(key).thenApply(kind -> new CheckedKey(key, kind.unsupportedReason(key, valueBytesMax))),
+                redis.keyInfo(key)
+                        .thenApply(kind ->
+                                new CheckedKey(key, kind.unsupportedReason(key, valueBytesMax))),
                 0)));
         window.finish();
     }
@@ -41,7 +43,8 @@ final class PreflightScan {
     private void onChecked(CheckedKey checked) {
         keys++;
         if (!checked.reason.isEmpty()) {
-            UnsupportedKeys same = unsupported.computeIfAbsent(checked.reason, reason -> new UnsupportedKeys());
+            UnsupportedKeys same =
+                    unsupported.computeIfAbsent(checked.reason, reason -> new UnsupportedKeys());
             same.keys++;
             if (same.examples.size() < EXAMPLES) {
                 same.examples.add(KeyText.of(checked.key));

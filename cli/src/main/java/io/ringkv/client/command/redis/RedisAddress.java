@@ -50,7 +50,9 @@ record RedisAddress(
         return new RedisAddress(
                 HostAndPort.parse(url && !hasPort ? hostAndDatabase[0] + PORT : hostAndDatabase[0]),
                 url && !scheme.group(1).isEmpty(),
-                hostAndDatabase.length < 2 || hostAndDatabase[1].isEmpty() ? 0 : database(hostAndDatabase[1]),
+                hostAndDatabase.length < 2 || hostAndDatabase[1].isEmpty()
+                        ? 0
+                        : database(hostAndDatabase[1]),
                 userInfo.length < 2 ? "" : decoded(userInfo[0]),
                 decoded(userInfo[userInfo.length - 1]));
     }

@@ -6,9 +6,9 @@ import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.Prompter;
-import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.TransferProgress;
 
 import java.util.List;
@@ -45,10 +45,11 @@ final class RedisLoad {
 
     /** Returns the exit code. */
     static int run(CommonOptions options, RedisOptions redisOptions, RedisAddress address) {
-        try (RedisSource redis = new RedisSource(address, redisOptions.tls(address), options.requestTimeout())) {
+        try (RedisSource redis =
+                new RedisSource(address, redisOptions.tls(address), options.requestTimeout())) {
             Destination destination = Destination.of(options);
-            try (CopiedKeys copied = CopiedKeys.open(
-                            destination.copiedKeysFile(address, options.streams().env()));
+            try (CopiedKeys copied = CopiedKeys.open(destination.copiedKeysFile(
+                            address, options.streams().env()));
                     RingKvClient client = options.connect("kv-load");
                     InterruptHook interruption = new InterruptHook(() -> {
                         copied.flush();
@@ -59,7 +60,12 @@ final class RedisLoad {
                         client.database(options.database()),
                         LargeValues.timeout(options.requestTimeout(), destination.valueBytesMax()));
                 return new RedisLoad(
-                                options, redisOptions, redis, target, destination.valueBytesMax(), copied)
+                                options,
+                                redisOptions,
+                                redis,
+                                target,
+                                destination.valueBytesMax(),
+                                copied)
                         .run();
             }
         }
@@ -93,7 +99,8 @@ final class RedisLoad {
                     + ", and repeat the command with --final");
             return new RedisLoadReport(options, passes, copied).copied(pass);
         } catch (CommandException | KvException e) {
-            throw new CommandException(ExitCode.of(e), FailureMessage.text(e) + "; " + resumeHint(copied));
+            throw new CommandException(
+                    ExitCode.of(e), FailureMessage.text(e) + "; " + resumeHint(copied));
         }
     }
 
@@ -135,7 +142,8 @@ final class RedisLoad {
         if (preflight.skipped() > 0 && !redisOptions.partial()) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    preflight.skipped() + " keys cannot be copied; add --partial to copy the others");
+                    preflight.skipped()
+                            + " keys cannot be copied; add --partial to copy the others");
         }
     }
 

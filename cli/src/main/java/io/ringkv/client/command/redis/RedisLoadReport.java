@@ -44,15 +44,18 @@ final class RedisLoadReport {
         }
         write(report);
         if (pass.onlyTimesToLiveDiffered()) {
-            options.printMessage("only times to live differ, by more than a second: a program renews them,"
-                    + " or replies take that long on a busy machine; repeat the command");
+            options.printMessage(
+                    "only times to live differ, by more than a second: a program renews them,"
+                            + " or replies take that long on a busy machine; repeat the command");
         } else if (pass.written() > 0) {
-            options.printMessage("keys change while they are compared; stop every program that writes to"
-                    + " Redis, and repeat the command");
+            options.printMessage(
+                    "keys change while they are compared; stop every program that writes to"
+                            + " Redis, and repeat the command");
         }
         if (hasUnexpectedKeys) {
-            options.printMessage("keys that only RingKV has were not copied by this load, and stay; if they"
-                    + " belong there, add --among-others");
+            options.printMessage(
+                    "keys that only RingKV has were not copied by this load, and stay; if they"
+                            + " belong there, add --among-others");
         }
         return equal ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }

@@ -57,11 +57,12 @@ public final class RedisOptions {
 
     @Option(
             names = "--final",
-            description =
-                    "Use after all writers have stopped: deletes removed keys, and verifies.")
+            description = "Use after all writers have stopped: deletes removed keys, and verifies.")
     private boolean isFinal;
 
-    @Option(names = "--among-others", description = "Does not count keys that only RingKV has as differences.")
+    @Option(
+            names = "--among-others",
+            description = "Does not count keys that only RingKV has as differences.")
     private boolean amongOthers;
 
     /**
@@ -110,7 +111,8 @@ public final class RedisOptions {
     public static void refuseAsFile(String file) {
         if (RedisAddress.isUrl(file)) {
             throw new CommandException(
-                    ExitCode.USAGE, "a Redis address is not a file; write --from-redis before its address");
+                    ExitCode.USAGE,
+                    "a Redis address is not a file; write --from-redis before its address");
         }
     }
 

@@ -46,11 +46,12 @@ final class RedisSource implements AutoCloseable {
             Window.await(
                     address.user().isEmpty()
                             ? sendExpecting(ReplyType.STRING, "AUTH", password)
-                            : sendExpecting(ReplyType.STRING, "AUTH", bytes(address.user()), password));
+                            : sendExpecting(
+                                    ReplyType.STRING, "AUTH", bytes(address.user()), password));
         }
         if (address.database() > 0) {
-            Window.await(
-                    sendExpecting(ReplyType.STRING, "SELECT", bytes(Integer.toString(address.database()))));
+            Window.await(sendExpecting(
+                    ReplyType.STRING, "SELECT", bytes(Integer.toString(address.database()))));
         }
         if (isClusterNode()) {
             throw new CommandException(
@@ -65,7 +66,9 @@ final class RedisSource implements AutoCloseable {
         return info("cluster")
                 .map(text -> text.contains("cluster_enabled:1"))
                 .orElseGet(() ->
-                        Window.await(sendExpecting(ReplyType.ARRAY, "HELLO", bytes("2"))).list().stream()
+                        Window.await(sendExpecting(ReplyType.ARRAY, "HELLO", bytes("2")))
+                                .list()
+                                .stream()
                                 .anyMatch(field -> field.text().equals("cluster")));
     }
 
@@ -107,7 +110,8 @@ final class RedisSource implements AutoCloseable {
     }
 
     private CompletableFuture<RedisReply> scan(String cursor) {
-        return sendExpecting(ReplyType.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
+        return sendExpecting(
+                ReplyType.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
     }
 
     /** Completes with the key's type and length. A missing key looks like an empty string. */

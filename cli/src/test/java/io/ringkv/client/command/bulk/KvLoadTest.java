@@ -1,7 +1,5 @@
 package io.ringkv.client.command.bulk;
 
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -126,7 +124,11 @@ class KvLoadTest extends InProcessKv {
                         "WATCH a\nSET a 1\nMULTI\nSET a 2\nEXEC\n",
                         "command 5: a watched key has changed",
                         1),
-                arguments("a.resp", "HSET k" + ESCAPE_SEQUENCE + " f 1\nSET a 1\n", "k\\x1b]0;title\\x07", 0),
+                arguments(
+                        "a.resp",
+                        "HSET k" + ESCAPE_SEQUENCE + " f 1\nSET a 1\n",
+                        "k\\x1b]0;title\\x07",
+                        0),
                 arguments("a.resp", "REDIS0010\u00fa\tredis-ver", "kv load --from-redis", 0),
                 arguments("a.csv", "\u001f\u008b\b\0", "the file is compressed", 0),
                 arguments(
@@ -175,8 +177,8 @@ class KvLoadTest extends InProcessKv {
             })
     void aTerminalGetsNoEscapeSequence(String command) throws IOException {
         byte[] escapeBytes = ESCAPE_SEQUENCE.getBytes(UTF_8);
-        Reply page = Reply.value(
-                ListedKeys.encode(List.of(new ListedKey(escapeBytes, Version.NONE, Row.NEVER, escapeBytes))));
+        Reply page = Reply.value(ListedKeys.encode(
+                List.of(new ListedKey(escapeBytes, Version.NONE, Row.NEVER, escapeBytes))));
         terminal = true;
         assertThat(kvAgainst(request -> page, command.split(" "))).as(err()).isZero();
         assertThat(out()).contains("\\x1b]0;title\\x07").doesNotContain("\u001b");

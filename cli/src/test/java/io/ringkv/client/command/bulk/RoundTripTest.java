@@ -1,8 +1,5 @@
 package io.ringkv.client.command.bulk;
 
-
-import io.ringkv.protocol.value.WholeNumber;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -19,6 +16,7 @@ import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.value.WholeNumber;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,7 +118,8 @@ class RoundTripTest extends InProcessKv {
             case CALL -> {
                 // SET key value PXAT time
                 List<byte[]> words = request.invocation().words();
-                loaded.add(new ListedKey(words.get(1), Version.NONE, WholeNumber.parse(words.get(4)), words.get(2)));
+                loaded.add(new ListedKey(
+                        words.get(1), Version.NONE, WholeNumber.parse(words.get(4)), words.get(2)));
                 yield Reply.ok().withBlock("+OK\r\n".getBytes(UTF_8));
             }
             case SCAN -> Reply.value(ListedKeys.encode(stored));

@@ -87,7 +87,9 @@ class CoordinatorStatusTest extends InProcessKv {
                 ScriptedServer otherNode = coordinator(nodeStatus("" + coordinator.address()))) {
             assertThat(kvViaNode(otherNode, "accept-loss", "--yes")).isZero();
             assertThat(coordinator.requests()).extracting(Request::verb).contains(Verb.ACCEPT_LOSS);
-            assertThat(otherNode.requests()).extracting(Request::verb).doesNotContain(Verb.ACCEPT_LOSS);
+            assertThat(otherNode.requests())
+                    .extracting(Request::verb)
+                    .doesNotContain(Verb.ACCEPT_LOSS);
         }
     }
 

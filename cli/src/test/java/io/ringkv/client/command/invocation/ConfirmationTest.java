@@ -55,7 +55,12 @@ class ConfirmationTest {
         PrintStream stderr = new PrintStream(err, false, UTF_8);
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(UTF_8));
         new Confirmation(Prompter.at(new Streams(in, stderr, stderr, terminal, Map.of())))
-                .requireTyped(optionValue, "--losing", "17", "17 slots lose writes", "nothing was removed");
+                .requireTyped(
+                        optionValue,
+                        "--losing",
+                        "17",
+                        "17 slots lose writes",
+                        "nothing was removed");
     }
 
     @Test

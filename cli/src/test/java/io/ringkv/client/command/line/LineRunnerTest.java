@@ -45,8 +45,8 @@ class LineRunnerTest {
             true,
             Map.of());
 
-    private final LineSource source =
-            new LineSource(new NoInput("no test"), List.of(), Prompter.at(streams), false, List::of);
+    private final LineSource source = new LineSource(
+            new NoInput("no test"), List.of(), Prompter.at(streams), false, List::of);
 
     private static byte[] line(String line) {
         return (line + "\n").getBytes(UTF_8);

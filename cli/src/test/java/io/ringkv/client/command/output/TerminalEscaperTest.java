@@ -18,7 +18,8 @@ import java.io.PrintStream;
 import java.util.Map;
 
 class TerminalEscaperTest {
-    private static final String ESCAPE_SEQUENCES = "a\u001b[31m\u001b]0;title\u0007\u001b[2J\u009bx\n\té";
+    private static final String ESCAPE_SEQUENCES =
+            "a\u001b[31m\u001b]0;title\u0007\u001b[2J\u009bx\n\té";
 
     private static String shown(String value, boolean terminal, String... args) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -37,7 +38,8 @@ class TerminalEscaperTest {
         assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k"))
                 .isEqualTo("a\\x1b[31m\\x1b]0;title\\x07\\x1b[2J\\x9bx\n\té\n");
         assertThat(shown(ESCAPE_SEQUENCES, true, "--command", "get k")).doesNotContain("\u001b");
-        assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k", "--output=csv")).doesNotContain("\u001b");
+        assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k", "--output=csv"))
+                .doesNotContain("\u001b");
         assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k", "--output=json"))
                 .doesNotContain("\u001b", "\u009b");
     }
@@ -45,13 +47,16 @@ class TerminalEscaperTest {
     @Test
     void pipesAndRawOutputGetTheExactBytes() throws IOException {
         assertThat(shown(ESCAPE_SEQUENCES, false, "get", "k")).isEqualTo(ESCAPE_SEQUENCES);
-        assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k", "--output=raw")).isEqualTo(ESCAPE_SEQUENCES);
-        assertThat(shown(ESCAPE_SEQUENCES, false, "--command", "get k")).isEqualTo(ESCAPE_SEQUENCES + "\n");
+        assertThat(shown(ESCAPE_SEQUENCES, true, "get", "k", "--output=raw"))
+                .isEqualTo(ESCAPE_SEQUENCES);
+        assertThat(shown(ESCAPE_SEQUENCES, false, "--command", "get k"))
+                .isEqualTo(ESCAPE_SEQUENCES + "\n");
     }
 
     @Test
     void nonTextBytesAreEscapedOneByOne() {
-        assertThat(TerminalEscaper.escape(new byte[] {'a', (byte) 0xFF, 0, 'b'})).isEqualTo("a\\xff\\x00b");
+        assertThat(TerminalEscaper.escape(new byte[] {'a', (byte) 0xFF, 0, 'b'}))
+                .isEqualTo("a\\xff\\x00b");
     }
 
     @Test

@@ -72,9 +72,11 @@ final class FakeRedisServer implements AutoCloseable {
             received.add(String.join(" ", words));
             if (words.get(0).equals("AUTH")) {
                 authenticated = words.get(words.size() - 1).equals(password);
-                out.write((authenticated ? "+OK\r\n" : "-WRONGPASS invalid\r\n").getBytes(ISO_8859_1));
+                out.write((authenticated ? "+OK\r\n" : "-WRONGPASS invalid\r\n")
+                        .getBytes(ISO_8859_1));
             } else {
-                String reply = authenticated ? reply(words) : "-NOAUTH Authentication required.\r\n";
+                String reply =
+                        authenticated ? reply(words) : "-NOAUTH Authentication required.\r\n";
                 out.write(reply.getBytes(ISO_8859_1));
             }
         }

@@ -318,7 +318,8 @@ class RedisLoadTest {
         "PTTL, +OK, unexpected reply to PTTL",
         "SCAN, *0, unexpected reply to SCAN"
     })
-    void anUnexpectedReplyIsNotMistakenForAMissingKey(String command, String reply, String message) {
+    void anUnexpectedReplyIsNotMistakenForAMissingKey(
+            String command, String reply, String message) {
         redis.strings.put("key", "1");
         redis.replies.put(command, reply + "\r\n");
         assertThat(load("--final")).isEqualTo(4);

@@ -77,7 +77,9 @@ public final class Forwarding implements ConnectionOwner {
             leaderConnection = network.connect(leader.host(), leader.port());
             leaderAddress = leader.address();
         }
-        inFlight.put("f" + ++tags, new ForwardedRequest(connection, sequence, request, now + timeoutFor(request)));
+        inFlight.put(
+                "f" + ++tags,
+                new ForwardedRequest(connection, sequence, request, now + timeoutFor(request)));
         sendAll();
     }
 
@@ -115,7 +117,8 @@ public final class Forwarding implements ConnectionOwner {
     @Override
     public void connected(long connection) {
         network.request(
-                leaderConnection, CoordinatorHello.with(secret, metadata).tag(HELLO_TAG).build());
+                leaderConnection,
+                CoordinatorHello.with(secret, metadata).tag(HELLO_TAG).build());
     }
 
     @Override
@@ -144,7 +147,8 @@ public final class Forwarding implements ConnectionOwner {
         leaderAddress = "";
         List<ForwardedRequest> all = new ArrayList<>(inFlight.values());
         inFlight.clear();
-        all.forEach(forwarded -> respond(forwarded, noReplyError(forwarded, "the connection to it broke")));
+        all.forEach(forwarded ->
+                respond(forwarded, noReplyError(forwarded, "the connection to it broke")));
     }
 
     private void closeConnection() {
@@ -164,7 +168,9 @@ public final class Forwarding implements ConnectionOwner {
         for (Map.Entry<String, ForwardedRequest> entry : new ArrayList<>(inFlight.entrySet())) {
             if (entry.getValue().deadline <= now) {
                 inFlight.remove(entry.getKey());
-                respond(entry.getValue(), noReplyError(entry.getValue(), "it did not answer in time"));
+                respond(
+                        entry.getValue(),
+                        noReplyError(entry.getValue(), "it did not answer in time"));
             }
         }
     }

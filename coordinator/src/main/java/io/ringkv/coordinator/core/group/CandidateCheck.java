@@ -90,12 +90,13 @@ public final class CandidateCheck implements ConnectionOwner {
         String where = candidate.coordinator().address();
         String id = candidate.id();
         if (info.isError()) {
-            return invalid("the process at " + where + " does not belong to this cluster: "
-                    + info.text());
+            return invalid(
+                    "the process at " + where + " does not belong to this cluster: " + info.text());
         }
         if (!"coordinator".equals(info.field("role"))) {
-            return invalid("a node answers at " + where + ", not a coordinator; nothing was changed."
-                    + " Give the address that " + id + " was started with");
+            return invalid(
+                    "a node answers at " + where + ", not a coordinator; nothing was changed."
+                            + " Give the address that " + id + " was started with");
         }
         if (!id.equals(info.field("id"))) {
             return invalid("at " + where + " answers coordinator " + info.field("id") + ", not "
@@ -115,9 +116,10 @@ public final class CandidateCheck implements ConnectionOwner {
     }
 
     private static Reply unavailable(LogMember candidate) {
-        return unavailable("no coordinator answers at " + candidate.coordinator().address()
-                + "; nothing was changed. Start " + candidate.id()
-                + " there first, with an empty --data-dir and --peers that name all of them");
+        return unavailable(
+                "no coordinator answers at " + candidate.coordinator().address()
+                        + "; nothing was changed. Start " + candidate.id()
+                        + " there first, with an empty --data-dir and --peers that name all of them");
     }
 
     private static Reply unavailable(String message) {

@@ -61,7 +61,9 @@ public final class CoordinatorGroup {
      * coordinator never counts as starting.
      */
     public boolean isStarting() {
-        return !hasSeenLeader && !group.get().hasLeader() && group.get().members().size() > 1;
+        return !hasSeenLeader
+                && !group.get().hasLeader()
+                && group.get().members().size() > 1;
     }
 
     public static Reply starting() {

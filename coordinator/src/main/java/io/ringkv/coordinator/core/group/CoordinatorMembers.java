@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.metadata.RegistrationValidator;
 import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.coordinator.core.metadata.RegistrationValidator;
 import io.ringkv.coordinator.core.move.Moves;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
@@ -181,7 +181,8 @@ public final class CoordinatorMembers {
             return refused(id + " is the only coordinator, and a cluster needs one; add another one"
                     + " first");
         }
-        int reachable = remaining - group.unreachable().size() + (group.unreachable().contains(id) ? 1 : 0);
+        int reachable =
+                remaining - group.unreachable().size() + (group.unreachable().contains(id) ? 1 : 0);
         if (reachable <= remaining / 2) {
             return Reply.error(
                     ErrorCode.UNAVAILABLE,

@@ -51,7 +51,9 @@ public final class FormatUpgrade implements ConnectionOwner {
 
     /** Queries the next coordinator, while the cluster could use a newer format. */
     public void tickAsLeader(long now) {
-        if (metadata.view().format() >= Formats.NEWEST || now < nextQueryAt || queryConnection >= 0) {
+        if (metadata.view().format() >= Formats.NEWEST
+                || now < nextQueryAt
+                || queryConnection >= 0) {
             return;
         }
         nextQueryAt = now + PAUSE_NANOS;

@@ -64,7 +64,8 @@ public final class Rebuild {
         }
         for (Map.Entry<String, View> entry : views.entrySet()) {
             if (!entry.getValue().clusterId().equals(newest.clusterId())) {
-                return entry.getKey() + " belongs to cluster " + entry.getValue().clusterId()
+                return entry.getKey() + " belongs to cluster "
+                        + entry.getValue().clusterId()
                         + ", and others to " + newest.clusterId()
                         + ": start this coordinator again with the nodes of one cluster";
             }

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
+import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -151,6 +151,8 @@ public final class RebuildViewCollector implements ConnectionOwner {
         String blockedReason = rebuild.blockedReason();
         String reason = "the coordinator is being rebuilt from the views of nodes"
                 + (blockedReason == null ? "" : ": " + blockedReason);
-        return Reply.ok().withItem(Item.of("REASON").withText(reason)).with("health", "UNAVAILABLE");
+        return Reply.ok()
+                .withItem(Item.of("REASON").withText(reason))
+                .with("health", "UNAVAILABLE");
     }
 }

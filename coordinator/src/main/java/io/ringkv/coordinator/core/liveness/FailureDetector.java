@@ -80,8 +80,8 @@ public final class FailureDetector {
             before.finished = true;
         }
         probing.ping(now, target, (about, result) -> check.onPingResult(result));
-        probers.forEach(
-                member -> probing.probe(now, member, target, (about, result) -> check.onProbeResult(result)));
+        probers.forEach(member ->
+                probing.probe(now, member, target, (about, result) -> check.onProbeResult(result)));
     }
 
     /**
@@ -115,7 +115,8 @@ public final class FailureDetector {
         }
 
         private void decide() {
-            boolean enough = failedProbes >= FAILED_PROBES_MIN || pendingProbes == 0 && failedProbes > 0;
+            boolean enough =
+                    failedProbes >= FAILED_PROBES_MIN || pendingProbes == 0 && failedProbes > 0;
             if (!finished && pingFailed && enough) {
                 finished = true;
                 Member member = view.get().member(target.id());
@@ -128,12 +129,14 @@ public final class FailureDetector {
     }
 
     public void tick(long now) {
-        List<Member> monitored =
-                view.get().members().stream().filter(FailureDetector::isMonitored).toList();
+        List<Member> monitored = view.get().members().stream()
+                .filter(FailureDetector::isMonitored)
+                .toList();
         long silence = now - lastHeard(monitored);
         boolean wasIsolated = nodeStates.isolated();
         if (now >= detectFrom || wasIsolated) {
-            nodeStates.isolated(silence > config.nodeTimeoutNanos() / 2 && seemsIsolated(monitored));
+            nodeStates.isolated(
+                    silence > config.nodeTimeoutNanos() / 2 && seemsIsolated(monitored));
         }
         if (nodeStates.isolated() && silence > config.nodeTimeoutNanos() * 2 / 3) {
             // After a shorter silence, all nodes report again before the node timeout.
@@ -152,7 +155,8 @@ public final class FailureDetector {
         }
         for (Member member : monitored) {
             NodeStates.Node node = nodeStates.of(member.id());
-            long silentSince = Math.max(node.lastHeartbeatAt, detectFrom - config.nodeTimeoutNanos());
+            long silentSince =
+                    Math.max(node.lastHeartbeatAt, detectFrom - config.nodeTimeoutNanos());
             if (now - silentSince > config.nodeTimeoutNanos()) {
                 down.accept(member.id(), "it was silent for longer than the node timeout");
             } else if (suspicions.confirm(now, member, silentSince)) {

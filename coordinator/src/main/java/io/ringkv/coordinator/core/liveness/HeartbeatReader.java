@@ -25,8 +25,8 @@ public final class HeartbeatReader {
         node.suspects = ids(heartbeat, Option.SUSPECTS);
         node.unconnectedPeers.report(ids(heartbeat, Option.UNCONNECTED));
         byte[] lagging = heartbeat.value();
-        node.laggingSlots =
-                SlotSet.parse(lagging == null ? "-" : new String(lagging, StandardCharsets.US_ASCII));
+        node.laggingSlots = SlotSet.parse(
+                lagging == null ? "-" : new String(lagging, StandardCharsets.US_ASCII));
     }
 
     private static List<String> ids(Request heartbeat, Option option) {

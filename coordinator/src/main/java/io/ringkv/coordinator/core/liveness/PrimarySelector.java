@@ -110,8 +110,8 @@ public final class PrimarySelector {
             return List.of();
         }
         List<MetadataRecord.PrimariesChanged.NewPrimary> successors = new ArrayList<>();
-        bySuccessor.forEach((id, slots) ->
-                successors.add(new MetadataRecord.PrimariesChanged.NewPrimary(id, SlotSet.of(slots))));
+        bySuccessor.forEach((id, slots) -> successors.add(
+                new MetadataRecord.PrimariesChanged.NewPrimary(id, SlotSet.of(slots))));
         return List.of(new MetadataRecord.PrimariesChanged(successors, forced));
     }
 
@@ -119,7 +119,8 @@ public final class PrimarySelector {
      * Returns the record for a handoff that the primary itself requested. It knows which replicas are in sync, and the
      * slots' requests have finished. Slots for which the request no longer matches the view keep their primary.
      */
-    public List<MetadataRecord> handOff(View view, String from, long incarnation, HandoffRequest handoff) {
+    public List<MetadataRecord> handOff(
+            View view, String from, long incarnation, HandoffRequest handoff) {
         List<MetadataRecord.PrimariesChanged.NewPrimary> successors = new ArrayList<>();
         handoff.slotsBySuccessor().forEach((successor, slots) -> {
             BitSet accepted = new BitSet(SlotSet.SLOTS);
@@ -128,10 +129,15 @@ public final class PrimarySelector {
                 boolean affected = assignment != null
                         && assignment.primary().equals(from)
                         && assignment.primaryIncarnation() == incarnation;
-                accepted.set(slot, affected && !successor.equals(from) && canTakeOver(view, assignment, successor));
+                accepted.set(
+                        slot,
+                        affected
+                                && !successor.equals(from)
+                                && canTakeOver(view, assignment, successor));
             });
             if (!accepted.isEmpty()) {
-                successors.add(new MetadataRecord.PrimariesChanged.NewPrimary(successor, SlotSet.of(accepted)));
+                successors.add(new MetadataRecord.PrimariesChanged.NewPrimary(
+                        successor, SlotSet.of(accepted)));
             }
         });
         return successors.isEmpty()
@@ -158,8 +164,9 @@ public final class PrimarySelector {
      * returns those that are healthy.
      */
     private List<String> best(View view, Assignment assignment, List<String> alive) {
-        List<String> healthy =
-                alive.stream().filter(node -> !nodeStates.of(node).isUnhealthy()).toList();
+        List<String> healthy = alive.stream()
+                .filter(node -> !nodeStates.of(node).isUnhealthy())
+                .toList();
         List<Disk> others = assignment.voters().stream()
                 .filter(voter -> !voter.node().equals(assignment.primary()))
                 .toList();

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.liveness;
 
-import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
+import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -119,7 +119,8 @@ public final class Probing implements ConnectionOwner {
         PendingProbe pending = inFlight.remove(connection);
         if (pending != null) {
             pending.onResult.accept(
-                    pending.targetId, pending.prober == null ? ProbeResult.NOT_REACHED : ProbeResult.NONE);
+                    pending.targetId,
+                    pending.prober == null ? ProbeResult.NOT_REACHED : ProbeResult.NONE);
         }
     }
 

@@ -90,7 +90,9 @@ public final class ForcedRemoval {
     }
 
     private List<Disk> survivorsWithout(Disk lostDisk, int slot) {
-        return lost.survivors(slot).stream().filter(voter -> !voter.equals(lostDisk)).toList();
+        return lost.survivors(slot).stream()
+                .filter(voter -> !voter.equals(lostDisk))
+                .toList();
     }
 
     /** Returns the slots that lose their majority with this store and whose other stores are all present. */
@@ -110,8 +112,8 @@ public final class ForcedRemoval {
      * own.
      */
     private SlotSet slotsCountingOn(Disk lostDisk) {
-        return metadata.where(
-                state -> state.replicaSets().stream().anyMatch(newSet -> newSet.contains(lostDisk)));
+        return metadata.where(state ->
+                state.replicaSets().stream().anyMatch(newSet -> newSet.contains(lostDisk)));
     }
 
     /** Returns the slots that have no majority present and wait for stores that are down. */
@@ -119,7 +121,8 @@ public final class ForcedRemoval {
         View view = metadata.view();
         SlotSet waiting = metadata.where(state -> state.replicaSets().stream()
                 .anyMatch(newSet -> !Majority.of(
-                        newSet, voter -> !voter.equals(lostDisk) && nodeStates.isPresent(view, voter))));
+                        newSet,
+                        voter -> !voter.equals(lostDisk) && nodeStates.isPresent(view, voter))));
         for (LossAccepted.ReplacementSlots newSet : newSets) {
             waiting = waiting.without(newSet.slots());
         }
@@ -136,15 +139,17 @@ public final class ForcedRemoval {
         long[] bytes = {0};
         int slots = 0;
         for (LossAccepted.ReplacementSlots newSet : newSets) {
-            String survivors =
-                    newSet.replacement().survivors().stream().map(Disk::node).collect(Collectors.joining(","));
-            bySurvivors.merge(survivors.isEmpty() ? "-" : survivors, newSet.slots(), SlotSet::union);
+            String survivors = newSet.replacement().survivors().stream()
+                    .map(Disk::node)
+                    .collect(Collectors.joining(","));
+            bySurvivors.merge(
+                    survivors.isEmpty() ? "-" : survivors, newSet.slots(), SlotSet::union);
             slots += newSet.slots().size();
             newSet.slots().forEach(slot -> bytes[0] += slotBytes[slot]);
         }
         StringBuilder block = new StringBuilder();
-        bySurvivors.forEach(
-                (survivors, slotSet) -> block.append(survivors).append(' ').append(slotSet).append('\n'));
+        bySurvivors.forEach((survivors, slotSet) ->
+                block.append(survivors).append(' ').append(slotSet).append('\n'));
         return Reply.ok()
                 .with("at-risk", slots)
                 .with("at-risk-bytes", bytes[0])

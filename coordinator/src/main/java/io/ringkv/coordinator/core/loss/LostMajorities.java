@@ -59,7 +59,8 @@ public final class LostMajorities {
 
     private SlotSet slots(Function<Disk, @Nullable Member> holder) {
         return metadata.where(state -> state.replicaSets().stream()
-                .anyMatch(replicaSet -> !Majority.of(replicaSet, voter -> holder.apply(voter) != null)));
+                .anyMatch(replicaSet ->
+                        !Majority.of(replicaSet, voter -> holder.apply(voter) != null)));
     }
 
     /** Returns the surviving stores in all replica sets of a slot, including those that are only temporarily down. */

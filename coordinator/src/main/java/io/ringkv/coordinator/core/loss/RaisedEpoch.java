@@ -28,7 +28,8 @@ public final class RaisedEpoch {
         }
         if (!view.formed()
                 || view.shares().stream()
-                        .anyMatch(share -> PrimarySelector.lacksPrimary(view, share.assignment()))) {
+                        .anyMatch(
+                                share -> PrimarySelector.lacksPrimary(view, share.assignment()))) {
             return Decision.replyOnly(
                     Reply.error(
                             ErrorCode.UNAVAILABLE,

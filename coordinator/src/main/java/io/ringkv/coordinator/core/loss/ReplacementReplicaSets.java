@@ -36,7 +36,8 @@ final class ReplacementReplicaSets {
      * @param target the nodes on which data belongs from then on
      * @param survivors returns the surviving stores of a slot's replica sets
      */
-    ReplacementReplicaSets(View view, NodeStates nodeStates, Target target, IntFunction<List<Disk>> survivors) {
+    ReplacementReplicaSets(
+            View view, NodeStates nodeStates, Target target, IntFunction<List<Disk>> survivors) {
         this.view = view;
         this.nodeStates = nodeStates;
         this.target = target;
@@ -50,7 +51,9 @@ final class ReplacementReplicaSets {
         slots.forEach(slot -> {
             LossAccepted.ReplacementSet newSet = of(slot);
             if (newSet != null) {
-                slotsBySet.computeIfAbsent(newSet, list -> new BitSet(SlotSet.SLOTS)).set(slot);
+                slotsBySet
+                        .computeIfAbsent(newSet, list -> new BitSet(SlotSet.SLOTS))
+                        .set(slot);
             }
         });
         List<LossAccepted.ReplacementSlots> result = new ArrayList<>();

@@ -86,13 +86,17 @@ public final class Heartbeats {
     /** This runs with every heartbeat until the node is UP, because a proposal or a reply may be lost. */
     private void admit(long now, Member member, NodeStates.Node node) {
         if (node.format < metadata.view().format()) {
-            node.notAdmittedReason = "it runs an older version, which does not know the formats of this"
-                    + " cluster; upgrade it";
+            node.notAdmittedReason =
+                    "it runs an older version, which does not know the formats of this"
+                            + " cluster; upgrade it";
         } else if (node.reachableAtAddress) {
             proposals.propose(() -> membership.up(member.id()));
         } else if (!node.pingInFlight) {
             node.pingInFlight = true;
-            probing.ping(now, member, (id, result) -> onPingResult(member, result == Probing.ProbeResult.REACHED));
+            probing.ping(
+                    now,
+                    member,
+                    (id, result) -> onPingResult(member, result == Probing.ProbeResult.REACHED));
         }
     }
 
@@ -111,8 +115,9 @@ public final class Heartbeats {
         }
         node.failedPings = reachable ? 0 : node.failedPings + 1;
         node.reachableAtAddress = reachable && node.connection >= 0;
-        node.notAdmittedReason =
-                reachable ? null : "it does not answer at its advertised address; check --advertise";
+        node.notAdmittedReason = reachable
+                ? null
+                : "it does not answer at its advertised address; check --advertise";
         if (node.reachableAtAddress) {
             proposals.propose(() -> membership.up(pingedMember.id()));
         }

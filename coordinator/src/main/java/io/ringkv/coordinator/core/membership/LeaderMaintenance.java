@@ -216,7 +216,8 @@ public final class LeaderMaintenance {
         boolean anySuspectStore = anySuspectStore();
         SlotSet slots = anySuspectStore ? membership.suspectStores().slots() : SlotSet.NONE;
         suspectWaits.waiting(
-                now, anySuspectStore ? membership.suspectStores().waitingForMinority() : SlotSet.NONE);
+                now,
+                anySuspectStore ? membership.suspectStores().waitingForMinority() : SlotSet.NONE);
         if (slots.isEmpty()) {
             return;
         }

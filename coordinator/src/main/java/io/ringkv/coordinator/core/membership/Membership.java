@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.membership;
 
-import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.HandoffRequest;
+import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -143,7 +143,8 @@ public final class Membership {
         return anotherIsAlive
                 ? Reply.error(
                         ErrorCode.STARTING,
-                        "another process is registered as " + id + " and has just sent a heartbeat; this one waits until that process is gone. Give each node its own --id")
+                        "another process is registered as " + id
+                                + " and has just sent a heartbeat; this one waits until that process is gone. Give each node its own --id")
                 : null;
     }
 
@@ -153,7 +154,8 @@ public final class Membership {
         boolean isSuspect = StoreDoubt.of(request.option(Option.STORE)) != StoreDoubt.NONE;
         String host = request.argument(1);
         int port = Integer.parseInt(request.argument(2));
-        boolean keepsState = known != null && known.address().equals(host + ":" + port) && known.isUp();
+        boolean keepsState =
+                known != null && known.address().equals(host + ":" + port) && known.isUp();
         MemberState state = known != null && keepsState ? known.state() : MemberState.JOINING;
         return new Member(
                 id,
@@ -287,7 +289,8 @@ public final class Membership {
         return newlyActive.isEmpty()
                 ? Decision.replyOnly(Reply.ok())
                 : new Decision(
-                        List.of(new MetadataRecord.TermsActive(SlotTerms.decode(newlyActive.encode()))),
+                        List.of(new MetadataRecord.TermsActive(
+                                SlotTerms.decode(newlyActive.encode()))),
                         Reply.ok());
     }
 

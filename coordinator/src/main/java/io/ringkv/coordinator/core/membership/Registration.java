@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.core.membership;
 
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
-import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.HandoffRequest;
+import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;

@@ -39,7 +39,8 @@ public final class SuspectStores {
         return metadata.where(state -> !state.assignment().forced()
                 && (state.isRecovering() || PrimarySelector.lacksPrimary(view, state.assignment()))
                 && state.replicaSets().stream()
-                        .anyMatch(replicaSet -> !Majority.of(replicaSet, voter -> isPresentAndIntact(view, voter))));
+                        .anyMatch(replicaSet -> !Majority.of(
+                                replicaSet, voter -> isPresentAndIntact(view, voter))));
     }
 
     /**
@@ -74,13 +75,14 @@ public final class SuspectStores {
     /** Returns the slots for which too few members of some replica set are present. */
     private SlotSet missing(boolean majorityIsEnough) {
         View view = metadata.view();
-        return metadata.where(state ->
-                state.replicaSets().stream().anyMatch(replicaSet -> !isPresent(view, replicaSet, majorityIsEnough)));
+        return metadata.where(state -> state.replicaSets().stream()
+                .anyMatch(replicaSet -> !isPresent(view, replicaSet, majorityIsEnough)));
     }
 
     private boolean isPresent(View view, List<Disk> replicaSet, boolean majorityIsEnough) {
-        long present =
-                replicaSet.stream().filter(voter -> nodeStates.isPresent(view, voter)).count();
+        long present = replicaSet.stream()
+                .filter(voter -> nodeStates.isPresent(view, voter))
+                .count();
         return present >= (majorityIsEnough ? Majority.of(replicaSet.size()) : replicaSet.size());
     }
 

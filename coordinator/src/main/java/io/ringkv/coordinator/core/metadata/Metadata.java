@@ -292,7 +292,8 @@ public final class Metadata implements MetadataRecord.Handler {
             SlotHistory survivors = SlotHistory.requiringEach(epoch - 1, newSet.survivors());
             slots.replace(
                     group.slots(),
-                    state -> newTerm(state.with(survivors), newSet.primary(), newSet.voters(), true));
+                    state -> newTerm(
+                            state.with(survivors), newSet.primary(), newSet.voters(), true));
         }
     }
 
@@ -348,7 +349,8 @@ public final class Metadata implements MetadataRecord.Handler {
             slots.put(share.slots(), new SlotState(share.assignment(), SlotHistory.NONE));
         }
         snapshot.histories()
-                .forEach((history, slotSet) -> slots.replace(slotSet, state -> state.with(history)));
+                .forEach(
+                        (history, slotSet) -> slots.replace(slotSet, state -> state.with(history)));
     }
 
     /**

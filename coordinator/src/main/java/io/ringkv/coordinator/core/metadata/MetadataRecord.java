@@ -126,7 +126,8 @@ public sealed interface MetadataRecord {
      *
      * @param forced suspect stores count in these terms
      */
-    record PrimariesChanged(List<NewPrimary> newPrimaries, boolean forced) implements MetadataRecord {
+    record PrimariesChanged(List<NewPrimary> newPrimaries, boolean forced)
+            implements MetadataRecord {
         /** The slots that one node takes over. */
         public record NewPrimary(String node, SlotSet slots) {}
 

@@ -122,12 +122,15 @@ final class RecordCodec {
         return assignments;
     }
 
-    private static List<MetadataRecord.LossAccepted.ReplacementSlots> replacements(RecordLine line) {
+    private static List<MetadataRecord.LossAccepted.ReplacementSlots> replacements(
+            RecordLine line) {
         List<MetadataRecord.LossAccepted.ReplacementSlots> assignments = new ArrayList<>();
         while (line.hasMore()) {
             assignments.add(new MetadataRecord.LossAccepted.ReplacementSlots(
                     new MetadataRecord.LossAccepted.ReplacementSet(
-                            voters(line.word()), survivors(line.prefixed(SURVIVORS_PREFIX)), line.word()),
+                            voters(line.word()),
+                            survivors(line.prefixed(SURVIVORS_PREFIX)),
+                            line.word()),
                     SlotSet.parse(line.word())));
         }
         return assignments;
@@ -227,7 +230,9 @@ final class RecordCodec {
         @Override
         public void assigned(MetadataRecord.SlotsAssigned r) {
             words("assign");
-            r.groups().forEach(group -> words(voters(group.voters()), group.primary(), group.slots()));
+            r.groups()
+                    .forEach(
+                            group -> words(voters(group.voters()), group.primary(), group.slots()));
         }
 
         @Override
@@ -265,7 +270,9 @@ final class RecordCodec {
         @Override
         public void coordinators(MetadataRecord.CoordinatorsChanged r) {
             words("coordinators");
-            r.coordinators().forEach(coordinator -> words(coordinator.id(), coordinator.host(), coordinator.port()));
+            r.coordinators()
+                    .forEach(coordinator ->
+                            words(coordinator.id(), coordinator.host(), coordinator.port()));
         }
 
         @Override

@@ -29,7 +29,8 @@ public final class RegistrationValidator {
                 ? null
                 : Reply.error(
                         ErrorCode.BAD_ARGUMENT,
-                        problem + "; nothing was registered. As in: REGISTER_NODE n1 10.0.0.1 5001");
+                        problem
+                                + "; nothing was registered. As in: REGISTER_NODE n1 10.0.0.1 5001");
     }
 
     /** Returns null if the arguments of {@code ADD_COORDINATOR} are valid. */
@@ -39,7 +40,8 @@ public final class RegistrationValidator {
         for (int i = 2; i < request.arguments().size(); i++) {
             invalid |= !Port.isPort(request.argument(i));
         }
-        return invalid ? Reply.error(
+        return invalid
+                ? Reply.error(
                         ErrorCode.BAD_ARGUMENT,
                         "a coordinator has an id, a host, a port, and the port of its log, if that is"
                                 + " not 1000 above; nothing was changed. As in: ADD_COORDINATOR c2"

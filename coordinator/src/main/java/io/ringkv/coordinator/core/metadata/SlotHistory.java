@@ -59,7 +59,10 @@ public record SlotHistory(long active, List<TermList> replicaSets) {
     SlotHistory activated(long term) {
         return isNewlyActive(term)
                 ? new SlotHistory(
-                        term, replicaSets.stream().filter(replicaSet -> replicaSet.term() >= term).toList())
+                        term,
+                        replicaSets.stream()
+                                .filter(replicaSet -> replicaSet.term() >= term)
+                                .toList())
                 : this;
     }
 

@@ -65,7 +65,11 @@ public final class MoveLimiter {
             Predicate<String> isHealthy) {
         int limit = hasNewNode(view, placed) ? movesWithNewNodeMax : movesMax;
         return next(withTransfer, limit, view, countMoving(view, true, acceptsTransfers))
-                .union(next(others, MOVES_WITHOUT_TRANSFER_MAX, view, countMoving(view, false, isHealthy)));
+                .union(next(
+                        others,
+                        MOVES_WITHOUT_TRANSFER_MAX,
+                        view,
+                        countMoving(view, false, isHealthy)));
     }
 
     /**
@@ -107,14 +111,16 @@ public final class MoveLimiter {
     }
 
     /** Counts the moving slots of each primary. Slots that wait for a node that is down or unhealthy do not count. */
-    private static Map<String, Integer> countMoving(View view, boolean withTransfer, Predicate<String> isHealthy) {
+    private static Map<String, Integer> countMoving(
+            View view, boolean withTransfer, Predicate<String> isHealthy) {
         Map<String, Integer> byPrimary = new TreeMap<>();
         view.shares().stream()
                 .filter(share -> !share.assignment().next().isEmpty()
                         && share.assignment().learners().isEmpty() != withTransfer
                         && !PrimarySelector.lacksPrimary(view, share.assignment())
                         && share.assignment().next().stream()
-                                .allMatch(voter -> view.isUp(voter) && isHealthy.test(voter.node())))
+                                .allMatch(
+                                        voter -> view.isUp(voter) && isHealthy.test(voter.node())))
                 .forEach(share -> byPrimary.merge(
                         share.assignment().primary(), share.slots().size(), Integer::sum));
         return byPrimary;
@@ -125,7 +131,8 @@ public final class MoveLimiter {
         for (View.Share share : view.shares()) {
             share.assignment().voters().stream()
                     .filter(view::isUp)
-                    .forEach(voter -> currentSlots.merge(voter.node(), share.slots().size(), Integer::sum));
+                    .forEach(voter ->
+                            currentSlots.merge(voter.node(), share.slots().size(), Integer::sum));
         }
         Map<String, Integer> targetSlots = new LinkedHashMap<>();
         placed.all()
@@ -134,7 +141,7 @@ public final class MoveLimiter {
         return view.members().stream()
                 .filter(member -> member.state() == MemberState.UP)
                 .map(Member::id)
-                .anyMatch(
-                        node -> currentSlots.getOrDefault(node, 0) < targetSlots.getOrDefault(node, 0) / NEW_NODE_DIVISOR);
+                .anyMatch(node -> currentSlots.getOrDefault(node, 0)
+                        < targetSlots.getOrDefault(node, 0) / NEW_NODE_DIVISOR);
     }
 }

@@ -85,7 +85,8 @@ public final class Moves {
                         if (metadata.history(slot).active() == now.term()) {
                             toStart.computeIfAbsent(replicaSet, l -> new BitSet(SlotSet.SLOTS))
                                     .set(slot);
-                            (now.voters().containsAll(replicaSet) ? others : withTransfer).set(slot);
+                            (now.voters().containsAll(replicaSet) ? others : withTransfer)
+                                    .set(slot);
                         }
                     });
                 } else if (kept != null) {
@@ -182,7 +183,8 @@ public final class Moves {
     public Decision promote(String from, long incarnation, List<SlotTerms.Entry> terms) {
         if (metadata.target().mode() != Target.Mode.RUNNING) {
             return Decision.replyOnly(Reply.error(
-                    ErrorCode.UNAVAILABLE, "moves are paused or cancelled; slots stay as they are"));
+                    ErrorCode.UNAVAILABLE,
+                    "moves are paused or cancelled; slots stay as they are"));
         }
         Map<SetWithPrimary, BitSet> slotsBySet = new LinkedHashMap<>();
         for (SlotTerms.Entry entry : terms) {
@@ -191,7 +193,9 @@ public final class Moves {
                 boolean isSenderPrimary = now != null
                         && now.primary().equals(from)
                         && now.primaryIncarnation() == incarnation;
-                SetWithPrimary after = now != null && isSenderPrimary ? withPrimary(now.next(), nextPrimary(now)) : null;
+                SetWithPrimary after = now != null && isSenderPrimary
+                        ? withPrimary(now.next(), nextPrimary(now))
+                        : null;
                 if (after != null) {
                     slotsBySet
                             .computeIfAbsent(after, replicaSet -> new BitSet(SlotSet.SLOTS))
@@ -200,17 +204,18 @@ public final class Moves {
             });
         }
         if (slotsBySet.isEmpty()) {
-            return Decision.replyOnly(Reply.error(
-                    ErrorCode.UNAVAILABLE,
-                    "none of these slots has a pending replica set in that term; they stay as they are"));
+            return Decision.replyOnly(
+                    Reply.error(
+                            ErrorCode.UNAVAILABLE,
+                            "none of these slots has a pending replica set in that term; they stay as they are"));
         }
         return new Decision(List.of(assigned(slotsBySet)), Reply.ok());
     }
 
     private static MetadataRecord assigned(Map<SetWithPrimary, BitSet> slotsBySet) {
         List<ReplicaSetSlots> wantedSets = new ArrayList<>();
-        slotsBySet.forEach((replicaSet, slots) ->
-                wantedSets.add(new ReplicaSetSlots(replicaSet.voters, replicaSet.primary, SlotSet.of(slots))));
+        slotsBySet.forEach((replicaSet, slots) -> wantedSets.add(
+                new ReplicaSetSlots(replicaSet.voters, replicaSet.primary, SlotSet.of(slots))));
         return new MetadataRecord.SlotsAssigned(wantedSets);
     }
 

@@ -92,8 +92,8 @@ public final class Rebalance {
         List<RingMember> ringMembers = ringMembership.ringMembers(now.getAsLong());
         String problem = PlanOverride.problem(request, ringMembers);
         return problem == null
-                ? Decision.replyOnly(
-                        plan(Reply.ok(), target.withMembers(PlanOverride.applyTo(ringMembers, request))))
+                ? Decision.replyOnly(plan(
+                        Reply.ok(), target.withMembers(PlanOverride.applyTo(ringMembers, request))))
                 : Decision.refused(problem);
     }
 

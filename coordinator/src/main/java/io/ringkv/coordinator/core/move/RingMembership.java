@@ -80,7 +80,9 @@ public final class RingMembership {
         changedSince = differsFromTarget && changedSince != NEVER ? changedSince : now;
         boolean isStable =
                 now - wantedSince >= SETTLE_NANOS || now - changedSince >= SETTLE_NANOS_MAX;
-        return differsFromTarget && isStable ? set(metadata.target().withMembers(ringMembers)) : List.of();
+        return differsFromTarget && isStable
+                ? set(metadata.target().withMembers(ringMembers))
+                : List.of();
     }
 
     private void trackDownMembers(long now, View view) {
@@ -193,7 +195,8 @@ public final class RingMembership {
         long others = countUp(without);
         boolean isInUse = moves.isNeeded(member) || currentTarget.isOnRing(id);
         if (isInUse && others < target.replicas()) {
-            return Decision.refused(tooFewNodesMessage(id, others, target.replicas()) + manualMovesHint());
+            return Decision.refused(
+                    tooFewNodesMessage(id, others, target.replicas()) + manualMovesHint());
         }
         List<MetadataRecord> records = new ArrayList<>();
         if (member.state() == MemberState.UP) {
@@ -208,7 +211,8 @@ public final class RingMembership {
             return "without " + without + " there would be no node at all; start another one first";
         }
         return "without " + without + " there would be " + nodes + (nodes == 1 ? " node" : " nodes")
-                + " for " + replicas + " copies of each key; start another node first, or keep fewer"
+                + " for " + replicas
+                + " copies of each key; start another node first, or keep fewer"
                 + " copies: kv set-replicas " + nodes;
     }
 

@@ -25,7 +25,8 @@ public final class PlacedSlots {
         Map<List<String>, Integer> numbers = new LinkedHashMap<>();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             int next = numbers.size();
-            setIndexOf[slot] = numbers.computeIfAbsent(placement.replicasOf(slot), replicaSet -> next);
+            setIndexOf[slot] =
+                    numbers.computeIfAbsent(placement.replicasOf(slot), replicaSet -> next);
         }
         this.replicaSets = List.copyOf(numbers.keySet());
         this.slotsOf = grouped(SlotSet.ALL);
@@ -34,7 +35,8 @@ public final class PlacedSlots {
     public static PlacedSlots compute(List<RingMember> members, int replicas, int virtualNodes) {
         return new PlacedSlots(Placement.compute(
                 members,
-                new RingSettings(Math.max(1, replicas), virtualNodes, InitialPlacement.LOAD_BOUND)));
+                new RingSettings(
+                        Math.max(1, replicas), virtualNodes, InitialPlacement.LOAD_BOUND)));
     }
 
     /** Returns the nodes of a slot, the preferred primary first. */

@@ -56,7 +56,8 @@ public final class Plan {
             Share share = shareOf(id);
             Member member = view.member(id);
             share.planned += slotCount;
-            boolean alreadyHolds = member != null && now.voters().contains(new Disk(id, member.dataId()));
+            boolean alreadyHolds =
+                    member != null && now.voters().contains(new Disk(id, member.dataId()));
             share.incoming += alreadyHolds ? 0 : slotCount;
             newReplicas += alreadyHolds ? 0 : 1;
         }
@@ -87,7 +88,10 @@ public final class Plan {
                     .with("then", share.planned)
                     .with("primaries-then", share.plannedPrimaries));
         }
-        Reply withTotals = reply.with("slots", slots).with("copies", transfers).with("bytes", bytes);
-        return bytesPerSecond == 0 ? withTotals : withTotals.with("seconds", bytes / bytesPerSecond);
+        Reply withTotals =
+                reply.with("slots", slots).with("copies", transfers).with("bytes", bytes);
+        return bytesPerSecond == 0
+                ? withTotals
+                : withTotals.with("seconds", bytes / bytesPerSecond);
     }
 }

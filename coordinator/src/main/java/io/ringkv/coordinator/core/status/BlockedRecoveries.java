@@ -46,7 +46,9 @@ public record BlockedRecoveries(int slots, Set<String> nodes) {
         if (Majority.of(voters, view::isUp)) {
             for (TermList replicaSet : history.othersThan(voters)) {
                 if (!Majority.of(replicaSet.voters(), view::isUp)) {
-                    replicaSet.voters().stream().filter(voter -> !view.isUp(voter)).forEach(missing::add);
+                    replicaSet.voters().stream()
+                            .filter(voter -> !view.isUp(voter))
+                            .forEach(missing::add);
                 }
             }
         }

@@ -34,7 +34,8 @@ final class FailureForecast {
     /** Returns an item for each node in any replica set of the slot. */
     List<Item> of(int slot) {
         Set<String> nodes = new LinkedHashSet<>();
-        metadata.replicaSets(slot).forEach(replicaSet -> replicaSet.forEach(voter -> nodes.add(voter.node())));
+        metadata.replicaSets(slot)
+                .forEach(replicaSet -> replicaSet.forEach(voter -> nodes.add(voter.node())));
         return nodes.stream().map(node -> without(slot, node)).toList();
     }
 

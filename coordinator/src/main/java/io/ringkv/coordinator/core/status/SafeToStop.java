@@ -46,14 +46,15 @@ public final class SafeToStop {
 
     private SlotSet atRisk(String id) {
         SlotSet without = metadata.where(state -> involves(state, id)
-                && state.replicaSets().stream().anyMatch(replicaSet -> !hasMajority(replicaSet, id)));
+                && state.replicaSets().stream()
+                        .anyMatch(replicaSet -> !hasMajority(replicaSet, id)));
         // A replica that is lagging in a slot counts there only after it has caught up.
         SlotSet lagging = SlotSet.NONE;
         for (Member other : metadata.view().members()) {
             if (!other.id().equals(id)) {
                 SlotSet laggingSlots = nodeStates.of(other.id()).laggingSlots;
-                lagging = lagging.union(laggingSlots.intersection(
-                        metadata.where(state -> involves(state, id) && involves(state, other.id()))));
+                lagging = lagging.union(laggingSlots.intersection(metadata.where(
+                        state -> involves(state, id) && involves(state, other.id()))));
             }
         }
         return without.union(lagging);
@@ -61,14 +62,15 @@ public final class SafeToStop {
 
     private boolean hasMajority(List<Disk> replicaSet, String without) {
         List<Disk> remaining = replicaSet.stream()
-                .filter(voter ->
-                        !voter.node().equals(without) && nodeStates.isPresentAndIntact(metadata.view(), voter))
+                .filter(voter -> !voter.node().equals(without)
+                        && nodeStates.isPresentAndIntact(metadata.view(), voter))
                 .toList();
         int enough = Majority.of(replicaSet.size());
         return remaining.size() >= enough
                 && remaining.stream()
                         .anyMatch(voter ->
-                                nodeStates.connectedVoters(metadata.view(), remaining, voter.node()) >= enough);
+                                nodeStates.connectedVoters(metadata.view(), remaining, voter.node())
+                                        >= enough);
     }
 
     private static boolean involves(SlotState state, String id) {

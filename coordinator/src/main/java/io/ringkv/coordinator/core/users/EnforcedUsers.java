@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.users;
 
-import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
+import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.ErrorCode;
@@ -81,8 +81,10 @@ public final class EnforcedUsers implements ConnectionOwner {
     @Override
     public void connected(long connection) {
         network.request(
-                leaderConnection, CoordinatorHello.with(secret, metadata).tag("hello").build());
-        network.request(leaderConnection, Request.builder(Verb.GET_USERS).tag(TAG).build());
+                leaderConnection,
+                CoordinatorHello.with(secret, metadata).tag("hello").build());
+        network.request(
+                leaderConnection, Request.builder(Verb.GET_USERS).tag(TAG).build());
     }
 
     @Override

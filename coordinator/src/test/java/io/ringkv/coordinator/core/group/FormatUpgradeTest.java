@@ -69,7 +69,8 @@ class FormatUpgradeTest {
         upgradeNode(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
         assertThat(status()).contains("not yet known of: c2");
-        coordinator.setHelloReply("h2:5000", Optional.of(Reply.ok().with("format", Formats.NEWEST)));
+        coordinator.setHelloReply(
+                "h2:5000", Optional.of(Reply.ok().with("format", Formats.NEWEST)));
         coordinator.seconds(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
     }

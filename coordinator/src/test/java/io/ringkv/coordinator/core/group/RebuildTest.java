@@ -47,7 +47,8 @@ class RebuildTest {
 
     @Test
     void without_any_view_it_waits_for_nodes() {
-        assertThat(rebuildFrom(View.none(), "n1").blockedReason()).contains("no node with a saved view");
+        assertThat(rebuildFrom(View.none(), "n1").blockedReason())
+                .contains("no node with a saved view");
     }
 
     @Test
@@ -137,7 +138,8 @@ class RebuildTest {
         long last = lost.view().epoch();
         View cluster = withEpoch(lost.view(), "whole", 2_000, EpochGaps.NONE.with(last + 1, 1_999));
         for (long copyEpoch : new long[] {1_500, 9_000}) {
-            View copy = withEpoch(lost.view(), "copy", copyEpoch, EpochGaps.NONE.with(last + 1, copyEpoch - 1));
+            View copy = withEpoch(
+                    lost.view(), "copy", copyEpoch, EpochGaps.NONE.with(last + 1, copyEpoch - 1));
             Rebuild rebuild = new Rebuild(Set.of());
             rebuild.addView("n1", cluster);
             rebuild.addView("n2", copy);
@@ -230,7 +232,8 @@ class RebuildTest {
     @Test
     void a_node_that_does_not_return_its_view_is_queried_again() {
         ScriptedNetwork network = new ScriptedNetwork();
-        RebuildViewCollector inquiry = new RebuildViewCollector(new Rebuild(Set.of()), network, "", what -> {});
+        RebuildViewCollector inquiry =
+                new RebuildViewCollector(new Rebuild(Set.of()), network, "", what -> {});
         Request registration = Cluster.registration("n1", 1, "d1").build();
         inquiry.tick(0);
         inquiry.register(1, 0, registration);

@@ -74,8 +74,8 @@ class PrimarySelectorTest {
     void a_suspect_store_becomes_primary_only_where_suspect_stores_are_accepted() {
         cluster.apply(List.of(new MetadataRecord.MemberDoubt("n2", true)));
         View view = cluster.view();
-        List<MetadataRecord> accepted =
-                selector.successors(view, this::slotsIfContainingTestSlot, (assignment, id) -> id.equals("n2"), true);
+        List<MetadataRecord> accepted = selector.successors(
+                view, this::slotsIfContainingTestSlot, (assignment, id) -> id.equals("n2"), true);
         assertThat(successorOf("n1")).isEqualTo("n3");
         cluster.apply(accepted);
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n2");
@@ -115,8 +115,9 @@ class PrimarySelectorTest {
                 .extracting(MetadataRecord.PrimariesChanged.NewPrimary::node)
                 .doesNotHaveDuplicates()
                 .isSubsetOf("n2", "n3", "n4");
-        int slots =
-                changed.newPrimaries().stream().mapToInt(successor -> successor.slots().size()).sum();
+        int slots = changed.newPrimaries().stream()
+                .mapToInt(successor -> successor.slots().size())
+                .sum();
         assertThat(slots).isEqualTo(cluster.primariesOf("n1").size());
     }
 
@@ -127,7 +128,8 @@ class PrimarySelectorTest {
                 cluster.view(),
                 from,
                 incarnation,
-                HandoffRequest.parse((successor + " " + slots).getBytes(StandardCharsets.US_ASCII)));
+                HandoffRequest.parse(
+                        (successor + " " + slots).getBytes(StandardCharsets.US_ASCII)));
         if (!records.isEmpty()) {
             cluster.apply(records);
         }
@@ -186,7 +188,8 @@ class PrimarySelectorTest {
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n3");
         cluster.nodeStates.of("n1").turnAge = 2_000_000_000L;
         assertThat(selector.failOverToHealthy(cluster.view(), "n3"))
-                .allSatisfy(record -> assertThat(((MetadataRecord.PrimariesChanged) record).newPrimaries())
+                .allSatisfy(record -> assertThat(
+                                ((MetadataRecord.PrimariesChanged) record).newPrimaries())
                         .extracting(MetadataRecord.PrimariesChanged.NewPrimary::node)
                         .containsOnly("n4"));
     }

@@ -116,7 +116,8 @@ class ProbingTest {
             long connection = probe();
             probing.connected(connection);
             probing.reply(
-                    connection, tagged(Reply.ok().with("reachable", result), lastRequest(connection)));
+                    connection,
+                    tagged(Reply.ok().with("reachable", result), lastRequest(connection)));
         }
         assertThat(results).containsExactly("n1 NOT_REACHED", "n1 REACHED");
     }

@@ -122,7 +122,8 @@ class LostMajoritiesTest {
     }
 
     @Test
-    void a_store_of_a_prior_replica_set_leads_again_if_the_next_set_was_lost_before_its_activation() {
+    void
+            a_store_of_a_prior_replica_set_leads_again_if_the_next_set_was_lost_before_its_activation() {
         useCluster(Cluster.formed(1, 2));
         cluster.activateAllTerms();
         SlotSet moved = cluster.primariesOf("n1");

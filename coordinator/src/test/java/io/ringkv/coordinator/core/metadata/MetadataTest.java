@@ -203,7 +203,9 @@ class MetadataTest {
             cluster.apply(cluster.membership.up("n2"));
         }
         assertThat(cluster.metadata.history(0).replicaSets().size()).isLessThan(4);
-        assertThat(cluster.metadata.history(0).isNewlyActive(cluster.assignment(0).term()))
+        assertThat(cluster.metadata
+                        .history(0)
+                        .isNewlyActive(cluster.assignment(0).term()))
                 .isTrue();
     }
 }

@@ -70,7 +70,8 @@ class RecordCodecTest {
                                         List.of(a, b), List.of(b), "n2"),
                                 some),
                         new MetadataRecord.LossAccepted.ReplacementSlots(
-                                new MetadataRecord.LossAccepted.ReplacementSet(List.of(a), List.of(), "n1"),
+                                new MetadataRecord.LossAccepted.ReplacementSet(
+                                        List.of(a), List.of(), "n1"),
                                 some))),
                 new MetadataRecord.EpochLeapt(5_000),
                 new MetadataRecord.CoordinatorsChanged(List.of()),
@@ -89,8 +90,7 @@ class RecordCodecTest {
 
     @ParameterizedTest
     @MethodSource("records")
-    void a_truncated_or_extended_line_is_rejected_or_gives_another_record(
-            MetadataRecord record) {
+    void a_truncated_or_extended_line_is_rejected_or_gives_another_record(MetadataRecord record) {
         String line = RecordCodec.encode(record);
         for (int end = 0; end < line.length(); end++) {
             assertThat(decodesTo(line.substring(0, end))).isNotEqualTo(record);

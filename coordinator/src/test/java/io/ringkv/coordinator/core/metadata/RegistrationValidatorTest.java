@@ -46,7 +46,8 @@ class RegistrationValidatorTest {
         "n1, 10.0.0.1, 99999999999",
         "n1, 10.0.0.1, port",
     })
-    void a_malformed_registration_is_refused_before_it_is_proposed(String id, String host, String port) {
+    void a_malformed_registration_is_refused_before_it_is_proposed(
+            String id, String host, String port) {
         Reply refusal = RegistrationValidator.refusal(registration(id, host, port));
         assertThat(refusal).isNotNull();
         assertThat(refusal.isError(ErrorCode.BAD_ARGUMENT)).isTrue();

@@ -68,7 +68,8 @@ class MoveLimiterTest {
 
     @Test
     void few_slots_move_at_once_until_a_node_that_is_new_has_some() {
-        Moves careful = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(3_000, 900));
+        Moves careful =
+                new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(3_000, 900));
         for (int atOnce : new int[] {900, 900, 3_000}) {
             cluster.apply(careful.next());
             assertThat(cluster.moving().size()).isEqualTo(atOnce);

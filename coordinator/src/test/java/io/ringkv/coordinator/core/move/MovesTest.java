@@ -134,7 +134,8 @@ class MovesTest {
         int slot = cluster.slotsWhere(a -> !a.next().isEmpty()
                         && a.next().stream().noneMatch(voter -> voter.node().equals(a.primary())))
                 .first();
-        cluster.nodeStates.of(cluster.assignment(slot).next().get(0).node()).unhealthyReason = "disk-full";
+        cluster.nodeStates.of(cluster.assignment(slot).next().get(0).node()).unhealthyReason =
+                "disk-full";
         cluster.apply(cluster.promote(slot).records());
         assertThat(cluster.assignment(slot).primary())
                 .isEqualTo(cluster.assignment(slot).voters().get(1).node());

@@ -47,7 +47,9 @@ class RebalanceTest {
     @Test
     void a_drain_moves_the_nodes_slots_and_still_tolerates_one_failure() {
         Reply plan = planned(ringMembership.drain(0, "n4"));
-        assertThat(outgoingSlots(plan, "n4")).isEqualTo(plan.longField("copies", -1)).isGreaterThan(10_000);
+        assertThat(outgoingSlots(plan, "n4"))
+                .isEqualTo(plan.longField("copies", -1))
+                .isGreaterThan(10_000);
         assertThat(plan.longField("survives", -1)).isEqualTo(1);
         assertThat(Double.parseDouble(String.valueOf(plan.field("balance")))).isBetween(1.0, 1.11);
     }
@@ -115,7 +117,8 @@ class RebalanceTest {
     @Test
     void another_weight_or_zone_can_be_planned_but_is_set_on_the_node_itself() {
         Reply heavier = whatIf(Option.WEIGHT, "2", "PLAN");
-        assertThat((double) plannedPrimaries(heavier, "n4") / plannedPrimaries(heavier, "n1")).isBetween(1.7, 2.3);
+        assertThat((double) plannedPrimaries(heavier, "n4") / plannedPrimaries(heavier, "n1"))
+                .isBetween(1.7, 2.3);
         assertThat(heavier.longField("copies", -1)).isPositive();
         assertThat(Double.parseDouble(String.valueOf(heavier.field("balance"))))
                 .isBetween(1.0, 1.15);

@@ -174,7 +174,9 @@ public class RingMembershipTest {
         assertThat(two.metadata.target().members())
                 .extracting(RingMember::id)
                 .containsExactly("n2");
-        assertThat(newCluster.drain(0, "n2").records()).as("nobody would be left").isEmpty();
+        assertThat(newCluster.drain(0, "n2").records())
+                .as("nobody would be left")
+                .isEmpty();
         two.apply(two.moves.next());
         assertThat(two.assignment(0).next()).extracting(Disk::node).containsExactly("n2");
     }
@@ -205,7 +207,8 @@ public class RingMembershipTest {
     void before_the_cluster_has_formed_nobody_leaves_it() {
         Cluster newCluster = Cluster.created(3);
         newCluster.join("n1");
-        RingMembership early = new RingMembership(config(false), newCluster.metadata, newCluster.moves);
+        RingMembership early =
+                new RingMembership(config(false), newCluster.metadata, newCluster.moves);
         for (Decision decision : List.of(early.drain(0, "n1"), early.remove(0, "n1", null))) {
             assertThat(decision.records()).isEmpty();
             assertThat(decision.reply().text()).contains("has not formed yet");

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** The forecast for slot 0 if each of its nodes fails. Three nodes, three replicas. */
 class FailureForecastTest {
     private final Cluster cluster = Cluster.formed(3, 3);
-    private final FailureForecast forecast = new FailureForecast(cluster.metadata, cluster.nodeStates);
+    private final FailureForecast forecast =
+            new FailureForecast(cluster.metadata, cluster.nodeStates);
     private final String primary = primary();
 
     private String primary() {

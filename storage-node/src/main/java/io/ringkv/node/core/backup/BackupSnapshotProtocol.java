@@ -138,7 +138,8 @@ final class BackupSnapshotProtocol {
             state = State.FAILS;
             result = Reply.error(
                     ErrorCode.UNAVAILABLE,
-                    "could not take a consistent snapshot on all nodes: " + reason + ". Writes continue; try again");
+                    "could not take a consistent snapshot on all nodes: " + reason
+                            + ". Writes continue; try again");
         }
     }
 

@@ -3,12 +3,12 @@ package io.ringkv.node.core.backup;
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.scan.Primaries;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
+import io.ringkv.node.core.scan.Primaries;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.takeover.RoleKeeper;
 import io.ringkv.protocol.ErrorCode;
@@ -67,7 +67,8 @@ public final class Backups implements StatsSource {
         this.random = random;
         this.users = users;
         unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
-        participant = new SnapshotParticipant(config.rules(), views, roles, rows, data, unconfirmed, snapshots);
+        participant = new SnapshotParticipant(
+                config.rules(), views, roles, rows, data, unconfirmed, snapshots);
         primaries = new Primaries(config, views, peers, participant::request);
     }
 
@@ -76,7 +77,8 @@ public final class Backups implements StatsSource {
         if (formatError != null) {
             network.sendReply(connection, sequence, formatError);
         } else if (request.has(Option.FORWARDED)) {
-            participant.request(now, request, reply -> network.sendReply(connection, sequence, reply));
+            participant.request(
+                    now, request, reply -> network.sendReply(connection, sequence, reply));
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {
             begin(now, connection, sequence);
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("SAVED")) {

@@ -77,8 +77,8 @@ final class SnapshotParticipant {
         if (step.equals(BackupSnapshotProtocol.FREEZE)) {
             freeze(now, id, atMs, onReply);
         } else if (!pausedForBackup.isEmpty()) {
-            onReply.accept(Reply.error(
-                    ErrorCode.UNAVAILABLE, "another backup is starting; try again"));
+            onReply.accept(
+                    Reply.error(ErrorCode.UNAVAILABLE, "another backup is starting; try again"));
         } else if (step.equals(BackupSnapshotProtocol.HOLD)) {
             pauseWrites(now, id);
             onReply.accept(Reply.ok());
@@ -117,7 +117,8 @@ final class SnapshotParticipant {
     private void freeze(long now, String id, long atMs, Consumer<Reply> onReply) {
         if (!pausedForBackup.equals(id)) {
             onReply.accept(Reply.error(
-                    ErrorCode.UNAVAILABLE, "the write pause timed out before all nodes were ready"));
+                    ErrorCode.UNAVAILABLE,
+                    "the write pause timed out before all nodes were ready"));
             return;
         }
         BitSet primarySlots = new BitSet(SlotSet.SLOTS);

@@ -67,7 +67,9 @@ public final class AgreedClock {
         if (offsets.size() + 1 >= MEDIAN_CLOCKS_MIN) {
             return median(now);
         }
-        return coordinatorSampleMillis == 0 ? localClock.millis() : Math.min(localClock.millis(), coordinatorMillis(now));
+        return coordinatorSampleMillis == 0
+                ? localClock.millis()
+                : Math.min(localClock.millis(), coordinatorMillis(now));
     }
 
     /**
@@ -80,7 +82,9 @@ public final class AgreedClock {
     }
 
     private long coordinatorMillis(long now) {
-        return coordinatorSampleMillis == 0 ? 0 : coordinatorSampleMillis + (now - coordinatorSampledAt) / 1_000_000;
+        return coordinatorSampleMillis == 0
+                ? 0
+                : coordinatorSampleMillis + (now - coordinatorSampledAt) / 1_000_000;
     }
 
     /** Returns the median; of an even number of clocks, the earlier of the middle two. */

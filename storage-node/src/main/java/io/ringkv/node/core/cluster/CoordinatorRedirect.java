@@ -32,7 +32,8 @@ public final class CoordinatorRedirect {
     }
 
     boolean isForCoordinator(Request hello) {
-        return ANY_COORDINATOR.equals(hello.option(Option.TO)) && !ANY_COORDINATOR.equals(config.id());
+        return ANY_COORDINATOR.equals(hello.option(Option.TO))
+                && !ANY_COORDINATOR.equals(config.id());
     }
 
     Reply redirect() {

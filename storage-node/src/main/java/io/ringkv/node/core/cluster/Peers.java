@@ -1,7 +1,7 @@
 package io.ringkv.node.core.cluster;
 
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

@@ -27,7 +27,8 @@ public final class Probes {
     }
 
     /** Replies when the address has responded or the probe has timed out. */
-    public void request(long now, long connection, long sequence, boolean authorized, Request request) {
+    public void request(
+            long now, long connection, long sequence, boolean authorized, Request request) {
         Reply refusal = refusal(authorized, request);
         if (refusal == null) {
             start(now, connection, sequence, request);

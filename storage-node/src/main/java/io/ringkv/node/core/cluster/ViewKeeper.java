@@ -85,7 +85,9 @@ public final class ViewKeeper {
 
     /** Returns the newest epoch that is adopted or being saved. */
     long newestEpoch() {
-        return pendingSaves.isEmpty() ? view.epoch() : pendingSaves.get(pendingSaves.size() - 1).epoch();
+        return pendingSaves.isEmpty()
+                ? view.epoch()
+                : pendingSaves.get(pendingSaves.size() - 1).epoch();
     }
 
     /**

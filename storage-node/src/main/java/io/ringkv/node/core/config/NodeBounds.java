@@ -121,7 +121,8 @@ public record NodeBounds(
 
     /** Returns the heap that is left while the largest value is received, stored and copied to replicas. */
     private static long heapForCache(Limits configured, long heapBytes) {
-        return Math.max(0, heapBytes - BASE_BYTES - (long) COPIES_PER_VALUE * configured.valueBytesMax());
+        return Math.max(
+                0, heapBytes - BASE_BYTES - (long) COPIES_PER_VALUE * configured.valueBytesMax());
     }
 
     /** Adapts the limits to a memory store, which makes a row cache useless. */

@@ -76,7 +76,8 @@ public final class Pulse implements ClientActor {
         open = true;
         lastReceivedAt = now;
         network.request(
-                connection, Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR).build());
+                connection,
+                Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR).build());
     }
 
     private void beat(long now) {

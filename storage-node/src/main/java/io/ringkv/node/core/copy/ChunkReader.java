@@ -139,7 +139,9 @@ public final class ChunkReader implements AutoCloseable {
 
     /** Whether raising a watermark may have removed the key's tombstone or request ids. */
     private static boolean mayBePurged(StoredKey stored) {
-        return stored.row() == null || !stored.ids().isEmpty() || Row.of(stored.row()).isTombstone();
+        return stored.row() == null
+                || !stored.ids().isEmpty()
+                || Row.of(stored.row()).isTombstone();
     }
 
     /** @param end null for the end of the slot */
@@ -148,7 +150,8 @@ public final class ChunkReader implements AutoCloseable {
     }
 
     private static boolean isNewer(StoredKey stored, Version than) {
-        boolean isNewer = stored.row() != null && Row.of(stored.row()).version().compareTo(than) > 0;
+        boolean isNewer =
+                stored.row() != null && Row.of(stored.row()).version().compareTo(than) > 0;
         for (byte[] id : stored.ids()) {
             isNewer = isNewer || RememberedId.decode(id).version().compareTo(than) > 0;
         }

@@ -58,7 +58,9 @@ final class Headroom {
      * because a request passes through several threads, and all of them are delayed.
      */
     private long lagThreshold() {
-        return Math.max(LAG_THRESHOLD_MIN_NANOS, Math.min(baselineLag + baselineLag / 4, LAG_THRESHOLD_MAX_NANOS));
+        return Math.max(
+                LAG_THRESHOLD_MIN_NANOS,
+                Math.min(baselineLag + baselineLag / 4, LAG_THRESHOLD_MAX_NANOS));
     }
 
     /** Records that chunks were sent, so the current lag is not due to clients alone. */

@@ -7,11 +7,11 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
+import io.ringkv.node.core.slot.Slot;
+import io.ringkv.node.core.slot.SlotScan;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.TransferAccounting;
 import io.ringkv.node.core.slot.WatermarkCleanup;
-import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.RememberedId;
 import io.ringkv.protocol.record.Row;
@@ -101,8 +101,8 @@ public final class TransferWriter {
 
     static boolean isIntact(Slot slot, TransferChunk chunk) {
         return chunk.keys().stream()
-                .allMatch(incomingKey ->
-                        incomingKey.row() == null || Row.of(incomingKey.row()).intactFor(slot.number(), incomingKey.key()));
+                .allMatch(incomingKey -> incomingKey.row() == null
+                        || Row.of(incomingKey.row()).intactFor(slot.number(), incomingKey.key()));
     }
 
     /**
@@ -137,7 +137,8 @@ public final class TransferWriter {
      * They are written atomically with the new rows.
      */
     private void dropOldContent(Slot slot, TransferChunk chunk) {
-        if (chunk.incremental() && chunk.keys().size() * LOOKUP_COST_IN_ROWS < slot.counts().keys()) {
+        if (chunk.incremental()
+                && chunk.keys().size() * LOOKUP_COST_IN_ROWS < slot.counts().keys()) {
             List<byte[]> keys = chunk.keys().stream().map(StoredKey::key).toList();
             List<StoredKey> stored = StoredKeys.of(rows, slot.number(), chunk.after(), keys);
             for (int i = 0; i < stored.size(); i++) {

@@ -61,7 +61,12 @@ final class ChangeFeed {
     private long nextCursorAt;
 
     /** @param id unique among the feeds of the cluster */
-    ChangeFeed(Primaries primaries, Scope scope, String id, Positions positions, Consumer<Push> client) {
+    ChangeFeed(
+            Primaries primaries,
+            Scope scope,
+            String id,
+            Positions positions,
+            Consumer<Push> client) {
         this.primaries = primaries;
         this.scope = scope;
         this.id = id;
@@ -92,7 +97,8 @@ final class ChangeFeed {
                         share.assignment().primary(), node -> new BitSet(SlotSet.SLOTS)));
             }
         }
-        slotsByPrimary.forEach((node, slots) -> upstreams.add(new Upstream(node, SlotSet.of(slots))));
+        slotsByPrimary.forEach(
+                (node, slots) -> upstreams.add(new Upstream(node, SlotSet.of(slots))));
     }
 
     /** Polls the primaries that have no request in flight. */
@@ -105,14 +111,16 @@ final class ChangeFeed {
                 upstream.polling = true;
                 upstream.failingSince = Math.min(upstream.failingSince, now);
                 Request pollRequest = pollRequest(upstream);
-                primaries.send(now, upstream.node, pollRequest, reply -> onReply(now, upstream, reply));
+                primaries.send(
+                        now, upstream.node, pollRequest, reply -> onReply(now, upstream, reply));
             }
         }
     }
 
     /** Whether a primary has been unreachable for so long that the client should try another node. */
     boolean isCutOff(long now) {
-        return upstreams.stream().anyMatch(upstream -> upstream.failingSince < now - UNREACHABLE_NANOS_MAX);
+        return upstreams.stream()
+                .anyMatch(upstream -> upstream.failingSince < now - UNREACHABLE_NANOS_MAX);
     }
 
     private Request pollRequest(Upstream upstream) {
@@ -150,15 +158,18 @@ final class ChangeFeed {
 
     /** Pushes the cursor to the client about once a second, and when it has caught up. */
     void endTurn(long now, String cluster) {
-        long laggingSlots = upstreams.stream().mapToLong(upstream -> upstream.laggingSlots).sum();
+        long laggingSlots =
+                upstreams.stream().mapToLong(upstream -> upstream.laggingSlots).sum();
         boolean hasCaughtUp = wasLagging && laggingSlots == 0 && !upstreams.isEmpty();
         if (cursorChanged && now >= nextCursorAt || hasCaughtUp) {
             byte[] cursor = CursorText.encode(cluster, scope, positions);
             Push push = Push.of("CURSOR");
-            client.accept((laggingSlots == 0 ? push : push.with("behind", laggingSlots)).withBlock(cursor));
+            client.accept((laggingSlots == 0 ? push : push.with("behind", laggingSlots))
+                    .withBlock(cursor));
             cursorChanged = false;
             wasLagging = laggingSlots > 0;
-            nextCursorAt = now + Math.max(1, cursor.length / CURSOR_BYTES_PER_SECOND) * CURSOR_INTERVAL_NANOS;
+            nextCursorAt = now
+                    + Math.max(1, cursor.length / CURSOR_BYTES_PER_SECOND) * CURSOR_INTERVAL_NANOS;
         }
     }
 }

@@ -54,7 +54,8 @@ final class PrimaryFeed {
     private static final long NEXT_VIEW_NANOS = 30_000_000_000L;
 
     private static final Reply VIEW_CHANGED = Reply.error(
-            ErrorCode.STALE_EPOCH, "the cluster view is changing; restart the feed from its positions");
+            ErrorCode.STALE_EPOCH,
+            "the cluster view is changing; restart the feed from its positions");
 
     private final Rules rules;
     private final RoleTable roles;
@@ -83,7 +84,8 @@ final class PrimaryFeed {
     private @Nullable Consumer<Reply> pendingPoll;
     private long polledAt;
 
-    PrimaryFeed(Rules rules, RoleTable roles, Rows rows, WrittenKeys written, Scope scope, long now) {
+    PrimaryFeed(
+            Rules rules, RoleTable roles, Rows rows, WrittenKeys written, Scope scope, long now) {
         this.rules = rules;
         this.roles = roles;
         this.rows = rows;
@@ -158,7 +160,8 @@ final class PrimaryFeed {
     private List<SlotChangeBatch> takeCommitted() {
         List<SlotChangeBatch> ready = new ArrayList<>();
         int bytes = 0;
-        for (Iterator<SlotChangeBatch> all = read.iterator(); bytes < BYTES_MAX && all.hasNext(); ) {
+        for (Iterator<SlotChangeBatch> all = read.iterator();
+                bytes < BYTES_MAX && all.hasNext(); ) {
             SlotChangeBatch item = all.next();
             if (item.isCommitted() || !rules.isEnabled(Rule.F1)) {
                 all.remove();
@@ -264,7 +267,9 @@ final class PrimaryFeed {
                     : written.since(role, position.sequence());
         }
         SlotReport recovered = role.recovered();
-        return recovered != null && !position.isNone() && position.equals(ChangeScan.newestVersionOf(recovered))
+        return recovered != null
+                        && !position.isNone()
+                        && position.equals(ChangeScan.newestVersionOf(recovered))
                 ? written.since(role, 0)
                 : null;
     }

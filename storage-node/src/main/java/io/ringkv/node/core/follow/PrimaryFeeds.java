@@ -1,6 +1,5 @@
 package io.ringkv.node.core.follow;
 
-
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -8,9 +7,9 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
-import io.ringkv.node.core.write.AppendListener;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.write.AppendListener;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -147,7 +146,8 @@ final class PrimaryFeeds implements AppendListener {
             written = recentKeys;
             data.writes().setAppendListener(this);
         }
-        PrimaryFeed feed = new PrimaryFeed(config.rules(), table, rows, recentKeys, scopeOf(request), now);
+        PrimaryFeed feed =
+                new PrimaryFeed(config.rules(), table, rows, recentKeys, scopeOf(request), now);
         open.put(id, feed);
         return feed;
     }

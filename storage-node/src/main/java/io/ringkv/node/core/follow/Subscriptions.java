@@ -89,7 +89,8 @@ public final class Subscriptions {
         Reply refusal = data.formatError(request);
         try {
             if (refusal == null && request.has(Option.FORWARDED)) {
-                primaryFeeds.request(now, request, reply -> network.sendReply(connection, sequence, reply));
+                primaryFeeds.request(
+                        now, request, reply -> network.sendReply(connection, sequence, reply));
                 return;
             }
             refusal = refusal == null ? refusal(connection, request) : refusal;
@@ -110,7 +111,8 @@ public final class Subscriptions {
         }
         if (byConnection.containsKey(connection)) {
             return Reply.error(
-                    ErrorCode.BAD_ARGUMENT, "this connection is already subscribed; open another one");
+                    ErrorCode.BAD_ARGUMENT,
+                    "this connection is already subscribed; open another one");
         }
         return byConnection.size() < SUBSCRIBERS_MAX
                 ? null
@@ -205,7 +207,8 @@ public final class Subscriptions {
         for (Subscription subscriber : List.copyOf(byConnection.values())) {
             if (subscriber.feed != null) {
                 subscriber.feed.endTurn(now, views.view().clusterId());
-            } else if (subscriber.starter != null && subscriber.starter.hasStartedIn(views.epoch())) {
+            } else if (subscriber.starter != null
+                    && subscriber.starter.hasStartedIn(views.epoch())) {
                 ChangeFeed feed = feed(subscriber, subscriber.starter.positions());
                 feed.markStartedIn(views.view());
                 subscriber.feed = feed;

@@ -86,7 +86,8 @@ final class WrittenKeys {
         if (!isKnown) {
             return keys;
         }
-        for (Iterator<KeyWrite> writes = slotWrites.writes.descendingIterator(); writes.hasNext(); ) {
+        for (Iterator<KeyWrite> writes = slotWrites.writes.descendingIterator();
+                writes.hasNext(); ) {
             KeyWrite write = writes.next();
             if (write.sequence <= sequence) {
                 break;

@@ -1,18 +1,19 @@
 package io.ringkv.node.core.forward;
 
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import io.ringkv.protocol.actor.Network;
+import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Network;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The primary's side of forwarding: unpacks frames, and batches the replies of a turn for each connection. Requests finish
@@ -42,7 +43,8 @@ public final class FrameReceiver {
     }
 
     /** Takes a {@code FORWARD} request of a peer. Throws IllegalArgumentException or IndexOutOfBoundsException if it is malformed. */
-    public void receive(long now, long connection, long sequence, Request frame, Executor executor) {
+    public void receive(
+            long now, long connection, long sequence, Request frame, Executor executor) {
         ByteBuf in = Unpooled.wrappedBuffer(frame.requiredValue());
         if (!in.isReadable()) {
             throw new IllegalArgumentException("the frame is empty");
@@ -51,7 +53,9 @@ public final class FrameReceiver {
         // Consecutive requests mostly have the same header, and then share their options.
         long lastHeader = -1;
         Request options = frame;
-        for (long id = frame.longOption(Option.POS, 0) & Long.MAX_VALUE >> 1; in.isReadable(); id++) {
+        for (long id = frame.longOption(Option.POS, 0) & Long.MAX_VALUE >> 1;
+                in.isReadable();
+                id++) {
             byte kind = in.readByte();
             int database = in.readUnsignedByte();
             long timeoutMs = in.readUnsignedInt();
@@ -60,7 +64,8 @@ public final class FrameReceiver {
                 lastHeader = header;
                 options = options(frame, kind, database, timeoutMs);
             }
-            executor.admit(now, connection, ~id, Frames.readRequest(kind, in).withOptionsOf(options));
+            executor.admit(
+                    now, connection, ~id, Frames.readRequest(kind, in).withOptionsOf(options));
         }
     }
 
@@ -69,7 +74,9 @@ public final class FrameReceiver {
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, frame.longOption(Option.EPOCH, 0))
                 .option(Option.TIMEOUT, timeoutMs + "ms");
-        return (kind == Frames.CALL_RESP3 ? options.option(Option.RESP, 3) : options).build().in(database);
+        return (kind == Frames.CALL_RESP3 ? options.option(Option.RESP, 3) : options)
+                .build()
+                .in(database);
     }
 
     /** Whether a request with this sequence came in a frame. */
@@ -99,7 +106,10 @@ public final class FrameReceiver {
 
     private void flush(long connection, Outbox outbox) {
         if (outbox.replies.isReadable()) {
-            network.push(connection, Push.of(Push.FORWARDED_REPLIES).withBlock(ByteBufUtil.getBytes(outbox.replies)));
+            network.push(
+                    connection,
+                    Push.of(Push.FORWARDED_REPLIES)
+                            .withBlock(ByteBufUtil.getBytes(outbox.replies)));
             outbox.replies.clear();
             outbox.frames.forEach(frame -> network.sendReply(connection, frame, Reply.ok()));
             outbox.frames.clear();

@@ -2,20 +2,21 @@ package io.ringkv.node.core.forward;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.codec.ReplyDecoder;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.ringkv.protocol.Option;
-import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.protocol.codec.ProtocolException;
-import io.ringkv.protocol.Push;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.codec.ReplyDecoder;
-import io.ringkv.protocol.Request;
 import java.util.TreeMap;
-import io.netty.buffer.Unpooled;
-import io.ringkv.protocol.Verb;
 
 /** The side of the node that forwards: batches the requests of a turn for each primary, and dispatches the replies. */
 public final class FrameSender implements Peers.Listener {
@@ -71,7 +72,9 @@ public final class FrameSender implements Peers.Listener {
             try {
                 id = in.readLong();
                 reply = Frames.readReply(in, channel.textDecoder);
-            } catch (ProtocolException | IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            } catch (ProtocolException
+                    | IllegalArgumentException
+                    | IndexOutOfBoundsException malformed) {
                 peers.drop(now, primary);
                 return;
             }
@@ -120,7 +123,11 @@ public final class FrameSender implements Peers.Listener {
                 return;
             }
             peer.sendRequest(
-                    Request.builder(Verb.FORWARD).option(Option.EPOCH, peers.epoch()).option(Option.POS, firstId).value(ByteBufUtil.getBytes(frame)).build(),
+                    Request.builder(Verb.FORWARD)
+                            .option(Option.EPOCH, peers.epoch())
+                            .option(Option.POS, firstId)
+                            .value(ByteBufUtil.getBytes(frame))
+                            .build(),
                     new FrameReply(this, firstId, nextId));
             frame.clear();
             firstId = nextId;
@@ -135,7 +142,8 @@ public final class FrameSender implements Peers.Listener {
     }
 
     /** Handles the reply to a frame itself. An error means that none of its requests was executed. */
-    private record FrameReply(Channel channel, long firstId, long endId) implements Peer.ReplyHandler {
+    private record FrameReply(Channel channel, long firstId, long endId)
+            implements Peer.ReplyHandler {
         @Override
         public void reply(Reply reply) {
             for (long id = firstId; reply.isError() && id < endId; id++) {

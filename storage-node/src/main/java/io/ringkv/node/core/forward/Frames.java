@@ -6,16 +6,17 @@ import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.codec.ReplyDecoder;
-import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.codec.RespArray;
-import java.nio.charset.StandardCharsets;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.codec.ReplyDecoder;
+import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.record.Version;
+
+import java.nio.charset.StandardCharsets;
 
 /**
  * The binary format of forwarded requests and their replies. A Redis command and its reply stay in RESP.
@@ -48,11 +49,17 @@ final class Frames {
 
     /** Whether the format can express the request. The sender sets the timeout, the epoch and {@code --forwarded} anyway. */
     static boolean fits(Request request) {
-        boolean fits = (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL)
+        boolean fits = (request.verb() == Verb.GET
+                        || request.verb() == Verb.PUT
+                        || request.verb() == Verb.CALL)
                 && request.valueBytes() < BYTES_MAX;
         for (int i = 0; fits && i < request.optionCount(); i++) {
             Option option = request.optionAt(i);
-            fits = option == Option.DB || option == Option.RESP || option == Option.TIMEOUT || option == Option.EPOCH || option == Option.FORWARDED;
+            fits = option == Option.DB
+                    || option == Option.RESP
+                    || option == Option.TIMEOUT
+                    || option == Option.EPOCH
+                    || option == Option.FORWARDED;
         }
         return fits;
     }
@@ -78,25 +85,34 @@ final class Frames {
         return switch (kind) {
             case GET -> Request.of(Verb.GET, readField(in), null);
             case PUT -> Request.of(Verb.PUT, readField(in), readField(in));
-            case CALL_RESP2, CALL_RESP3 -> Request.builder(Verb.CALL).value(readField(in)).build();
-            default -> throw new IllegalArgumentException("a forwarded request has the unknown kind " + kind);
+            case CALL_RESP2, CALL_RESP3 ->
+                Request.builder(Verb.CALL).value(readField(in)).build();
+            default ->
+                throw new IllegalArgumentException(
+                        "a forwarded request has the unknown kind " + kind);
         };
     }
 
     static void writeReply(long id, Reply reply, ByteBuf out) {
         out.writeLong(id);
         Fields fields = reply.fields();
-        Version version = fields.size() > 0 && fields.name(0).equals("v") ? fields.version(0) : null;
+        Version version =
+                fields.size() > 0 && fields.name(0).equals("v") ? fields.version(0) : null;
         String acks = reply.field("acks");
         byte[] block = reply.block();
         boolean isValue = reply.status() == Status.VALUE;
-        boolean isCommon = (isValue || reply.isOk()) && reply.items().isEmpty() && reply.text().isEmpty()
+        boolean isCommon = (isValue || reply.isOk())
+                && reply.items().isEmpty()
+                && reply.text().isEmpty()
                 && fields.size() == (version == null ? 0 : 1) + (acks == null ? 0 : 1);
         if (!isCommon) {
             ReplyEncoder.encode(reply, out.writeByte(TEXT));
             return;
         }
-        out.writeByte((isValue ? VALUE : 0) | (version == null ? 0 : HAS_VERSION) | (acks == null ? 0 : HAS_ACKS) | (block == null ? 0 : HAS_BLOCK));
+        out.writeByte((isValue ? VALUE : 0)
+                | (version == null ? 0 : HAS_VERSION)
+                | (acks == null ? 0 : HAS_ACKS)
+                | (block == null ? 0 : HAS_BLOCK));
         if (version != null) {
             out.writeLong(version.term()).writeLong(version.sequence());
         }
@@ -122,8 +138,11 @@ final class Frames {
             }
             throw new IllegalArgumentException("a forwarded reply is truncated");
         }
-        Version version = (flags & HAS_VERSION) == 0 ? null : new Version(in.readLong(), in.readLong());
-        String acks = (flags & HAS_ACKS) == 0 ? null : new String(readField(in), StandardCharsets.US_ASCII);
+        Version version =
+                (flags & HAS_VERSION) == 0 ? null : new Version(in.readLong(), in.readLong());
+        String acks = (flags & HAS_ACKS) == 0
+                ? null
+                : new String(readField(in), StandardCharsets.US_ASCII);
         Reply reply = (flags & VALUE) != 0
                 ? Reply.value(readField(in))
                 : (flags & HAS_BLOCK) != 0 ? Reply.ok().withBlock(readField(in)) : Reply.ok();

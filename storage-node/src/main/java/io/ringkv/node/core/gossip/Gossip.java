@@ -59,7 +59,8 @@ public final class Gossip {
     private long suspicions;
 
     /** @param own this node's own entry */
-    public Gossip(GossipEntry own, GossipSettings settings, RandomGenerator random, Transport transport) {
+    public Gossip(
+            GossipEntry own, GossipSettings settings, RandomGenerator random, Transport transport) {
         this.self = own.id();
         this.settings = settings;
         this.random = random;

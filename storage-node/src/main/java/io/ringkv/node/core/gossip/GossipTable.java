@@ -149,7 +149,8 @@ final class GossipTable {
         if (receiver != null && receiver.isSuspect()) {
             chosen.add(receiver);
         }
-        updates.sort(Comparator.comparingInt((GossipRow row) -> row.retransmitsLeft).reversed());
+        updates.sort(
+                Comparator.comparingInt((GossipRow row) -> row.retransmitsLeft).reversed());
         for (GossipRow row : updates.subList(0, Math.min(updates.size(), UPDATES_MAX))) {
             row.retransmitsLeft--;
             add(chosen, row);

@@ -1,8 +1,5 @@
 package io.ringkv.node.core.group;
 
-import io.ringkv.protocol.value.ExpiryCondition;
-import io.ringkv.protocol.value.ValueRange;
-
 import io.ringkv.node.core.request.Condition;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -11,6 +8,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.value.DecimalNumber;
+import io.ringkv.protocol.value.ExpiryCondition;
+import io.ringkv.protocol.value.ValueRange;
 import io.ringkv.protocol.value.WholeNumber;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,6 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
 
     private static final Reply DELETED = WRITTEN.with("existed", "1");
     private static final Reply NOTHING_TO_DELETE = Reply.ok().with("existed", "0");
-
 
     private static final byte[] NO_VALUE = {};
     private static final byte[] ZERO = {'0'};
@@ -77,7 +75,9 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
                                 : writes(live.value(), Row.NEVER, WRITTEN);
             default -> throw new IllegalArgumentException(request.verb() + " writes no key");
         };
-        return live == null || !request.has(Option.GET) ? change : change.withOldValue(live.value());
+        return live == null || !request.has(Option.GET)
+                ? change
+                : change.withOldValue(live.value());
     }
 
     /** Returns the reply once the write has its version. */
@@ -136,11 +136,15 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         for (String name : has == null ? new String[0] : has.split(",", -1)) {
             ExpiryCondition condition = ExpiryCondition.named(name);
             if (condition == null) {
-                return rejected(ErrorCode.BAD_ARGUMENT, "--has names one or several of none, some, sooner and later, with commas");
+                return rejected(
+                        ErrorCode.BAD_ARGUMENT,
+                        "--has names one or several of none, some, sooner and later, with commas");
             }
             holds &= condition.holds(live.expiryMs(), newExpiryMs);
         }
-        return holds ? writes(live.value(), newExpiryMs, WRITTEN) : noChange(Condition.conflict(live.version()));
+        return holds
+                ? writes(live.value(), newExpiryMs, WRITTEN)
+                : noChange(Condition.conflict(live.version()));
     }
 
     private static Change sum(@Nullable String by, @Nullable Row live) {
@@ -179,7 +183,8 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         if (request.has(Option.AT) && text.length == 0) {
             return noChange(Reply.ok().with("bytes", old.length));
         }
-        byte[] value = ValueRange.overwrite(old, request.longOption(Option.AT, old.length), text, valueBytesMax);
+        byte[] value = ValueRange.overwrite(
+                old, request.longOption(Option.AT, old.length), text, valueBytesMax);
         if (value == null) {
             return rejected(
                     ErrorCode.OUT_OF_RANGE,

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.group;
 
-import java.util.Arrays;
-
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.Row;
@@ -10,6 +8,7 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -197,8 +196,8 @@ public final class OperationRows {
         if (blindWrite.isEmpty()) {
             return;
         }
-        List<@Nullable Row> found =
-                rows.findWithoutValues(blindWrite.stream().map(entry -> entry.key).toList());
+        List<@Nullable Row> found = rows.findWithoutValues(
+                blindWrite.stream().map(entry -> entry.key).toList());
         for (int i = 0; i < blindWrite.size(); i++) {
             blindWrite.get(i).before = found.get(i);
         }
@@ -220,7 +219,8 @@ public final class OperationRows {
     }
 
     private void write(Entry entry, byte[] value, long expiryMs) {
-        Row row = Row.put(position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
+        Row row =
+                Row.put(position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
         replace(entry, row);
         if (row.hasExpiredAt(nowMs)) {
             // The expiry is already in the past, so the rest of the operation must not see the

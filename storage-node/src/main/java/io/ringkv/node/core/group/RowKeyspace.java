@@ -1,10 +1,12 @@
 package io.ringkv.node.core.group;
 
-import io.ringkv.redis.command.Keyspace;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.command.Keyspace;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /** Shows the rows of one operation to Redis commands as the keys of a database. */
 public record RowKeyspace(OperationRows rows) implements Keyspace {

@@ -4,9 +4,9 @@ import io.ringkv.node.core.request.Condition;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Row;
 
 /** Executes a verb of the text protocol as a part of a multi-key operation. */
 public final class VerbExecutor {
@@ -29,11 +29,13 @@ public final class VerbExecutor {
             return Condition.conflict(request, current);
         }
         if (copies) {
-            return Reply.ok().with("v", rows.copy(request.key(), key, request.verb() == Verb.RENAME));
+            return Reply.ok()
+                    .with("v", rows.copy(request.key(), key, request.verb() == Verb.RENAME));
         }
         Change change = Change.of(request, current, rows.nowMs(), rows.valueBytesMax());
         return switch (change.effect()) {
-            case WRITES -> change.replyWithVersion(rows.put(key, change.value(), change.expiryMs()));
+            case WRITES ->
+                change.replyWithVersion(rows.put(key, change.value(), change.expiryMs()));
             case DELETES -> change.replyWithVersion(rows.delete(key));
             case NOTHING -> change.reply();
         };
@@ -45,11 +47,16 @@ public final class VerbExecutor {
     }
 
     private static boolean isBlindWrite(Request request) {
-        return request.verb() == Verb.PUT && !request.has(Option.IF) && !request.has(Option.GET) && !request.has(Option.KEEP_TTL);
+        return request.verb() == Verb.PUT
+                && !request.has(Option.IF)
+                && !request.has(Option.GET)
+                && !request.has(Option.KEEP_TTL);
     }
 
     /** Whether the request has failed, so that a batch without {@code --each} fails too. */
     public static boolean hasFailed(Request request, Reply reply) {
-        return reply.isError() || reply.status() == Status.CONFLICT || hasDestination(request) && reply.status() == Status.NOT_FOUND;
+        return reply.isError()
+                || reply.status() == Status.CONFLICT
+                || hasDestination(request) && reply.status() == Status.NOT_FOUND;
     }
 }

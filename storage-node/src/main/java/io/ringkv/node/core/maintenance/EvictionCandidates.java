@@ -1,14 +1,12 @@
 package io.ringkv.node.core.maintenance;
 
-
-import io.ringkv.node.core.write.Writes;
-
 import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.Row;
@@ -105,7 +103,8 @@ final class EvictionCandidates {
                 lastSampledKey[slot] = key.bytes();
                 if (row.isPut()
                         && (policy == Eviction.ALLKEYS_LRU || row.expiryMs() != Row.NEVER)) {
-                    addToPool(new Candidate(role, key, row.version(), rank(now, nowMs, slot, key, row)));
+                    addToPool(new Candidate(
+                            role, key, row.version(), rank(now, nowMs, slot, key, row)));
                 }
             }
         }

@@ -1,14 +1,11 @@
 package io.ringkv.node.core.maintenance;
 
-
-import io.ringkv.node.core.write.Writes;
-
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.AccessTimes;
@@ -16,6 +13,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Row;
@@ -130,7 +128,9 @@ public final class Evictions implements StatsSource {
             }
             rowsLeft -= read;
             int evictionsLeft = 1 + read / SAMPLED_PER_EVICTION;
-            while (evictionsLeft > 0 && slots.bytes().sum() > targetBytes && evictNext(now, nowMs)) {
+            while (evictionsLeft > 0
+                    && slots.bytes().sum() > targetBytes
+                    && evictNext(now, nowMs)) {
                 evictionsLeft--;
             }
         }

@@ -1,16 +1,14 @@
 package io.ringkv.node.core.maintenance;
 
-
-import io.ringkv.node.core.write.Writes;
-
 import io.ringkv.node.core.cluster.AgreedClock;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.Reply;
@@ -97,8 +95,10 @@ public final class Expiries implements StatsSource {
         while (rowsLeft > 0 && hasPendingWork()) {
             PrimaryRole role = due.iterator().next();
             paused = !role.followersKeepUp(backlogBytesMax);
-            boolean serves =
-                    role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isLocked(role);
+            boolean serves = role.active()
+                    && !role.switchingTerm()
+                    && !role.hasEnded()
+                    && !writes.isLocked(role);
             rowsLeft -= serves ? read(clock.millis(now), role, rowsLeft) : 0;
             if (!serves && lastScannedKey != null) {
                 // The scan is incomplete, so make the slot's next primary role scan it from the

@@ -1,18 +1,16 @@
 package io.ringkv.node.core.maintenance;
 
-
-import io.ringkv.node.core.write.Writes;
-
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
@@ -81,23 +79,27 @@ public final class Purges implements StatsSource {
     public void tick(long now) {
         for (PrimaryRole role : (writes.admission().full() ? quickPasses : passes).due(now)) {
             SlotCounts counts = role.slot().counts();
-            if (hasManyTombstones(counts) || counts.unpurged() > 0 && counts.keys() < SMALL_SLOT_KEYS) {
+            if (hasManyTombstones(counts)
+                    || counts.unpurged() > 0 && counts.keys() < SMALL_SLOT_KEYS) {
                 inProgress.add(role);
             }
         }
         int budget = TOMBSTONES_PER_TICK;
         for (Iterator<PrimaryRole> all = inProgress.iterator(); budget > 0 && all.hasNext(); ) {
             PrimaryRole role = all.next();
-            long replicatedSequence = rules.isEnabled(Rule.D1) ? role.replicatedToAll() : role.committed();
+            long replicatedSequence =
+                    rules.isEnabled(Rule.D1) ? role.replicatedToAll() : role.committed();
             int purged = purge(role, replicatedSequence);
             budget -= Math.max(1, purged);
             if (purged < TOMBSTONES_PER_PURGE) {
                 all.remove();
             }
         }
-        for (Iterator<PrimaryRole> urgent = purgeSoon.iterator(); budget > 0 && urgent.hasNext(); ) {
+        for (Iterator<PrimaryRole> urgent = purgeSoon.iterator();
+                budget > 0 && urgent.hasNext(); ) {
             PrimaryRole role = urgent.next();
-            int purged = purge(role, Math.max(role.replicatedToAll(), role.replicatedToAllReachable()));
+            int purged =
+                    purge(role, Math.max(role.replicatedToAll(), role.replicatedToAllReachable()));
             budget -= Math.max(1, purged);
             if (purged > 0 && purged < TOMBSTONES_PER_PURGE
                     || role.hasEnded()
@@ -113,7 +115,11 @@ public final class Purges implements StatsSource {
      */
     private int purge(PrimaryRole role, long replicatedSequence) {
         Version mark = new Version(role.term(), Math.max(0, replicatedSequence));
-        if (replicatedSequence < 0 || !role.active() || role.switchingTerm() || role.hasEnded() || writes.isLocked(role)) {
+        if (replicatedSequence < 0
+                || !role.active()
+                || role.switchingTerm()
+                || role.hasEnded()
+                || writes.isLocked(role)) {
             return 0;
         }
         SlotWatermarks marks = role.slot().marks();
@@ -124,8 +130,8 @@ public final class Purges implements StatsSource {
         long before = role.slot().counts().unpurged();
         writes.raiseWatermark(
                 role,
-                marks.withPurged(
-                        TombstoneIndex.mark(rows, slot, marks.purged(), mark, TOMBSTONES_PER_PURGE)));
+                marks.withPurged(TombstoneIndex.mark(
+                        rows, slot, marks.purged(), mark, TOMBSTONES_PER_PURGE)));
         purges++;
         return (int) (before - role.slot().counts().unpurged());
     }

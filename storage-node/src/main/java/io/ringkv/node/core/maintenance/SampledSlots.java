@@ -1,6 +1,5 @@
 package io.ringkv.node.core.maintenance;
 
-
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.primary.PrimaryRole;
 

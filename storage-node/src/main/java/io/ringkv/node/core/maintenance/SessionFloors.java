@@ -1,12 +1,10 @@
 package io.ringkv.node.core.maintenance;
 
-
-import io.ringkv.node.core.write.Writes;
-
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.write.Writes;
 
 /**
  * Raises the session floors of the slots that this node leads (rule I2). Request ids of sessions created before the

@@ -117,7 +117,9 @@ public final class MovedSlotCleanup {
         byte[] block = reply.block();
         if (reply.isOk() && block != null) {
             for (SlotTerms.Entry entry : SlotTerms.decode(block)) {
-                entry.slots().forEach(slot -> released.add(new ReleasedSlot(slots.get(slot), entry.term())));
+                entry.slots()
+                        .forEach(slot ->
+                                released.add(new ReleasedSlot(slots.get(slot), entry.term())));
             }
         }
     }

@@ -177,7 +177,9 @@ public final class PlannedTermSwitch {
         }
         boolean all = drainedCount == batch.size();
         if (all || now - stepStartedAt > drainTimeoutNanos) {
-            drainTimeoutNanos = all ? DRAIN_TIMEOUT_MIN_NANOS : Math.min(2 * drainTimeoutNanos, DRAIN_TIMEOUT_MAX_NANOS);
+            drainTimeoutNanos = all
+                    ? DRAIN_TIMEOUT_MIN_NANOS
+                    : Math.min(2 * drainTimeoutNanos, DRAIN_TIMEOUT_MAX_NANOS);
             someNotSwitched = batch.removeIf(role -> {
                 boolean ready = isDrained(role) && policy.isStillEligible(role);
                 if (!ready) {
@@ -198,7 +200,8 @@ public final class PlannedTermSwitch {
     /** Whether the role need not wait longer. That includes a role that no other node can take any more. */
     private boolean isDrained(PrimaryRole role) {
         return !role.holdsRequests()
-                || role.isDrained() && (policy.successorIsCaughtUp(role) || !policy.isStillEligible(role));
+                || role.isDrained()
+                        && (policy.successorIsCaughtUp(role) || !policy.isStillEligible(role));
     }
 
     /** Handles the coordinator's reply. Granted terms arrive with a view. */
@@ -219,6 +222,9 @@ public final class PlannedTermSwitch {
         nextAt = now
                 + (policy.canWait()
                         ? backoffNanos
-                        : Math.min(backoffNanos, URGENT_RETRY_NANOS << Math.min(failedTries, BACKOFF_DOUBLINGS_MAX)));
+                        : Math.min(
+                                backoffNanos,
+                                URGENT_RETRY_NANOS
+                                        << Math.min(failedTries, BACKOFF_DOUBLINGS_MAX)));
     }
 }

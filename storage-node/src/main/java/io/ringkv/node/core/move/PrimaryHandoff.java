@@ -139,7 +139,8 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
             Follower successor = successor(role);
             if (successor != null) {
                 slotsBySuccessor
-                        .computeIfAbsent(successor.voter().node(), node -> new BitSet(SlotSet.SLOTS))
+                        .computeIfAbsent(
+                                successor.voter().node(), node -> new BitSet(SlotSet.SLOTS))
                         .set(role.slot().number());
             }
         }

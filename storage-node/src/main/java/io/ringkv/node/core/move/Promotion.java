@@ -53,7 +53,8 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
         this.roleKeeper = roleKeeper;
         this.throttle = throttle;
         this.coordinator = coordinator;
-        this.termSwitch = new PlannedTermSwitch(this, coordinator, () -> throttle.pauseNanos(PAUSE_NANOS));
+        this.termSwitch =
+                new PlannedTermSwitch(this, coordinator, () -> throttle.pauseNanos(PAUSE_NANOS));
     }
 
     public PlannedTermSwitch termSwitch() {
@@ -72,13 +73,16 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
             if (candidates.size() >= batchMax) {
                 break;
             }
-            if (!role.switchingTerm() && !role.assignment().next().isEmpty() && isStillEligible(role)) {
+            if (!role.switchingTerm()
+                    && !role.assignment().next().isEmpty()
+                    && isStillEligible(role)) {
                 candidates.add(role);
             }
         }
         // The next batch grows even if these slots turn out to be busy, so that other slots are not
         // starved.
-        batchSize = candidates.isEmpty() ? batchSize : Math.min(BATCH_GROWTH * batchSize, BATCH_SLOTS);
+        batchSize =
+                candidates.isEmpty() ? batchSize : Math.min(BATCH_GROWTH * batchSize, BATCH_SLOTS);
         return candidates;
     }
 
@@ -149,6 +153,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
         SlotTerms terms = new SlotTerms();
         ready.forEach(role -> terms.add(role.slot().number(), role.term()));
         coordinator.send(
-                coordinator.fromThisIncarnation(Verb.PROMOTE).value(terms.encode()), termSwitch::onReply);
+                coordinator.fromThisIncarnation(Verb.PROMOTE).value(terms.encode()),
+                termSwitch::onReply);
     }
 }

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.copy.SyncedRange;
 import io.ringkv.node.core.copy.TransferReader;
-import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotReport;
@@ -43,7 +43,8 @@ public final class CatchUp implements StatsSource {
 
     public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MoveThrottle throttle) {
         this.slots = slots;
-        this.reader = new TransferReader(rows, bounds.transferChunkBytes(), bounds.singleChunkBytes());
+        this.reader =
+                new TransferReader(rows, bounds.transferChunkBytes(), bounds.singleChunkBytes());
         this.transfers = new TransferQueues(bounds, throttle);
     }
 

@@ -55,7 +55,8 @@ final class PendingWrites {
     /** Adds a write of any level. A retried write may be older than others in the queue. */
     void add(PendingWrite write) {
         if (write.operation().level() != level) {
-            nextLevel = nextLevel == null ? new PendingWrites(write.operation().level()) : nextLevel;
+            nextLevel =
+                    nextLevel == null ? new PendingWrites(write.operation().level()) : nextLevel;
             nextLevel.add(write);
             return;
         }

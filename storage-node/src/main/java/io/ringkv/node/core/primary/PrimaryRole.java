@@ -3,9 +3,9 @@ package io.ringkv.node.core.primary;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.StoredRequestIds;
-import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotReport;
@@ -279,7 +279,8 @@ public final class PrimaryRole {
     public void inheritWritesFrom(PrimaryRole before) {
         inheritsWrites = true;
         for (PendingWrite write : before.pending.removeAll()) {
-            oldestInheritedWriteAt = Math.min(oldestInheritedWriteAt, write.operation().arrivedAt());
+            oldestInheritedWriteAt =
+                    Math.min(oldestInheritedWriteAt, write.operation().arrivedAt());
             answers.release(write.success());
             add(write.inNextTerm());
         }
@@ -332,7 +333,8 @@ public final class PrimaryRole {
         long replicatedThrough = tracker.matchSequence(selfIndex);
         for (Follower follower : followers) {
             boolean inSync = follower.state() == Follower.State.IN_SYNC;
-            replicatedThrough = Math.min(replicatedThrough, inSync ? follower.matchSequence() : QuorumTracker.NOTHING);
+            replicatedThrough = Math.min(
+                    replicatedThrough, inSync ? follower.matchSequence() : QuorumTracker.NOTHING);
         }
         return replicatedThrough;
     }
@@ -360,7 +362,8 @@ public final class PrimaryRole {
     }
 
     private void advanceCommit() {
-        long majority = rules.isEnabled(Rule.W2) ? tracker.majority() : tracker.matchSequence(selfIndex);
+        long majority =
+                rules.isEnabled(Rule.W2) ? tracker.majority() : tracker.matchSequence(selfIndex);
         committed = Math.max(committed, majority);
         for (PendingWrites queue = pending; queue != null; queue = queue.nextLevel()) {
             long through = replicatedThrough(queue.level());

@@ -45,7 +45,8 @@ public final class Promises {
     }
 
     public boolean hasMajorityOf(List<Disk> replicaSet) {
-        return promises.size() >= Majority.of(replicaSet.size()) && Majority.of(replicaSet, this::has);
+        return promises.size() >= Majority.of(replicaSet.size())
+                && Majority.of(replicaSet, this::has);
     }
 
     public long newestSyncedTerm() {

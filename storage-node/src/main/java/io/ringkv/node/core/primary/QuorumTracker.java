@@ -69,7 +69,9 @@ final class QuorumTracker {
 
     /** Returns the {@code acks} field of a reply for this sequence, such as {@code 2/3}. */
     String acks(long sequence) {
-        return matchSequence.length == 3 ? OF_THREE[count(sequence)] : count(sequence) + "/" + matchSequence.length;
+        return matchSequence.length == 3
+                ? OF_THREE[count(sequence)]
+                : count(sequence) + "/" + matchSequence.length;
     }
 
     int voters() {

@@ -2,11 +2,11 @@ package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.copy.ChunkReader;
+import io.ringkv.node.core.copy.StagedTransfers;
 import io.ringkv.node.core.copy.SyncedRange;
 import io.ringkv.node.core.copy.TransferChunk;
 import io.ringkv.node.core.copy.TransferReader;
-import io.ringkv.node.core.copy.StagedTransfers;
-import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -36,7 +36,11 @@ final class SlotTransfer {
      * @param syncedTerm the last term in which the follower was in sync
      * @param synced the range that the follower already has; null to send everything
      */
-    SlotTransfer(Follower follower, long syncedTerm, TransferReader reader, @Nullable SyncedRange synced) {
+    SlotTransfer(
+            Follower follower,
+            long syncedTerm,
+            TransferReader reader,
+            @Nullable SyncedRange synced) {
         this.syncedTerm = syncedTerm;
         this.follower = follower;
         this.reader = reader;
@@ -149,7 +153,8 @@ final class SlotTransfer {
      */
     private void acknowledged(byte[] through, long sequence) {
         if (!isObsolete() && (synced == null || !synced.continuesAfter(through))) {
-            follower.syncedRange(new SyncedRange(through, new Version(follower.role().term(), sequence)));
+            follower.syncedRange(
+                    new SyncedRange(through, new Version(follower.role().term(), sequence)));
         }
     }
 

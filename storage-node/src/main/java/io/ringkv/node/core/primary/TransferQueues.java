@@ -87,7 +87,9 @@ final class TransferQueues {
             if (transfer.isObsolete()) {
                 transfer.discardChunk();
                 waiting.remove();
-            } else if (isFull(peer) || throttled && !throttle.allows(now) || !readNextChunk(transfer)) {
+            } else if (isFull(peer)
+                    || throttled && !throttle.allows(now)
+                    || !readNextChunk(transfer)) {
                 return true;
             } else {
                 int sent = transfer.sendNext();

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.read;
 
-
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -79,7 +78,8 @@ final class ConfirmRounds {
         int faster = 0;
         for (int i = 0; i < followers.size(); i++) {
             long other = followers.get(i).peer().roundTrip().nanos(now);
-            faster += canConfirm(followers.get(i)) && (other < ownNanos || other == ownNanos && i < index)
+            faster += canConfirm(followers.get(i))
+                            && (other < ownNanos || other == ownNanos && i < index)
                     ? 1
                     : 0;
         }
@@ -97,7 +97,9 @@ final class ConfirmRounds {
     }
 
     void endTurn(long now) {
-        if (broadcastDue || now - lastBroadcastAt > timing.heartbeatNanos() || leases.isConfirmDue(lastBroadcastAt)) {
+        if (broadcastDue
+                || now - lastBroadcastAt > timing.heartbeatNanos()
+                || leases.isConfirmDue(lastBroadcastAt)) {
             send(now, peers.all());
             broadcastDue = false;
             lastBroadcastAt = now;

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.read;
 
-
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.read;
 
-
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeConfig;
 
@@ -38,7 +37,9 @@ public final class Leases {
 
     /** Whether a CONFIRM is due: to renew leases that are in use and half expired, or to release them at once. */
     boolean isConfirmDue(long lastRequestedAt) {
-        return requested && (isHandingOff.getAsBoolean() || used && now - lastRequestedAt > durationNanos / 2);
+        return requested
+                && (isHandingOff.getAsBoolean()
+                        || used && now - lastRequestedAt > durationNanos / 2);
     }
 
     /** Records that a CONFIRM is sent. Returns whether it requests a lease. */

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.read;
 
-
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -8,8 +7,8 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
@@ -217,7 +216,8 @@ public final class ReadConfirmation {
         confirmationCache.clear();
         for (int i = 0; i < currentReads.size(); i++) {
             PrimaryRole role = currentReads.get(i).role;
-            if (confirmationCache.of(role.assignment()) == null && !isConfirmedNow(NO_ROUND, role)) {
+            if (confirmationCache.of(role.assignment()) == null
+                    && !isConfirmedNow(NO_ROUND, role)) {
                 rounds.scheduleMajority(now, role);
             }
         }

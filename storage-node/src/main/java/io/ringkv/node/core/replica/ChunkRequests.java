@@ -1,10 +1,10 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
+import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.copy.SyncedRange;
 import io.ringkv.node.core.copy.TransferReader;
 import io.ringkv.node.core.copy.TransferWriter;
-import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.protocol.ErrorCode;
@@ -39,7 +39,11 @@ public final class ChunkRequests {
     private final Map<Integer, Long> fullFetchTerms = new LinkedHashMap<>();
 
     public ChunkRequests(
-            SlotTable slots, TransferWriter writer, TransferReader reader, Fence fence, Network network) {
+            SlotTable slots,
+            TransferWriter writer,
+            TransferReader reader,
+            Fence fence,
+            Network network) {
         this.slots = slots;
         this.writer = writer;
         this.reader = reader;
@@ -68,7 +72,9 @@ public final class ChunkRequests {
     }
 
     private boolean isValid(InboundPeer from, Slot slot, long term) {
-        return fence.isCurrent(from, slot.number(), term) && !slot.suspect() && !slot.isInstalling();
+        return fence.isCurrent(from, slot.number(), term)
+                && !slot.suspect()
+                && !slot.isInstalling();
     }
 
     /**

@@ -70,7 +70,8 @@ public final class ReplicaReports {
         if (RowDigests.MODE.equals(mode)) {
             rowDigests.handle(from, sequence, request);
         } else if (PeerSyncs.MODE.equals(mode)) {
-            durableEffects.afterSync(() -> network.sendReply(from.connection(), sequence, Reply.ok()));
+            durableEffects.afterSync(
+                    () -> network.sendReply(from.connection(), sequence, Reply.ok()));
         } else {
             report(from, sequence, SlotTerms.decode(request.requiredValue()));
         }

@@ -1,13 +1,13 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.copy.TransferChunk;
-import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.copy.StagedTransfers;
+import io.ringkv.node.core.copy.TransferChunk;
 import io.ringkv.node.core.copy.TransferInstaller;
+import io.ringkv.node.core.copy.TransferWriter;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -137,7 +137,8 @@ public final class ReplicaStream implements StatsSource {
     }
 
     /** Returns the records of the multi-key operation that starts at this index. */
-    private static List<ReplicatedRecord> operationRecords(List<ReplicatedRecord> records, int first) {
+    private static List<ReplicatedRecord> operationRecords(
+            List<ReplicatedRecord> records, int first) {
         int last = first;
         while (records.get(last).joined()) {
             last++;
@@ -150,7 +151,10 @@ public final class ReplicaStream implements StatsSource {
      * applied is decided before the first one is (rule G1).
      */
     private int applyOperation(
-            InboundPeer from, List<ReplicatedRecord> operationRecords, long position, List<Item> refusals) {
+            InboundPeer from,
+            List<ReplicatedRecord> operationRecords,
+            long position,
+            List<Item> refusals) {
         ReplicatedRecord first = operationRecords.get(0);
         long bytes = 0;
         for (int i = 0; i < operationRecords.size(); i++) {
@@ -202,7 +206,8 @@ public final class ReplicaStream implements StatsSource {
         if (slot.isInstalling()) {
             return false;
         }
-        if (!rules.isEnabled(Rule.W0) || !rules.isEnabled(Rule.E4) && record.term() < slot.syncedTerm()) {
+        if (!rules.isEnabled(Rule.W0)
+                || !rules.isEnabled(Rule.E4) && record.term() < slot.syncedTerm()) {
             return true;
         }
         if (slot.transferTerm() == record.term()) {
@@ -256,7 +261,8 @@ public final class ReplicaStream implements StatsSource {
         return true;
     }
 
-    private boolean applyChunk(InboundPeer from, Slot slot, long term, TransferChunk chunk, boolean isStaged) {
+    private boolean applyChunk(
+            InboundPeer from, Slot slot, long term, TransferChunk chunk, boolean isStaged) {
         if (!fence.isCurrent(from, slot.number(), term)
                 || slot.syncedTerm() > term
                 || slot.isInstalling()) {
@@ -265,7 +271,8 @@ public final class ReplicaStream implements StatsSource {
         if (isStaged) {
             return stage(slot, term, chunk);
         }
-        if (!chunk.first() && (slot.transferTerm() != term || !slot.isTransferredThrough(chunk.after()))) {
+        if (!chunk.first()
+                && (slot.transferTerm() != term || !slot.isTransferredThrough(chunk.after()))) {
             return false;
         }
         if (!writer.apply(slot, term, chunk)) {

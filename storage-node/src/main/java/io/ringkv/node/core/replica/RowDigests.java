@@ -86,7 +86,8 @@ public final class RowDigests {
     }
 
     private void sendDigests(PendingDigest digestRequest) {
-        List<SlotReport> reports = digestRequest.scans.stream().map(SlotScan::report).toList();
+        List<SlotReport> reports =
+                digestRequest.scans.stream().map(SlotScan::report).toList();
         network.sendReply(
                 digestRequest.from.connection(),
                 digestRequest.sequence,

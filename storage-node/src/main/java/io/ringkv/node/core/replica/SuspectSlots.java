@@ -1,9 +1,9 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.port.Journal;

@@ -1,9 +1,8 @@
 package io.ringkv.node.core.request;
 
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
-
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
@@ -34,12 +33,16 @@ public final class Condition {
 
     /** Returns the reply to a write whose condition failed. It includes the current version, if there is one. */
     public static Reply conflict(@Nullable Version currentVersion) {
-        return currentVersion == null ? Reply.conflict() : Reply.conflict().with("v", currentVersion);
+        return currentVersion == null
+                ? Reply.conflict()
+                : Reply.conflict().with("v", currentVersion);
     }
 
     /** Returns the conflict for a request, with the current value if the request has {@code --get}. */
     public static Reply conflict(Request request, @Nullable Row newest) {
         Version currentVersion = currentVersion(newest);
-        return newest != null && currentVersion != null && request.has(Option.GET) ? conflict(currentVersion).withBlock(newest.value()) : conflict(currentVersion);
+        return newest != null && currentVersion != null && request.has(Option.GET)
+                ? conflict(currentVersion).withBlock(newest.value())
+                : conflict(currentVersion);
     }
 }

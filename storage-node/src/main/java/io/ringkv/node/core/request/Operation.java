@@ -1,6 +1,5 @@
 package io.ringkv.node.core.request;
 
-
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;

@@ -1,8 +1,7 @@
 package io.ringkv.node.core.request;
 
-import io.ringkv.node.core.forward.FrameReceiver;
-
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -93,10 +92,14 @@ public final class OperationReplies {
 
     /** @param retryAfter how long the client should wait before retrying */
     public void overloaded(Operation operation, String message, String retryAfter) {
-        complete(operation, Reply.error(ErrorCode.OVERLOADED, message).with("retry-after", retryAfter));
+        complete(
+                operation,
+                Reply.error(ErrorCode.OVERLOADED, message).with("retry-after", retryAfter));
     }
 
     public void unavailable(Operation operation, String message) {
-        complete(operation, Reply.error(ErrorCode.UNAVAILABLE, message).with("slot", operation.slot()));
+        complete(
+                operation,
+                Reply.error(ErrorCode.UNAVAILABLE, message).with("slot", operation.slot()));
     }
 }

@@ -101,7 +101,9 @@ public final class RequestIds {
     /** Returns the row that preserves the id of a record about to be overwritten; null if no retry can arrive. */
     public @Nullable RememberedId rowForOverwritten(Row overwritten, long floorMs) {
         RequestId id = overwritten.requestId();
-        return id == null || settled.has(id) ? null : rowForOverwrittenOnReplica(overwritten, floorMs);
+        return id == null || settled.has(id)
+                ? null
+                : rowForOverwrittenOnReplica(overwritten, floorMs);
     }
 
     /**
@@ -150,7 +152,9 @@ public final class RequestIds {
         if (conflicting == null && unconditional && (persists || operation.verb() == Verb.EXPIRE)) {
             return Reply.notFound();
         }
-        return persists && unconditional ? Reply.ok().with("changed", "0") : Condition.conflict(conflicting);
+        return persists && unconditional
+                ? Reply.ok().with("changed", "0")
+                : Condition.conflict(conflicting);
     }
 
     /** Adds the result of INCR or APPEND, which is known only while the row that the request wrote is the newest. */

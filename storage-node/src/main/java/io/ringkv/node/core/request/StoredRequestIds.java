@@ -1,11 +1,10 @@
 package io.ringkv.node.core.request;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.RememberedId;
 import io.ringkv.protocol.record.ReplicatedRecord;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**

@@ -116,7 +116,8 @@ final class RowCache {
             remove(key);
             return;
         }
-        if (existingBucket >= 0 && overwrite(position(index[existingBucket]), keyBytes.length, rowBytes)) {
+        if (existingBucket >= 0
+                && overwrite(position(index[existingBucket]), keyBytes.length, rowBytes)) {
             return;
         }
         if (newest < 0 || filled[newest] + length > blockBytes) {

@@ -45,7 +45,8 @@ public final class TombstoneIndex {
      *
      * @param tombstonesMax the maximum number of tombstones between the last watermark and the result
      */
-    public static Version mark(Rows rows, int slot, Version last, Version wanted, int tombstonesMax) {
+    public static Version mark(
+            Rows rows, int slot, Version last, Version wanted, int tombstonesMax) {
         try (RowCursor tombstones = after(rows, slot, last)) {
             Version mark = wanted;
             for (int i = 0; i < tombstonesMax && tombstones.next(); i++) {

@@ -56,7 +56,8 @@ record KeyQuery(
             prefix = prefix.length == 0 && !isRange ? match.prefix() : prefix;
         }
         KeyRange range = isRange
-                ? new KeyRange(arguments.get(0), arguments.get(1).length == 0 ? null : arguments.get(1))
+                ? new KeyRange(
+                        arguments.get(0), arguments.get(1).length == 0 ? null : arguments.get(1))
                 : KeyRange.ofPrefix(prefix);
         KeyQuery query = new KeyQuery(
                 range,

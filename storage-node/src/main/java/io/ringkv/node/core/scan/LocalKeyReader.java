@@ -1,6 +1,5 @@
 package io.ringkv.node.core.scan;
 
-
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;

@@ -61,7 +61,8 @@ final class LocalScanHandler {
             return;
         }
         Reply refusal = request.verb() == Verb.DELETE_ALL && writesPaused.getAsBoolean()
-                ? Reply.error(ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
+                ? Reply.error(
+                        ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
                 : unconfirmed.refusal();
         if (refusal != null) {
             onReply.accept(refusal);
@@ -86,7 +87,8 @@ final class LocalScanHandler {
     private Reply count(long now, Request request) {
         int slot = KeyQuery.slotOf(request);
         PrimaryRole slotRole = slot < 0 ? null : roleTable.of(slot);
-        List<PrimaryRole> selected = slot < 0 ? roles.all() : slotRole == null ? List.of() : List.of(slotRole);
+        List<PrimaryRole> selected =
+                slot < 0 ? roles.all() : slotRole == null ? List.of() : List.of(slotRole);
         // The keys that the request selects are reported as database 0.
         ToIntFunction<PrimaryRole> database =
                 role -> slot < 0 ? Slots.databaseOf(role.slot().number()) : 0;
@@ -99,7 +101,8 @@ final class LocalScanHandler {
         Map<Integer, List<PrimaryRole>> rolesByDatabase = selected.stream()
                 .collect(Collectors.groupingBy(
                         database::applyAsInt, TreeMap::new, Collectors.toList()));
-        rolesByDatabase.forEach((number, databaseRoles) -> samples.expiries(now, databaseRoles).addTo(counts, number));
+        rolesByDatabase.forEach((number, databaseRoles) ->
+                samples.expiries(now, databaseRoles).addTo(counts, number));
         byte[] key = samples.key(now, rolesByDatabase.getOrDefault(0, List.of()));
         return key == null ? counts.toReply() : counts.toReply().withBlock(key);
     }

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.scan;
 
-
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
@@ -79,7 +78,9 @@ public final class MultiSlotReadBarrier {
     public @Nullable Reply refusal() {
         if (servedEpoch != views.epoch() && servesAll()) {
             rolePerReplicaSet.clear();
-            roles.all().forEach(role -> rolePerReplicaSet.putIfAbsent(role.assignment().voters(), role));
+            roles.all()
+                    .forEach(role ->
+                            rolePerReplicaSet.putIfAbsent(role.assignment().voters(), role));
             servedEpoch = views.epoch();
         }
         return servedEpoch == views.epoch()
@@ -96,14 +97,16 @@ public final class MultiSlotReadBarrier {
     private boolean servesAll() {
         int assigned = 0;
         for (View.Share share : views.view().shares()) {
-            assigned += share.assignment().primary().equals(self) ? share.slots().size() : 0;
+            assigned +=
+                    share.assignment().primary().equals(self) ? share.slots().size() : 0;
         }
         return assigned == roles.all().size() && roles.all().stream().allMatch(PrimaryRole::serves);
     }
 
     /** Passes the reply to the callback once it is confirmed. */
     public void add(long now, long deadline, Reply reply, Consumer<Reply> onReply) {
-        HeldReply held = new HeldReply(reply, onReply, views.epoch(), reads.requestRound(now), deadline);
+        HeldReply held =
+                new HeldReply(reply, onReply, views.epoch(), reads.requestRound(now), deadline);
         for (PrimaryRole role : table.uncommitted()) {
             held.writes.add(new UncommittedWrite(role, role.lastSequence()));
         }
@@ -132,7 +135,8 @@ public final class MultiSlotReadBarrier {
         }
         held.writes.removeIf(write -> write.role.committed() >= write.sequence);
         if (held.writes.isEmpty()
-                && rolePerReplicaSet.values().stream().allMatch(role -> reads.isConfirmed(held.round, role))) {
+                && rolePerReplicaSet.values().stream()
+                        .allMatch(role -> reads.isConfirmed(held.round, role))) {
             return held.reply;
         }
         return now < held.deadline

@@ -58,7 +58,8 @@ public final class Scans {
         unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
         LocalKeyReader keys = new LocalKeyReader(roleTable, rows, data.writes(), clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
-        local = new LocalScanHandler(views, roles, roleTable, keys, samples, unconfirmed, data::writesHeld);
+        local = new LocalScanHandler(
+                views, roles, roleTable, keys, samples, unconfirmed, data::writesHeld);
         primaries = new Primaries(config, views, peers, local::request);
     }
 
@@ -148,7 +149,8 @@ public final class Scans {
     /** Whether a round can start immediately. */
     public boolean hasPendingWork() {
         long held = heldBytes();
-        return !pending.isEmpty() && IntStream.range(0, pending.size()).anyMatch(i -> mayStartRound(i, held));
+        return !pending.isEmpty()
+                && IntStream.range(0, pending.size()).anyMatch(i -> mayStartRound(i, held));
     }
 
     /** Cancels the scans and counts of a closed connection. Deletes continue. */

@@ -14,7 +14,8 @@ final class ScatterGatherCount extends ScatterGatherRequest {
     private final RandomGenerator random;
     private final int slot;
 
-    ScatterGatherCount(Primaries primaries, RandomGenerator random, Request request, long deadline) {
+    ScatterGatherCount(
+            Primaries primaries, RandomGenerator random, Request request, long deadline) {
         super(primaries, request, deadline);
         this.random = random;
         this.slot = KeyQuery.slotOf(request);

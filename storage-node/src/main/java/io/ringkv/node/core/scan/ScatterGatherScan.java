@@ -89,7 +89,8 @@ final class ScatterGatherScan extends ScatterGatherRequest {
             byte[] lastScannedKey = resumeKey;
             return lastScannedKey == null
                     ? part
-                    : part.option(Option.CURSOR, CursorNumbers.after(unresolvedCursor, lastScannedKey));
+                    : part.option(
+                            Option.CURSOR, CursorNumbers.after(unresolvedCursor, lastScannedKey));
         }
         part.option(Option.CURSOR, resumeKey == null ? "" : KeyText.of(resumeKey));
         if (query.deletes()) {

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.redis.command.ScriptCall;
-
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
@@ -11,6 +9,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptException;
 import io.ringkv.script.StoppedException;
@@ -162,7 +161,10 @@ public final class ScriptTable implements Peers.Listener {
     }
 
     private static Request peerRequest(byte[] source) {
-        return Request.builder(Verb.SCRIPT).argument(PEER_SUBCOMMAND).value(source).build();
+        return Request.builder(Verb.SCRIPT)
+                .argument(PEER_SUBCOMMAND)
+                .value(source)
+                .build();
     }
 
     private void broadcast(Request request) {

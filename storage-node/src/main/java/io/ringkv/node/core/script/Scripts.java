@@ -1,20 +1,19 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.CommandExecutor;
-import io.ringkv.redis.RedisCommands;
-import io.ringkv.node.core.group.RowKeyspace;
-import io.ringkv.redis.command.ScriptCall;
-import io.ringkv.redis.command.ScriptExecutor;
-
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.group.OperationRows;
+import io.ringkv.node.core.group.RowKeyspace;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.User;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptExecutor;
 import io.ringkv.script.Commands;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptEngine;
@@ -88,7 +87,8 @@ public final class Scripts {
     /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
     public Reply call(Request request, OperationRows rows) {
         boolean resp3 = request.longOption(Option.RESP, 2) == 3;
-        return Reply.ok().withBlock(executor.execute(Args.of(request), new RowKeyspace(rows), resp3));
+        return Reply.ok()
+                .withBlock(executor.execute(Args.of(request), new RowKeyspace(rows), resp3));
     }
 
     private ScriptEngine engine() {
@@ -114,7 +114,15 @@ public final class Scripts {
             Script script = compile(call.script(), budget);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
-            CommandBridge bridge = new CommandBridge(new ScriptExecutor(RedisCommands.TABLE, executor, new RowKeyspace(rows), rows.position().slot(), readOnly, user), budget);
+            CommandBridge bridge = new CommandBridge(
+                    new ScriptExecutor(
+                            RedisCommands.TABLE,
+                            executor,
+                            new RowKeyspace(rows),
+                            rows.position().slot(),
+                            readOnly,
+                            user),
+                    budget);
             byte[] reply = engine().run(
                             script,
                             call.keys(),
@@ -146,8 +154,7 @@ public final class Scripts {
     private record CommandBridge(ScriptExecutor commands, ScriptBudget budget) implements Commands {
         @Override
         public byte[] call(List<byte[]> command, boolean resp3) {
-            byte[] reply =
-                    commands.call(command, resp3);
+            byte[] reply = commands.call(command, resp3);
             long bytes = reply.length;
             for (byte[] argument : command) {
                 bytes += argument.length;

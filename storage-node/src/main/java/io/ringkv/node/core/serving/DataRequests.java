@@ -1,34 +1,21 @@
 package io.ringkv.node.core.serving;
 
-
-import io.ringkv.node.core.write.ScriptKill;
-
-import io.ringkv.node.core.write.Writes;
-
-import io.ringkv.node.core.write.LongOperations;
-
-import io.ringkv.node.core.read.ReadConfirmation;
-
-import io.ringkv.node.core.write.MultiKeyEvaluator;
-
-import io.ringkv.redis.CallRequests;
-import io.ringkv.node.core.forward.FrameSender;
-import io.ringkv.redis.wire.RespException;
-
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.group.ReadReply;
 import io.ringkv.node.core.group.WatchPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
-import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.ScriptTable;
 import io.ringkv.node.core.script.Scripts;
@@ -36,6 +23,10 @@ import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.sweep.ReadRepairQueue;
+import io.ringkv.node.core.write.LongOperations;
+import io.ringkv.node.core.write.MultiKeyEvaluator;
+import io.ringkv.node.core.write.ScriptKill;
+import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -47,6 +38,8 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -134,12 +127,22 @@ public final class DataRequests implements StatsSource {
         this.held = new HeldSlots();
         Scripts scripts = new Scripts(config.bounds());
         this.scriptTable = new ScriptTable(peers, scripts, background, config.bounds());
-        this.forwarding = new Forwarding(replies, frames, refused -> held.addFirst(lastRetryAt, refused));
+        this.forwarding =
+                new Forwarding(replies, frames, refused -> held.addFirst(lastRetryAt, refused));
         this.reads = new ReadConfirmation(peers, replies, config, views::epoch, again::add);
         this.longOperations = new LongOperations(
                 background, config.bounds(), rows, views, replies, new LongOperationListener());
         this.writes = new Writes(
-                rows, reads, replies, views, clock, capacity, config.bounds(), scripts, longOperations, accessTimes);
+                rows,
+                reads,
+                replies,
+                views,
+                clock,
+                capacity,
+                config.bounds(),
+                scripts,
+                longOperations,
+                accessTimes);
         this.redirects = new Redirects(config, views, replies);
         this.waitTimeouts = new WaitTimeouts(views, roles, longOperations, replies);
     }
@@ -147,7 +150,10 @@ public final class DataRequests implements StatsSource {
     private final class LongOperationListener implements LongOperations.Listener {
         @Override
         public void decided(
-                long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+                long now,
+                Operation operation,
+                PrimaryRole role,
+                MultiKeyEvaluator.Decision decision) {
             writes.multiKey().writeIfPossible(now, operation, role, decision);
         }
 
@@ -194,9 +200,15 @@ public final class DataRequests implements StatsSource {
     public void admit(long now, long connection, long sequence, Request received) {
         Request request;
         try {
-            request = MultiKeyEvaluator.isMultiKey(received) ? scriptTable.withSources(CallRequests.resolve(received, config.bounds().limits())) : received;
+            request = MultiKeyEvaluator.isMultiKey(received)
+                    ? scriptTable.withSources(
+                            CallRequests.resolve(received, config.bounds().limits()))
+                    : received;
         } catch (IllegalArgumentException e) {
-            replies.reject(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
+            replies.reject(
+                    connection,
+                    sequence,
+                    Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
             return;
         } catch (RespException e) {
             replies.reject(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
@@ -237,14 +249,18 @@ public final class DataRequests implements StatsSource {
             overloaded(operation, "too many requests are in flight on this node");
             return;
         }
-        if (request.writes() && request.valueBytes() > 0 && replies.inFlightBytes() > config.bounds().openValuesBytes()) {
+        if (request.writes()
+                && request.valueBytes() > 0
+                && replies.inFlightBytes() > config.bounds().openValuesBytes()) {
             overloaded(operation, "too many values are waiting to be written on this node");
             return;
         }
         // Only simple requests are batched. Others may take long or get an immediate reply, which
         // their connection must know before it reads more requests.
-        boolean canBatch =
-                level == null && (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL && request.keys().size() == 1);
+        boolean canBatch = level == null
+                && (request.verb() == Verb.GET
+                        || request.verb() == Verb.PUT
+                        || request.verb() == Verb.CALL && request.keys().size() == 1);
         if (!arrivals.add(operation) || !canBatch) {
             routeArrivals(now);
         }
@@ -318,7 +334,11 @@ public final class DataRequests implements StatsSource {
                 && !operation.isWrite()
                 && hasLiveReplica(slots.get(operation.slot()), assignment)) {
             replies.complete(
-                    operation, operation.verb() == Verb.CALL ? writes.multiKey().readReplica(now, operation, config.rules()) : readReply(now, operation, rows.find(operation.slot(), operation.key())));
+                    operation,
+                    operation.verb() == Verb.CALL
+                            ? writes.multiKey().readReplica(now, operation, config.rules())
+                            : readReply(
+                                    now, operation, rows.find(operation.slot(), operation.key())));
             return;
         }
         boolean isPrimaryHere = assignment.primary().equals(config.id());
@@ -389,7 +409,11 @@ public final class DataRequests implements StatsSource {
         } else if (operation.verb() == Verb.CALL) {
             writes.multiKey().read(now, operation, role);
         } else {
-            reads.add(operation, role, Writes.sequenceToAwait(role, row), readReply(now, operation, row));
+            reads.add(
+                    operation,
+                    role,
+                    Writes.sequenceToAwait(role, row),
+                    readReply(now, operation, row));
         }
     }
 

@@ -1,17 +1,16 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.redis.upgrade.Format2Bridge;
-import io.ringkv.node.core.forward.FrameSender;
-import io.ringkv.protocol.view.View;
-
 import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.protocol.view.View;
+import io.ringkv.redis.upgrade.Format2Bridge;
 
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +77,8 @@ final class Forwarding {
      */
     boolean mustWait(int slot, String primary) {
         SlotForwards forwards = slotsInFlight == 0 ? null : forwardsBySlot[slot];
-        return forwards != null && (!forwards.refused.isEmpty() || !forwards.to.id().equals(primary));
+        return forwards != null
+                && (!forwards.refused.isEmpty() || !forwards.to.id().equals(primary));
     }
 
     void forward(long now, Operation operation, Peer primary, View view) {
@@ -103,11 +103,12 @@ final class Forwarding {
         }
         frames.flush(primary);
         primary.sendRequest(
-                (upgrading ? Format2Bridge.wrap(request) : request).toBuilder()
-                        .option(Option.FORWARDED)
-                        .option(Option.TIMEOUT, timeoutMs + "ms")
-                        .option(Option.EPOCH, view.epoch())
-                        .build(),
+                (upgrading ? Format2Bridge.wrap(request) : request)
+                        .toBuilder()
+                                .option(Option.FORWARDED)
+                                .option(Option.TIMEOUT, timeoutMs + "ms")
+                                .option(Option.EPOCH, view.epoch())
+                                .build(),
                 handler);
     }
 
@@ -118,7 +119,12 @@ final class Forwarding {
         private final long sendIndex;
         private final boolean wrapped;
 
-        ForwardHandler(Operation operation, SlotForwards forwards, Client client, long sendIndex, boolean wrapped) {
+        ForwardHandler(
+                Operation operation,
+                SlotForwards forwards,
+                Client client,
+                long sendIndex,
+                boolean wrapped) {
             this.wrapped = wrapped;
             this.operation = operation;
             this.forwards = forwards;
@@ -132,7 +138,9 @@ final class Forwarding {
                 retry();
             } else {
                 failOvertaken();
-                replies.complete(operation, wrapped ? Format2Bridge.unwrap(operation.request(), reply) : reply);
+                replies.complete(
+                        operation,
+                        wrapped ? Format2Bridge.unwrap(operation.request(), reply) : reply);
             }
             finished();
         }

@@ -2,8 +2,8 @@ package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
@@ -46,7 +46,8 @@ final class Redirects {
 
     void redirect(Operation operation, Assignment assignment) {
         Member member = views.view().member(assignment.primary());
-        Reply notPrimary = Reply.error(ErrorCode.NOT_PRIMARY, "another node serves this key; ask it")
+        Reply notPrimary = Reply.error(
+                        ErrorCode.NOT_PRIMARY, "another node serves this key; ask it")
                 .with("node", assignment.primary())
                 .with("addr", member == null ? "" : member.address())
                 .with("epoch", views.epoch());

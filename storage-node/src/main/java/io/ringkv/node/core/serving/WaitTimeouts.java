@@ -1,13 +1,11 @@
 package io.ringkv.node.core.serving;
 
-
-import io.ringkv.node.core.write.LongOperations;
-
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.write.LongOperations;
 import io.ringkv.protocol.view.Assignment;
 
 /** Fails requests that timed out while waiting for their slot, with an error that explains the cause. */
@@ -17,7 +15,11 @@ final class WaitTimeouts {
     private final LongOperations longOperations;
     private final OperationReplies answers;
 
-    WaitTimeouts(ViewKeeper views, RoleTable roles, LongOperations longOperations, OperationReplies answers) {
+    WaitTimeouts(
+            ViewKeeper views,
+            RoleTable roles,
+            LongOperations longOperations,
+            OperationReplies answers) {
         this.views = views;
         this.roles = roles;
         this.longOperations = longOperations;

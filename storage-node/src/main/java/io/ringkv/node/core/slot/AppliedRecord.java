@@ -11,7 +11,8 @@ public final class AppliedRecord {
     private AppliedRecord() {}
 
     /** @param isPrimary whether this node is the primary that wrote the record, and so will probably read it soon */
-    public static void apply(Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
+    public static void apply(
+            Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
         Row row = record.row();
         if (row.isFloor() || row.isPurge()) {
             // Raising a watermark flushes the batch. Flush first, so that the slot state stored

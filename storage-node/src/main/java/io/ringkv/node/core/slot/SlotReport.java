@@ -13,7 +13,12 @@ import java.util.List;
  * @param suspect the store may lack its newest writes; it is excluded from quorums, and no node fetches from it
  */
 public record SlotReport(
-        int slot, long syncedTerm, long position, boolean transferring, boolean suspect, long digest) {
+        int slot,
+        long syncedTerm,
+        long position,
+        boolean transferring,
+        boolean suspect,
+        long digest) {
     private static final int BYTES = 2 + 8 + 8 + 1 + 8;
 
     public static byte[] encode(List<SlotReport> reports) {

@@ -39,7 +39,8 @@ public final class StoreCapacity {
         // is reached.
         this.reserveBytes = config.bounds().storeReserveBytes() * (evicts() ? 2 : 1);
         double values = 2.0 * config.bounds().limits().valueBytesMax();
-        this.evictionLagMax = MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
+        this.evictionLagMax =
+                MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
     }
 
     public boolean evicts() {
@@ -78,8 +79,9 @@ public final class StoreCapacity {
 
     /** Updates whether the node is reported as full, with hysteresis. */
     public void updateFull() {
-        boolean staysFull =
-                evicts() ? excess() > tolerated() / 2 : bytesFree() < limit.bytesMax() / SMALL_MARGIN_DIVISOR;
+        boolean staysFull = evicts()
+                ? excess() > tolerated() / 2
+                : bytesFree() < limit.bytesMax() / SMALL_MARGIN_DIVISOR;
         full = rejectsPutsAt(excess()) || full && staysFull;
     }
 

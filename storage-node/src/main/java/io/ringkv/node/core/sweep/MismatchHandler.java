@@ -54,14 +54,17 @@ final class MismatchHandler {
     /** Handles wrong rows on this node's own disk. They must not be transferred to other replicas. */
     void onLocalMismatch(SlotScan own) {
         localRowsCorrupt = true;
-        disk.markSuspectAndExit(new StoreException(
-                StoreException.Kind.CORRUPT,
-                "the rows of slot " + own.expected().slot() + " on this disk are not those that were"
-                        + " written here up to "
-                        + own.expected().syncedTerm() + "." + own.expected().position()
-                        + ": their digest is "
-                        + Long.toHexString(own.report().digest()) + ", not "
-                        + Long.toHexString(own.expected().digest())
-                        + "; check this disk, then start the node again: it keeps its data, and is excluded from quorums until it has been brought in sync"));
+        disk.markSuspectAndExit(
+                new StoreException(
+                        StoreException.Kind.CORRUPT,
+                        "the rows of slot " + own.expected().slot()
+                                + " on this disk are not those that were"
+                                + " written here up to "
+                                + own.expected().syncedTerm() + "."
+                                + own.expected().position()
+                                + ": their digest is "
+                                + Long.toHexString(own.report().digest()) + ", not "
+                                + Long.toHexString(own.expected().digest())
+                                + "; check this disk, then start the node again: it keeps its data, and is excluded from quorums until it has been brought in sync"));
     }
 }

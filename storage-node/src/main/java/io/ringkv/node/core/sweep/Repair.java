@@ -1,8 +1,8 @@
 package io.ringkv.node.core.sweep;
 
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.NodeTiming;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
@@ -67,6 +67,8 @@ public final class Repair implements StatsSource {
 
     @Override
     public Reply addStats(Reply stats) {
-        return readRepair.addStats(stats).withItem(StatsSource.count("copies-differing", differing()));
+        return readRepair
+                .addStats(stats)
+                .withItem(StatsSource.count("copies-differing", differing()));
     }
 }

@@ -38,7 +38,12 @@ final class Scrub implements SlotChecks.CheckSource {
     private long nextAt;
     private long completedAt = -1;
 
-    Scrub(RoleTable roles, Rows rows, MismatchHandler mismatches, Journal journal, NodeTiming timing) {
+    Scrub(
+            RoleTable roles,
+            Rows rows,
+            MismatchHandler mismatches,
+            Journal journal,
+            NodeTiming timing) {
         this.roles = roles;
         this.mismatches = mismatches;
         this.journal = journal;
@@ -74,7 +79,9 @@ final class Scrub implements SlotChecks.CheckSource {
         if (running) {
             reply = reply.with("pace", atFullSpeed ? "full" : "leisure");
         }
-        return completedAt < 0 ? reply : reply.with("seconds-since", (now - completedAt) / 1_000_000_000L);
+        return completedAt < 0
+                ? reply
+                : reply.with("seconds-since", (now - completedAt) / 1_000_000_000L);
     }
 
     private void begin(long now, boolean full) {
@@ -103,7 +110,9 @@ final class Scrub implements SlotChecks.CheckSource {
         if (!running) {
             return;
         }
-        checks.tick(now, atFullSpeed ? FULL_SPEED_STEPS_PER_TICK : SlotChecks.BACKGROUND_STEPS_PER_TICK);
+        checks.tick(
+                now,
+                atFullSpeed ? FULL_SPEED_STEPS_PER_TICK : SlotChecks.BACKGROUND_STEPS_PER_TICK);
         if (mismatches.localRowsCorrupt()) {
             running = false;
         } else if (waiting.isEmpty() && checks.isIdle()) {

@@ -110,7 +110,8 @@ final class SlotCheck {
             return false;
         }
         boolean requireSamePosition = follower.role().rules().isEnabled(Rule.B2);
-        SlotReport own = requireSamePosition ? read.report() : follower.role().slot().report();
+        SlotReport own =
+                requireSamePosition ? read.report() : follower.role().slot().report();
         if (requireSamePosition && !isAtSamePosition(report, own)) {
             return false;
         }
@@ -143,7 +144,8 @@ final class SlotCheck {
         if (role != null) {
             for (Follower follower : role.followers()) {
                 Outcome known = outcomes.get(follower.voter());
-                boolean isUnresolved = known == null ? follower.isVoter() : known == Outcome.DIFFERS;
+                boolean isUnresolved =
+                        known == null ? follower.isVoter() : known == Outcome.DIFFERS;
                 unresolved += isUnresolved ? 1 : 0;
             }
         }

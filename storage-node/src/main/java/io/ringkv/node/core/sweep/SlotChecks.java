@@ -79,7 +79,10 @@ final class SlotChecks {
         CheckBatch next = new CheckBatch(rows);
         int stepBudget = stepsMax;
         int slotBudget = SLOTS_PER_BATCH;
-        while (!retries.isEmpty() && stepBudget > 0 && slotBudget > 0 && retries.element().retryAt() <= now) {
+        while (!retries.isEmpty()
+                && stepBudget > 0
+                && slotBudget > 0
+                && retries.element().retryAt() <= now) {
             SlotCheck check = retries.remove();
             if (check.isFinished(now)) {
                 end(now, check);

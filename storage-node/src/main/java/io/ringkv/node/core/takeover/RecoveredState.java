@@ -48,7 +48,9 @@ record RecoveredState(
         }
         // At equal positions, a complete slot wins over one with a partly applied transfer.
         return report.position() > best.position()
-                || report.position() == best.position() && best.transferring() && !report.transferring();
+                || report.position() == best.position()
+                        && best.transferring()
+                        && !report.transferring();
     }
 
     private static @Nullable Disk findConflicting(Promises promises, SlotReport own) {

@@ -3,9 +3,9 @@ package io.ringkv.node.core.takeover;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.FollowersOutOfSync;
@@ -127,7 +127,8 @@ public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, St
         Disk self = config.disk();
         PrimaryRole role =
                 new PrimaryRole(table, slot, assignment, self, answers, config.rules(), markBusy);
-        InvariantViolation.require(role.inOwnReplicaSet(), "a primary is a voter of its own replica set");
+        InvariantViolation.require(
+                role.inOwnReplicaSet(), "a primary is a voter of its own replica set");
         List<Follower> voters = new ArrayList<>();
         for (int i = 0; i < assignment.voters().size(); i++) {
             Disk voter = assignment.voters().get(i);

@@ -4,11 +4,11 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.copy.StagedTransfers;
 import io.ringkv.node.core.copy.TransferChunk;
+import io.ringkv.node.core.copy.TransferInstaller;
 import io.ringkv.node.core.copy.TransferReader;
 import io.ringkv.node.core.copy.TransferWriter;
-import io.ringkv.node.core.copy.StagedTransfers;
-import io.ringkv.node.core.copy.TransferInstaller;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.protocol.Option;
@@ -115,7 +115,10 @@ final class SlotFetch {
         void next() {
             Peer peer = peers.get(source.node());
             boolean obsolete = isObsolete();
-            if (obsolete || peer == null || !peer.ready() || !peer.dataId().equals(source.dataId())) {
+            if (obsolete
+                    || peer == null
+                    || !peer.ready()
+                    || !peer.dataId().equals(source.dataId())) {
                 finish(!obsolete, onFailure);
                 return;
             }
@@ -168,7 +171,8 @@ final class SlotFetch {
                 finish(true, onFailure);
             } else if (chunk.last()) {
                 installer.begin(
-                        slot, digestMatches -> finish(!isObsolete(), digestMatches ? done : onFailure));
+                        slot,
+                        digestMatches -> finish(!isObsolete(), digestMatches ? done : onFailure));
             } else {
                 after = chunk.through();
                 next();

@@ -3,12 +3,12 @@ package io.ringkv.node.core.takeover;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewKeeper;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.copy.StagedTransfers;
 import io.ringkv.node.core.copy.TransferInstaller;
+import io.ringkv.node.core.copy.TransferWriter;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -93,13 +93,7 @@ public final class TermRecovery implements StatsSource {
         this.catchUp = catchUp;
         this.activated = activated;
         this.fetch = new SlotFetch(
-                peers,
-                writer,
-                staged,
-                installer,
-                this::recovered,
-                this::startOver,
-                config.rules());
+                peers, writer, staged, installer, this::recovered, this::startOver, config.rules());
         installer.whenFinished(this::recheck);
     }
 
@@ -152,7 +146,9 @@ public final class TermRecovery implements StatsSource {
      * promise anything to itself either. Without its own promise, the choice would ignore the content of its disk.
      */
     private void chooseIfEnough(PrimaryRole role) {
-        if (!leases.holdBackPromises() && hasMajorityOfEveryReplicaSet(role) && hasAllPromisesIfForced(role)) {
+        if (!leases.holdBackPromises()
+                && hasMajorityOfEveryReplicaSet(role)
+                && hasAllPromisesIfForced(role)) {
             choose(role);
         }
     }

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.Row;

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-
 import io.ringkv.node.core.group.NewestRows;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;

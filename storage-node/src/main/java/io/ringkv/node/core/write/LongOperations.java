@@ -1,14 +1,13 @@
 package io.ringkv.node.core.write;
 
-
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.group.OperationRows;
 import io.ringkv.node.core.group.NewestRows;
+import io.ringkv.node.core.group.OperationRows;
 import io.ringkv.node.core.group.SlotLogPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.port.Background;
@@ -35,7 +34,11 @@ public final class LongOperations {
     /** Notified of the outcome of an operation, and when the operations that wait for its slot can continue. */
     public interface Listener {
         /** The operation has been evaluated and can be written now. */
-        void decided(long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision);
+        void decided(
+                long now,
+                Operation operation,
+                PrimaryRole role,
+                MultiKeyEvaluator.Decision decision);
 
         /** The operation restarts, ahead of all operations that wait for its slot. */
         void restart(long now, Operation operation);
@@ -137,10 +140,11 @@ public final class LongOperations {
         @Override
         public void run(Background.CoreAccess core) {
             NewestRows reader = new BackgroundRowReader(rows, of.operation.slot(), core);
-            OperationRows group =
-                    new OperationRows(reader, of.position, of.nowMs, bounds.limits().valueBytesMax());
+            OperationRows group = new OperationRows(
+                    reader, of.position, of.nowMs, bounds.limits().valueBytesMax());
             try {
-                decision = MultiKeyEvaluator.evaluate(of.operation.request(), group, scripts, core::isCancelled);
+                decision = MultiKeyEvaluator.evaluate(
+                        of.operation.request(), group, scripts, core::isCancelled);
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
@@ -216,7 +220,8 @@ public final class LongOperations {
 
     /** Fails the operations that have timed out, and restarts those whose slot has changed. */
     public void checkPending(long now) {
-        for (SlotLock lock : releaseIf(each -> each.operation.deadline() <= now || !isStillValid(each))) {
+        for (SlotLock lock :
+                releaseIf(each -> each.operation.deadline() <= now || !isStillValid(each))) {
             if (lock.operation.deadline() <= now) {
                 answers.complete(lock.operation, TOO_LONG);
             } else {

@@ -1,21 +1,19 @@
 package io.ringkv.node.core.write;
 
-
-import io.ringkv.protocol.Limits;
-import io.ringkv.redis.wire.RespValue;
-import io.ringkv.node.core.group.VerbExecutor;
-
 import io.ringkv.node.core.group.OperationRows;
+import io.ringkv.node.core.group.VerbExecutor;
 import io.ringkv.node.core.group.WatchPosition;
 import io.ringkv.node.core.script.ScriptBudget;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
 
 import java.util.ArrayList;
@@ -37,8 +35,8 @@ public final class MultiKeyEvaluator {
 
     private static final Reply TOO_LARGE = Reply.error(
             ErrorCode.TOO_LARGE,
-            "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and " + (Limits.OPERATION_BYTES_MAX >> 20)
-                    + " MiB; nothing was written. Split it");
+            "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and "
+                    + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB; nothing was written. Split it");
 
     /**
      * The result of evaluating an operation.
@@ -69,11 +67,14 @@ public final class MultiKeyEvaluator {
     }
 
     /** Throws {@link StoppedException} if the budget ran out before the evaluation finished. */
-    static Decision evaluate(Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget) {
-        MultiKeyEvaluator evaluator = new MultiKeyEvaluator(operationRows, scripts, new SizeLimitedBudget(operationRows, budget));
+    static Decision evaluate(
+            Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget) {
+        MultiKeyEvaluator evaluator = new MultiKeyEvaluator(
+                operationRows, scripts, new SizeLimitedBudget(operationRows, budget));
         try {
-            Reply reply =
-                    request.verb() == Verb.BATCH ? evaluator.batch(request) : evaluator.run(request);
+            Reply reply = request.verb() == Verb.BATCH
+                    ? evaluator.batch(request)
+                    : evaluator.run(request);
             operationRows.loadReplacedRows();
             return new Decision(operationRows, reply);
         } catch (StoppedException e) {
@@ -85,7 +86,8 @@ public final class MultiKeyEvaluator {
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
-    private record SizeLimitedBudget(OperationRows operationRows, ScriptBudget budget) implements ScriptBudget {
+    private record SizeLimitedBudget(OperationRows operationRows, ScriptBudget budget)
+            implements ScriptBudget {
         @Override
         public boolean isExhausted() {
             return budget.isExhausted();

@@ -1,28 +1,23 @@
 package io.ringkv.node.core.write;
 
-
-import io.ringkv.node.core.read.ReadConfirmation;
-
-import java.util.Arrays;
-import java.util.Map;
-import io.ringkv.node.core.config.Rules;
-
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.group.OperationRows;
 import io.ringkv.node.core.group.SlotLogPosition;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RememberedReply;
 import io.ringkv.node.core.request.RequestIds;
-import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.node.core.script.Scripts;
+import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RememberedId;
@@ -36,7 +31,9 @@ import io.ringkv.script.StoppedException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Executes multi-key operations. Each is first evaluated, on the event loop or in the background, and then written as
@@ -93,7 +90,8 @@ public final class MultiKeyWrites {
         OperationRows operationRows = rowsAt(now, SlotLogPosition.of(role));
         MultiKeyEvaluator.Decision decision;
         try {
-            decision = MultiKeyEvaluator.evaluate(operation.request(), operationRows, scripts, new TimeSliceBudget());
+            decision = MultiKeyEvaluator.evaluate(
+                    operation.request(), operationRows, scripts, new TimeSliceBudget());
         } catch (StoppedException e) {
             if (!longOperations.tryLock(operation, role, operationRows.nowMs())) {
                 replies.overloaded(
@@ -108,7 +106,11 @@ public final class MultiKeyWrites {
     }
 
     private OperationRows rowsAt(long now, SlotLogPosition position) {
-        return new OperationRows(key -> rows.find(position.slot(), key), position, clock.millis(now), bounds.limits().valueBytesMax());
+        return new OperationRows(
+                key -> rows.find(position.slot(), key),
+                position,
+                clock.millis(now),
+                bounds.limits().valueBytesMax());
     }
 
     /** Executes a read-only Redis command on the primary. The reply waits for the read confirmation. */
@@ -121,7 +123,9 @@ public final class MultiKeyWrites {
 
     /** Executes a read-only Redis command on this node's replica, for consistency level one. */
     public Reply readReplica(long now, Operation operation, Rules rules) {
-        return scripts.call(operation.request(), rowsAt(now, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules)));
+        return scripts.call(
+                operation.request(),
+                rowsAt(now, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules)));
     }
 
     /**
@@ -146,7 +150,8 @@ public final class MultiKeyWrites {
     }
 
     /** Writes the rows of the operation and the row of its request id atomically. */
-    private void write(long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decided) {
+    private void write(
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decided) {
         decided.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
         Reply reply = decided.reply();
@@ -190,7 +195,8 @@ public final class MultiKeyWrites {
         }
         if (id != null && storedReply != null) {
             Version position = new Version(role.term(), role.nextSequence());
-            RememberedId remembered = new RememberedId(id, position, RequestResult.REPLIED, storedReply);
+            RememberedId remembered =
+                    new RememberedId(id, position, RequestResult.REPLIED, storedReply);
             records.add(Writes.requestIdRecord(operation, position, remembered));
             releaseAcknowledgedIds(role, records);
         }
@@ -204,11 +210,16 @@ public final class MultiKeyWrites {
      * its id for the life of the session, so each new id adds an empty record for one such key.
      */
     private void releaseAcknowledgedIds(PrimaryRole role, List<ReplicatedRecord> records) {
-        Key key = role.hasKeptIds() ? role.keptIds().nextAcknowledgedKey(requestIds::isAcknowledged) : null;
-        if (key != null && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {
+        Key key = role.hasKeptIds()
+                ? role.keptIds().nextAcknowledgedKey(requestIds::isAcknowledged)
+                : null;
+        if (key != null
+                && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {
             int slot = role.slotNumber();
-            Row emptyRow = Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
-            records.add(new ReplicatedRecord(slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null));
+            Row emptyRow =
+                    Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
+            records.add(new ReplicatedRecord(
+                    slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null));
         }
     }
 
@@ -222,7 +233,8 @@ public final class MultiKeyWrites {
                 row,
                 previous == null
                         ? null
-                        : requestIds.rowForOverwritten(previous, role.slot().marks().floorMs()),
+                        : requestIds.rowForOverwritten(
+                                previous, role.slot().marks().floorMs()),
                 slotLog.replacedBytesField(previous));
     }
 }

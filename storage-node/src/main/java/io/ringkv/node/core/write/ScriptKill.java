@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.protocol.Reply;

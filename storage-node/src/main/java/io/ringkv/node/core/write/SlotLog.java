@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.primary.Follower;
@@ -122,10 +121,12 @@ final class SlotLog {
     }
 
     /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
-    private ReplicatedRecord withAcknowledgedIdsDropped(PrimaryRole role, Key key, ReplicatedRecord record) {
-        List<RememberedId> acknowledgedIds = !role.hasKeptIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
-                ? List.of()
-                : role.keptIds().takeAcknowledged(key, isAcknowledged);
+    private ReplicatedRecord withAcknowledgedIdsDropped(
+            PrimaryRole role, Key key, ReplicatedRecord record) {
+        List<RememberedId> acknowledgedIds =
+                !role.hasKeptIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
+                        ? List.of()
+                        : role.keptIds().takeAcknowledged(key, isAcknowledged);
         if (record.remembered() != null) {
             role.keptIds().add(key, record.remembered());
         }

@@ -1,16 +1,11 @@
 package io.ringkv.node.core.write;
 
-
-import io.ringkv.node.core.read.ReadConfirmation;
-
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.Flag;
-
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
@@ -18,6 +13,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
 
 /**
  * Admission control for writes: rejects them when space or replicas are lacking. A rejection always comes before a
@@ -32,7 +29,11 @@ public final class WriteAdmission {
     private boolean diskFull;
 
     public WriteAdmission(
-            Rows rows, StoreCapacity capacity, ReadConfirmation reads, OperationReplies replies, NodeBounds bounds) {
+            Rows rows,
+            StoreCapacity capacity,
+            ReadConfirmation reads,
+            OperationReplies replies,
+            NodeBounds bounds) {
         this.rows = rows;
         this.capacity = capacity;
         this.reads = reads;
@@ -83,7 +84,9 @@ public final class WriteAdmission {
 
     /** Refuses the operation if a replica of its slot has no space for more values. */
     boolean refuseIfFull(Operation operation, PrimaryRole role) {
-        return diskFull || isOverLimit(role) ? refuseAsFull(operation) : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
+        return diskFull || isOverLimit(role)
+                ? refuseAsFull(operation)
+                : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
     }
 
     private static boolean returnsValues(Request request) {

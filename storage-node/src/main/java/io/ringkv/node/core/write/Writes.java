@@ -1,9 +1,5 @@
 package io.ringkv.node.core.write;
 
-
-import io.ringkv.node.core.read.ReadConfirmation;
-
-
 import io.ringkv.node.core.cluster.AgreedClock;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.InvariantViolation;
@@ -12,18 +8,19 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.group.Change;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Condition;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
+import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
-import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.StoreCapacity;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -166,7 +163,8 @@ public final class Writes {
         int slot = role.slot().number();
         Version version = new Version(role.term(), role.nextSequence());
         Row tombstone = Row.tombstone(slot, key.bytes(), version, null);
-        RememberedId overwrittenId = requestIds.rowForOverwritten(value, role.slot().marks().floorMs());
+        RememberedId overwrittenId =
+                requestIds.rowForOverwritten(value, role.slot().marks().floorMs());
         slotLog.append(
                 role,
                 key,
@@ -223,7 +221,13 @@ public final class Writes {
             Operation operation, PrimaryRole role, @Nullable Row previous, @Nullable RequestId id) {
         Version conflictingVersion = Condition.currentVersion(previous);
         if (id == null || conflictingVersion == null) {
-            replyWithoutWrite(operation, role, previous, id, RequestResult.CONFLICT, Condition.conflict(operation.request(), previous));
+            replyWithoutWrite(
+                    operation,
+                    role,
+                    previous,
+                    id,
+                    RequestResult.CONFLICT,
+                    Condition.conflict(operation.request(), previous));
         } else if (admission.admitRequestId(operation, role)) {
             Version original = storeConflictingVersion(operation, role, id, conflictingVersion);
             storeResult(operation, role, id, RequestResult.CONFLICT, Condition.conflict(original));
@@ -279,25 +283,30 @@ public final class Writes {
             return original.version();
         }
         Version position = new Version(role.term(), role.nextSequence());
-        RememberedId kept = new RememberedId(id.ofRefusal(), conflictingVersion, RequestResult.CONFLICT);
+        RememberedId kept =
+                new RememberedId(id.ofRefusal(), conflictingVersion, RequestResult.CONFLICT);
         slotLog.append(role, operation.key(), requestIdRecord(operation, position, kept));
         return conflictingVersion;
     }
 
-    static ReplicatedRecord requestIdRecord(Operation operation, Version position, RememberedId remembered) {
+    static ReplicatedRecord requestIdRecord(
+            Operation operation, Version position, RememberedId remembered) {
         int slot = operation.slot();
         byte[] key = operation.key().bytes();
         Row row = Row.note(slot, key, position);
-        return new ReplicatedRecord(slot, position.term(), Version.NONE, false, key, row, remembered);
+        return new ReplicatedRecord(
+                slot, position.term(), Version.NONE, false, key, row, remembered);
     }
 
     private boolean replyIfDuplicate(
             Operation operation, PrimaryRole role, @Nullable Row previous, RequestId id) {
         RememberedId original = requestIds.find(role.slot(), operation.key(), previous, id);
-        if (original == null || !role.rules().isEnabled(Rule.I1) && original.version().term() != role.term()) {
+        if (original == null
+                || !role.rules().isEnabled(Rule.I1) && original.version().term() != role.term()) {
             return false;
         }
-        long sequence = original.version().term() == role.term() ? original.version().sequence() : 0;
+        long sequence =
+                original.version().term() == role.term() ? original.version().sequence() : 0;
         Reply replayed = requestIds.replayReply(operation, original, previous);
         if (operation.level() == Operation.Level.ALL) {
             role.addRetried(new PendingWrite(operation, original.version(), sequence, replayed));
@@ -327,7 +336,8 @@ public final class Writes {
         if (overwrittenId != null || idOutlivesValue) {
             // A session that overwrites another session's unacknowledged ids did not cause the
             // problem, and adds at most one id. It gets the higher limit.
-            boolean isSameSession = id != null && overwrittenId != null && overwrittenId.id().isOfSession(id);
+            boolean isSameSession =
+                    id != null && overwrittenId != null && overwrittenId.id().isOfSession(id);
             int idsMax = bounds.slotRequestIdsMax() * (isSameSession ? 1 : 2);
             if (admission.refuseIfTooManyIds(operation, role, idsMax)) {
                 return;

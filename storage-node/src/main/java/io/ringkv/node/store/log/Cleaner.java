@@ -5,11 +5,11 @@ import io.ringkv.node.store.log.index.IndexWalk;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.segment.BatchReader;
 import io.ringkv.node.store.log.segment.FileAppender;
-import io.ringkv.node.store.log.segment.SegmentPreallocator;
-import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentHeader;
+import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
 
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.port.StoreException;
-import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.LittleEndian;
 import io.ringkv.node.store.log.segment.LogFile;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
+import io.ringkv.node.store.log.segment.StoreGuard;
 
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +78,8 @@ final class IndexFile {
                 throw guard.corrupt("its file " + name + " has " + segment.size()
                         + " bytes, and should have " + length);
             }
-            segments.restore(LittleEndian.getInt(segmentList, at), number, segment, length).sealed = true;
+            segments.restore(LittleEndian.getInt(segmentList, at), number, segment, length).sealed =
+                    true;
         }
     }
 

@@ -5,13 +5,13 @@ import io.ringkv.node.store.log.index.HashPage;
 import io.ringkv.node.store.log.index.IndexWalk;
 import io.ringkv.node.store.log.index.KeyLeaf;
 import io.ringkv.node.store.log.index.ListWalk;
-import io.ringkv.node.store.log.segment.StoreGuard;
-import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.LittleEndian;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
+import io.ringkv.node.store.log.segment.SerialIoExecutor;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.Syncs;
 
 import org.jspecify.annotations.Nullable;
@@ -254,8 +254,10 @@ final class IndexSaver {
 
     private static byte[] segmentList(LogPosition from, long lastBatch, List<Segment> referenced) {
         int header = IndexFormat.PART_HEADER_BYTES;
-        byte[] segmentList =
-                new byte[header + IndexFormat.LIST_HEADER_BYTES + IndexFormat.SEGMENT_ENTRY_BYTES * referenced.size()];
+        byte[] segmentList = new byte
+                [header
+                        + IndexFormat.LIST_HEADER_BYTES
+                        + IndexFormat.SEGMENT_ENTRY_BYTES * referenced.size()];
         LittleEndian.putInt(segmentList, header, from.segment());
         LittleEndian.putLong(segmentList, header + 8, from.offset());
         LittleEndian.putLong(segmentList, header + 16, from.batch());

@@ -62,7 +62,8 @@ final class IndexWriter {
     /** Writes a part with pages or rows, but not with both. */
     void write(byte[] part, int length) throws IOException {
         pages.clear();
-        parser.read(part, IndexFormat.PART_HEADER_BYTES, length, end + IndexFormat.PART_HEADER_BYTES);
+        parser.read(
+                part, IndexFormat.PART_HEADER_BYTES, length, end + IndexFormat.PART_HEADER_BYTES);
         for (SavedPage page : pages) {
             table.add(page);
         }

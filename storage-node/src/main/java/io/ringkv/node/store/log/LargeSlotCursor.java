@@ -85,7 +85,9 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
         byte[] liveKey = liveKeys.isOnKey() ? liveKeys.key() : null;
         Map.Entry<byte[], Long> changedEntry =
                 after == null ? oldLocations.firstEntry() : oldLocations.higherEntry(after);
-        if (changedEntry != null && (liveKey == null || Arrays.compareUnsigned(changedEntry.getKey(), liveKey) < 0)) {
+        if (changedEntry != null
+                && (liveKey == null
+                        || Arrays.compareUnsigned(changedEntry.getKey(), liveKey) < 0)) {
             return changedEntry.getKey();
         }
         if (liveKey != null) {

@@ -1,9 +1,9 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.segment.FileAppender;
-import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentHeader;
+import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.Syncs;
 
@@ -68,7 +68,13 @@ final class LogAppender {
             previousLength = full.length;
         }
         Segment next = newSegments.add();
-        new SegmentHeader(SegmentHeader.LOG, storeId, next.number, previousSegment, previousLength, firstBatch)
+        new SegmentHeader(
+                        SegmentHeader.LOG,
+                        storeId,
+                        next.number,
+                        previousSegment,
+                        previousLength,
+                        firstBatch)
                 .encode(header);
         syncs.add(next);
         newest = next;

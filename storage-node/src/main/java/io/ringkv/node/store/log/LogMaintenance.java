@@ -1,10 +1,10 @@
 package io.ringkv.node.store.log;
 
-import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
+import io.ringkv.node.store.log.segment.SerialIoExecutor;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -232,7 +232,8 @@ final class LogMaintenance {
     /** Cursors that were opened before a segment was emptied may still read from it. */
     private void removeEmptied() {
         for (Segment segment : segments.all()) {
-            if (segment.isEmptiedBefore(saver.lastCompletedSave()) && scans.allClosed(segment.cursorsOpenedBefore)) {
+            if (segment.isEmptiedBefore(saver.lastCompletedSave())
+                    && scans.allClosed(segment.cursorsOpenedBefore)) {
                 segments.remove(segment);
                 var unused = background.run(() -> removeFile(segment));
             }

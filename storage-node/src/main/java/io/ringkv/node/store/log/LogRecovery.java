@@ -3,12 +3,12 @@ package io.ringkv.node.store.log;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.log.index.PageMemory;
-import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.FileAppender;
-import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
+import io.ringkv.node.store.log.segment.SerialIoExecutor;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.StoreId;
 import io.ringkv.node.store.log.segment.Syncs;
 
@@ -59,8 +59,9 @@ final class LogRecovery {
         content.started();
         long synced = Math.max(SyncMark.numberIn(directory), saved == null ? 0 : saved.lastBatch());
         if (replay.lastBatch() < synced) {
-            throw guard.corrupt("it has lost the end of its log: writes up to " + synced
-                    + " were synced, and " + replay.lastBatch() + " are there; " + replay.describeDamage());
+            throw guard.corrupt(
+                    "it has lost the end of its log: writes up to " + synced + " were synced, and "
+                            + replay.lastBatch() + " are there; " + replay.describeDamage());
         }
         replay.syncAndCleanUp();
         SyncMark mark = SyncMark.open(directory);
@@ -101,6 +102,14 @@ final class LogRecovery {
         Cleaner cleaner =
                 new Cleaner(newSegments, segments, content, config, appender, rows, storeId);
         return new LogMaintenance(
-                segments, files, config, scans, background, cleaner, saver, savedIndex, replay.bytes());
+                segments,
+                files,
+                config,
+                scans,
+                background,
+                cleaner,
+                saver,
+                savedIndex,
+                replay.bytes());
     }
 }

@@ -5,8 +5,8 @@ import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
-import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
 

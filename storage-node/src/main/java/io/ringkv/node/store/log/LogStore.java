@@ -12,15 +12,15 @@ import io.ringkv.node.store.RowKeys;
 import io.ringkv.node.store.Stalls;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.PageMemory;
-import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.DiskFiles;
-import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.LogPosition;
-import io.ringkv.node.store.log.segment.SegmentPreallocator;
-import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segment;
+import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
+import io.ringkv.node.store.log.segment.SerialIoExecutor;
+import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.Syncs;
 import io.ringkv.protocol.view.SlotSet;
 
@@ -78,7 +78,8 @@ public final class LogStore implements KeyValueStore {
 
     /** Opens the store and creates it in an empty or missing directory. Throws if the store is damaged. */
     public static LogStore open(Path directory, LogConfig config) {
-        return LogRecovery.open(directory, new DiskFiles(directory), config, SerialIoExecutor.thread());
+        return LogRecovery.open(
+                directory, new DiskFiles(directory), config, SerialIoExecutor.thread());
     }
 
     /** Whether recovery has found intact writes after missing ones. Only a power cut explains that. */
@@ -121,7 +122,8 @@ public final class LogStore implements KeyValueStore {
         lastBatch = number;
         syncs.wrote(number);
         content.apply(changes.data(), 0, segment, segment.length - changes.length());
-        maintenance.wrote(changes.length(), new LogPosition(segment.number, segment.length, number));
+        maintenance.wrote(
+                changes.length(), new LogPosition(segment.number, segment.length, number));
         stalls.wrote(System.nanoTime() - startedAt);
     }
 

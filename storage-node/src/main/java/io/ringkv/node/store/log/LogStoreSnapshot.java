@@ -6,8 +6,8 @@ import io.ringkv.node.store.log.index.HashPage;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
-import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
@@ -106,7 +106,9 @@ final class LogStoreSnapshot implements FrozenRows, SlotOrders.Watcher {
         long lastOld = highestHashOf(oldLocations.page(slot, hash));
         last = Long.compareUnsigned(last, lastOld) < 0 ? last : lastOld;
         HashPage livePage = scans.index().page(slot, hash);
-        for (int i = livePage == null ? -1 : livePage.count() - 1; i >= 0 && livePage != null; i--) {
+        for (int i = livePage == null ? -1 : livePage.count() - 1;
+                i >= 0 && livePage != null;
+                i--) {
             if (loadIfUnread(livePage, i, last) && oldLocations.get(key) == RowLocation.NONE) {
                 add(livePage.location(i));
             }

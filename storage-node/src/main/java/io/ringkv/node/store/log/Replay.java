@@ -1,15 +1,15 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.segment.BatchReader;
-import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.LogFile;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
-import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentHeader;
 import io.ringkv.node.store.log.segment.Segments;
+import io.ringkv.node.store.log.segment.StoreGuard;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +58,8 @@ final class Replay {
                 readHeader(name, number, first);
             }
         }
-        boolean continues = saved == null || read(headerAt(saved), saved.offset(), saved.batch() + 1);
+        boolean continues =
+                saved == null || read(headerAt(saved), saved.offset(), saved.batch() + 1);
         while (continues) {
             SegmentHeader next = successorOf(lastSegment);
             continues = next != null && read(next, SegmentHeader.BYTES, next.firstBatch());

@@ -1,12 +1,12 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.index.KeyRef;
-import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.LogFile;
-import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Records;
+import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
+import io.ringkv.node.store.log.segment.StoreGuard;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

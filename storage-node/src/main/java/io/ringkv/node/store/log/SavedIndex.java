@@ -8,9 +8,9 @@ import io.ringkv.node.store.log.index.ListWalk;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.UnreadPages;
-import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segments;
+import io.ringkv.node.store.log.segment.StoreGuard;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

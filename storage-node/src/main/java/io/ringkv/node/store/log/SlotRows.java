@@ -99,7 +99,8 @@ final class SlotRows {
     private static int find(byte[] rows, byte[] key, int from, int length) {
         int at = 0;
         while (at < rows.length
-                && !Arrays.equals(rows, at + HEADER_BYTES, rowOffset(rows, at), key, from, from + length)) {
+                && !Arrays.equals(
+                        rows, at + HEADER_BYTES, rowOffset(rows, at), key, from, from + length)) {
             at = endOffset(rows, at);
         }
         return at;

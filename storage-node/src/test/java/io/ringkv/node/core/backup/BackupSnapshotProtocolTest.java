@@ -22,7 +22,9 @@ class BackupSnapshotProtocolTest {
     private void begin() {
         node.client(Request.builder(Verb.BACKUP).argument("BEGIN"));
         replyFrom("n2", Reply.ok());
-        assertThat(stepsOf("n2")).as("n3 has not tried yet").containsExactly(BackupSnapshotProtocol.TRY);
+        assertThat(stepsOf("n2"))
+                .as("n3 has not tried yet")
+                .containsExactly(BackupSnapshotProtocol.TRY);
         replyFrom("n3", Reply.ok());
     }
 
@@ -40,9 +42,14 @@ class BackupSnapshotProtocolTest {
     void snapshots_are_taken_only_when_all_primaries_hold_writes() {
         begin();
         replyFrom("n2", Reply.ok());
-        assertThat(stepsOf("n2")).containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD);
+        assertThat(stepsOf("n2"))
+                .containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD);
         replyFrom("n3", Reply.ok());
-        assertThat(stepsOf("n2")).containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD, BackupSnapshotProtocol.FREEZE);
+        assertThat(stepsOf("n2"))
+                .containsExactly(
+                        BackupSnapshotProtocol.TRY,
+                        BackupSnapshotProtocol.HOLD,
+                        BackupSnapshotProtocol.FREEZE);
         replyFrom("n3", Reply.ok().with("held-us", 7));
         assertThat(node.clientReplies()).isEmpty();
         replyFrom("n2", Reply.ok().with("held-us", 5));
@@ -56,7 +63,11 @@ class BackupSnapshotProtocolTest {
         begin();
         replyFrom("n2", Reply.ok());
         node.disconnect(node.to("n3"));
-        assertThat(stepsOf("n2")).containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD, BackupSnapshotProtocol.END);
+        assertThat(stepsOf("n2"))
+                .containsExactly(
+                        BackupSnapshotProtocol.TRY,
+                        BackupSnapshotProtocol.HOLD,
+                        BackupSnapshotProtocol.END);
         assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
         assertThat(node.lastClientReply().text()).contains("n3");
     }
@@ -66,7 +77,11 @@ class BackupSnapshotProtocolTest {
         begin();
         replyFrom("n2", Reply.ok());
         node.seconds(2.1);
-        assertThat(stepsOf("n2")).containsExactly(BackupSnapshotProtocol.TRY, BackupSnapshotProtocol.HOLD, BackupSnapshotProtocol.END);
+        assertThat(stepsOf("n2"))
+                .containsExactly(
+                        BackupSnapshotProtocol.TRY,
+                        BackupSnapshotProtocol.HOLD,
+                        BackupSnapshotProtocol.END);
         assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 }

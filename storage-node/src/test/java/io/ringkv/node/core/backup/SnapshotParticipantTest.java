@@ -117,7 +117,8 @@ class SnapshotParticipantTest {
         primary.node.seconds(0.2);
         assertThat(primary.rows()).hasSize(1);
         primary.send(step(BackupSnapshotProtocol.FREEZE));
-        assertThat(primary.node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
+        assertThat(primary.node.lastClientReply().isError(ErrorCode.UNAVAILABLE))
+                .isTrue();
     }
 
     @Test

@@ -19,7 +19,9 @@ class NodeBoundsTest {
 
     @Test
     void the_row_cache_gets_a_quarter_of_a_larger_heap() {
-        assertThat(NodeBounds.DEFAULT.scaledTo(Limits.DEFAULT, HEAP + (4L << 30)).rowCacheBytes())
+        assertThat(NodeBounds.DEFAULT
+                        .scaledTo(Limits.DEFAULT, HEAP + (4L << 30))
+                        .rowCacheBytes())
                 .isEqualTo(NodeBounds.DEFAULT.rowCacheBytes() + (1L << 30));
     }
 

@@ -94,7 +94,9 @@ class CoordinatorAddressesTest {
         addresses.responded();
         assertThat(addresses.allUnresponsive()).isFalse();
         addresses.failed();
-        assertThat(addresses.allUnresponsive()).as("it has answered, and may again").isFalse();
+        assertThat(addresses.allUnresponsive())
+                .as("it has answered, and may again")
+                .isFalse();
     }
 
     @Test

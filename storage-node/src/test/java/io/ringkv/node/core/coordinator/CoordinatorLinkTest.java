@@ -83,7 +83,8 @@ class CoordinatorLinkTest {
         long newest = subject.network.opened();
         subject.turn(() -> subject.core.connected(subject.now(), newest));
         Request register = subject.network.requestsOn(newest).get(1);
-        subject.turn(() -> subject.core.reply(subject.now(), newest, refusal.withTag(register.tag())));
+        subject.turn(
+                () -> subject.core.reply(subject.now(), newest, refusal.withTag(register.tag())));
     }
 
     private static ScriptedNode ofTwoCoordinators() {
@@ -115,7 +116,8 @@ class CoordinatorLinkTest {
     void alternating_refusals_are_logged_once_each() {
         ScriptedNode subject = ofTwoCoordinators();
         for (int i = 0; i < 20; i++) {
-            replyToRegistration(subject, Reply.error(ErrorCode.STARTING, i % 2 == 0 ? "first" : "second"));
+            replyToRegistration(
+                    subject, Reply.error(ErrorCode.STARTING, i % 2 == 0 ? "first" : "second"));
             subject.seconds(0.5);
         }
         assertThat(subject.journal)
@@ -174,7 +176,8 @@ class CoordinatorLinkTest {
         assertThat(first.errorCode()).isEqualTo("NOT_LEADER");
         assertThat(first.field("addr")).isEqualTo("coordinator:5000");
         node.register(7);
-        assertThat(node.send(909, helloToCoordinator()).field("addr")).isEqualTo("coordinator:5000");
+        assertThat(node.send(909, helloToCoordinator()).field("addr"))
+                .isEqualTo("coordinator:5000");
         Request hello = Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
                 .option(Option.NODE, "n9")

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.node.core.rows.StoredKey;
-import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.protocol.record.RememberedId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -19,7 +19,8 @@ import java.util.List;
 class TransferChunkTest {
     private static final byte[] KEY = {1, 2};
     private static final byte[] EMPTY = {};
-    private static final SlotWatermarks MARKS = new SlotWatermarks(1_700_000_000_000L, new Version(7, 9));
+    private static final SlotWatermarks MARKS =
+            new SlotWatermarks(1_700_000_000_000L, new Version(7, 9));
     private static final byte[] ID = new RememberedId(
                     new RequestId(1, 2, 3), new Version(4, 5), RequestResult.WRITTEN)
             .encode();
@@ -46,7 +47,8 @@ class TransferChunkTest {
     @Test
     void null_bounds_mark_the_first_and_the_last_chunk() {
         TransferChunk decoded = TransferChunk.decode(
-                new TransferChunk(false, 0, 0, SlotWatermarks.NONE, null, null, List.of()).encode());
+                new TransferChunk(false, 0, 0, SlotWatermarks.NONE, null, null, List.of())
+                        .encode());
         assertThat(decoded.first()).isTrue();
         assertThat(decoded.last()).isTrue();
     }

@@ -1,13 +1,12 @@
 package io.ringkv.node.core.follow;
 
-import io.ringkv.node.core.forward.FrameReceiver;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
@@ -15,11 +14,11 @@ import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.node.core.slot.WatermarkCleanup;
-import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.DirtySlots;
+import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.StoredBytes;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
@@ -45,7 +44,10 @@ class ChangeScanTest {
             slot,
             new Assignment(6, "n1", 1, voters, List.of(), false, List.of()),
             voters.get(0),
-            new OperationReplies(new ScriptedNetwork(), new FrameReceiver(new ScriptedNetwork()), new Traces(what -> {})),
+            new OperationReplies(
+                    new ScriptedNetwork(),
+                    new FrameReceiver(new ScriptedNetwork()),
+                    new Traces(what -> {})),
             Rules.ALL,
             busy -> {});
 

@@ -1,18 +1,21 @@
 package io.ringkv.node.core.forward;
 
-import io.netty.buffer.ByteBuf;
-import io.ringkv.protocol.ErrorCode;
-import java.util.List;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.codec.ProtocolException;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.codec.ReplyDecoder;
-import io.ringkv.protocol.Request;
-import org.junit.jupiter.api.Test;
-import io.netty.buffer.Unpooled;
-import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.Version;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.codec.ReplyDecoder;
+import io.ringkv.protocol.record.Version;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 class FramesTest {
     private static final byte[] BYTES = {0, '\r', '\n', -1};
@@ -42,8 +45,12 @@ class FramesTest {
     void a_request_whose_options_would_be_lost_does_not_fit() {
         Request put = Request.of(Verb.PUT, BYTES, BYTES);
         assertThat(Frames.fits(put.in(3))).isTrue();
-        assertThat(Frames.fits(put.toBuilder().option(Option.IF, "absent").build())).isFalse();
-        assertThat(Frames.fits(put.toBuilder().option(Option.REQUEST_ID, "1-a-1").build())).isFalse();
-        assertThat(Frames.fits(Request.of(Verb.PUT, BYTES, new byte[Frames.BYTES_MAX]))).isFalse();
+        assertThat(Frames.fits(put.toBuilder().option(Option.IF, "absent").build()))
+                .isFalse();
+        assertThat(Frames.fits(
+                        put.toBuilder().option(Option.REQUEST_ID, "1-a-1").build()))
+                .isFalse();
+        assertThat(Frames.fits(Request.of(Verb.PUT, BYTES, new byte[Frames.BYTES_MAX])))
+                .isFalse();
     }
 }

@@ -69,8 +69,8 @@ class GossipLinkTest {
 
     @Test
     void a_gossip_message_gets_a_gossip_message_as_its_reply() {
-        Reply reply =
-                node.requestFrom("n2", gossip("n2", 17, "n1 start=1 inc=0 addr=x:1 state=suspect by=n2"));
+        Reply reply = node.requestFrom(
+                "n2", gossip("n2", 17, "n1 start=1 inc=0 addr=x:1 state=suspect by=n2"));
         assertThat(reply.field("epoch")).isEqualTo("17");
         assertThat(reply.block()).isNotNull();
         assertThat(GossipMessage.of(reply).entries().get(0))

@@ -123,7 +123,9 @@ class GossipTest implements Gossip.Transport {
         gossip.onMessage(now, from("n2", 18, alive("n77", 4)));
         int timesSent = 0;
         for (int i = 0; i < 100; i++) {
-            timesSent += gossip.onMessage(now, from("n3", 18)).entries().contains(alive("n77", 4)) ? 1 : 0;
+            timesSent += gossip.onMessage(now, from("n3", 18)).entries().contains(alive("n77", 4))
+                    ? 1
+                    : 0;
         }
         assertThat(timesSent).isBetween(21, 21 + 4);
     }
@@ -274,7 +276,8 @@ class GossipTest implements Gossip.Transport {
 
     @Test
     void an_entry_about_another_process_start_is_ignored() {
-        gossip.onMessage(now, from("n2", 17, new GossipEntry("n3", 99, 7, "n3:5000", List.of("n2"))));
+        gossip.onMessage(
+                now, from("n2", 17, new GossipEntry("n3", 99, 7, "n3:5000", List.of("n2"))));
         assertThat(gossip.isSuspected("n3")).isFalse();
     }
 

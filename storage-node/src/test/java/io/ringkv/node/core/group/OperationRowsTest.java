@@ -1,6 +1,5 @@
 package io.ringkv.node.core.group;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -33,7 +32,8 @@ class OperationRowsTest {
                 2 * VALUE_BYTES);
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;
-        VerbExecutor.execute((hasValue ? request.value("new".getBytes(UTF_8)) : request).build(), rows);
+        VerbExecutor.execute(
+                (hasValue ? request.value("new".getBytes(UTF_8)) : request).build(), rows);
         rows.loadReplacedRows();
         Row before = Objects.requireNonNull(rows.written().get(0).before());
         assertThat(before.bytes()).hasSizeLessThan(100);

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.move;
 
 import static io.ringkv.node.core.Messages.get;
-import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
+import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.list;
 import static io.ringkv.node.core.TestViews.view;

@@ -89,7 +89,8 @@ class PrimaryHandoffTest {
         assertThat(hasRequestedHandoff(node)).isTrue();
         grantHandoff(node);
         Request forwarded = node.newestTo("n2", Verb.PUT);
-        assertThat(new String(forwarded.requiredValue(), StandardCharsets.UTF_8)).isEqualTo("b");
+        assertThat(new String(forwarded.requiredValue(), StandardCharsets.UTF_8))
+                .isEqualTo("b");
         assertThat(node.clientReplies()).hasSize(1);
     }
 

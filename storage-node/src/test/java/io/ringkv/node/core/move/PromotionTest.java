@@ -103,7 +103,8 @@ class PromotionTest {
         outgoing.client(put("held"));
         assertThat(outgoing.sentTo("n2", Verb.REPLICATE)).isEmpty();
         outgoing.coordinatorReplies(
-                outgoing.toCoordinator(Verb.PROMOTE), Reply.error(ErrorCode.UNAVAILABLE, "not now"));
+                outgoing.toCoordinator(Verb.PROMOTE),
+                Reply.error(ErrorCode.UNAVAILABLE, "not now"));
         outgoing.seconds(0.1);
         assertThat(outgoing.sentTo("n2", Verb.REPLICATE)).hasSize(1);
         assertThat(outgoing.sentTo("n3", Verb.REPLICATE))
@@ -162,7 +163,9 @@ class PromotionTest {
         ScriptedNode three = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n1", "n3")));
         three.becomesPrimary();
         three.seconds(1.2);
-        assertThat(promotionRequests(three)).as("n3 has not said that it is in sync").isZero();
+        assertThat(promotionRequests(three))
+                .as("n3 has not said that it is in sync")
+                .isZero();
     }
 
     @Test

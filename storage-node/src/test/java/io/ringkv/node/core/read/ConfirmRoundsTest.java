@@ -1,7 +1,5 @@
 package io.ringkv.node.core.read;
 
-
-
 import static io.ringkv.node.core.Messages.get;
 
 import static org.assertj.core.api.Assertions.assertThat;

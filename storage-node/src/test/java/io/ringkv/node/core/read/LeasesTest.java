@@ -1,8 +1,5 @@
 package io.ringkv.node.core.read;
 
-
-
-
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.member;

@@ -47,7 +47,8 @@ class EarlyRequestsTest {
     @Test
     void a_request_that_does_not_fit_is_returned_with_the_one_that_it_replaces() {
         EarlyRequests.EarlyRequest small = earlyRequest(1, Verb.TAKE_OVER, 10);
-        EarlyRequests.EarlyRequest large = earlyRequest(1, Verb.TAKE_OVER, (int) EarlyRequests.BYTES_MAX);
+        EarlyRequests.EarlyRequest large =
+                earlyRequest(1, Verb.TAKE_OVER, (int) EarlyRequests.BYTES_MAX);
         assertThat(early.defer(small)).isEmpty();
         assertThat(early.defer(large)).containsExactly(small, large);
         assertThat(early.takeAll()).isEmpty();

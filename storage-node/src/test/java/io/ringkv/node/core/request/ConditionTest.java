@@ -38,8 +38,11 @@ class ConditionTest {
 
     @Test
     void a_conflict_names_the_current_version() {
-        assertThat(Condition.conflict(Condition.currentVersion(LIVE)).field("v")).isEqualTo("3.4");
-        assertThat(Condition.conflict(Condition.currentVersion(DELETED)).field("v")).isNull();
-        assertThat(Condition.conflict(Condition.currentVersion(null)).field("v")).isNull();
+        assertThat(Condition.conflict(Condition.currentVersion(LIVE)).field("v"))
+                .isEqualTo("3.4");
+        assertThat(Condition.conflict(Condition.currentVersion(DELETED)).field("v"))
+                .isNull();
+        assertThat(Condition.conflict(Condition.currentVersion(null)).field("v"))
+                .isNull();
     }
 }

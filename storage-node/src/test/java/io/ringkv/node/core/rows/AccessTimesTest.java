@@ -54,8 +54,10 @@ class AccessTimesTest {
         View led = TestViews.view(5, 5, "n1", "n1");
         View lost = TestViews.view(6, 6, "n2", "n1");
         accessTimes.adopted(2 * SECOND, led, lost);
-        assertThat(accessTimes.of(4 * SECOND, SLOT, KEY)).isLessThan(accessTimes.of(4 * SECOND, SLOT, OTHER));
+        assertThat(accessTimes.of(4 * SECOND, SLOT, KEY))
+                .isLessThan(accessTimes.of(4 * SECOND, SLOT, OTHER));
         accessTimes.adopted(4 * SECOND, lost, TestViews.view(7, 7, "n1", "n1"));
-        assertThat(accessTimes.of(4 * SECOND, SLOT, KEY)).isEqualTo(accessTimes.of(4 * SECOND, SLOT, OTHER));
+        assertThat(accessTimes.of(4 * SECOND, SLOT, KEY))
+                .isEqualTo(accessTimes.of(4 * SECOND, SLOT, OTHER));
     }
 }

@@ -70,10 +70,12 @@ class TombstoneIndexTest {
         }
         Rows rows = restart();
         Version replicated = new Version(5, 15);
-        assertThat(TombstoneIndex.mark(rows, SLOT, Version.NONE, replicated, 3)).isEqualTo(new Version(5, 6));
+        assertThat(TombstoneIndex.mark(rows, SLOT, Version.NONE, replicated, 3))
+                .isEqualTo(new Version(5, 6));
         assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 6), replicated, 3))
                 .isEqualTo(new Version(5, 12));
-        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 12), replicated, 3)).isEqualTo(replicated);
+        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 12), replicated, 3))
+                .isEqualTo(replicated);
         assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
                 .as("none is left above")
                 .isEqualTo(new Version(6, 1));

@@ -80,8 +80,7 @@ class LocalScanHandlerTest {
         for (int i = 0; i < 10; i++) {
             primary.execute("PUT" + KEY + i + "a".repeat(1_000) + " v");
         }
-        assertThat(KeyPart.of(primary.execute(SCAN + " --match=*ab")).through())
-                .isNull();
+        assertThat(KeyPart.of(primary.execute(SCAN + " --match=*ab")).through()).isNull();
         Reply part = primary.execute(SCAN + " --match=*" + "a".repeat(500) + "b");
         assertThat(KeyPart.of(part).through()).isNotNull();
     }

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.redis.command.ScriptCall;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -13,6 +11,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.script.Script;
 
 import org.junit.jupiter.api.Test;
@@ -46,7 +45,8 @@ class ScriptsTest {
 
     @Test
     void the_writes_of_a_script_are_atomic() {
-        assertThat(run(SET_BOTH_KEYS + "return redis.call('get',KEYS[2])")).isEqualTo("$1\r\n2\r\n");
+        assertThat(run(SET_BOTH_KEYS + "return redis.call('get',KEYS[2])"))
+                .isEqualTo("$1\r\n2\r\n");
         assertThat(primary.records())
                 .extracting(ReplicatedRecord::joined)
                 .containsExactly(true, false);

@@ -210,8 +210,7 @@ class ChangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lasts", "absent"})
-    void a_retried_no_op_change_of_the_expiry_gets_the_same_reply(
-            String before) {
+    void a_retried_no_op_change_of_the_expiry_gets_the_same_reply(String before) {
         givenKey(before);
         for (String verb : List.of("EXPIRE --ttl=30s --has=some", "PERSIST")) {
             String request = line(verb + " --request-id=1700000000000-" + verb.charAt(0) + "-1");

@@ -1,9 +1,5 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.forward.FrameSender;
-
-import io.ringkv.redis.command.ScriptCall;
-
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.TestViews.view;
@@ -13,12 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.node.core.ScriptedNode;
+import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.ScriptCall;
 
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +45,12 @@ class ForwardingTest {
     private static List<Reply> repliesAfterDisconnect(Request.Builder request) {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
         node.client(request);
-        assertThat(node.sentTo("n2", FrameSender.fits(request.build()) ? Verb.FORWARD : request.build().verb())).hasSize(1);
+        assertThat(node.sentTo(
+                        "n2",
+                        FrameSender.fits(request.build())
+                                ? Verb.FORWARD
+                                : request.build().verb()))
+                .hasSize(1);
         node.disconnect(node.to("n2"));
         return node.clientReplies();
     }
@@ -70,7 +73,8 @@ class ForwardingTest {
 
     @Test
     void a_request_that_may_have_written_has_an_unknown_outcome() {
-        for (Request.Builder request : List.of(put("a"), call("INCR"), batch(get(), put("a")), script())) {
+        for (Request.Builder request :
+                List.of(put("a"), call("INCR"), batch(get(), put("a")), script())) {
             assertThat(repliesAfterDisconnect(request))
                     .singleElement()
                     .matches(answer -> answer.isError(ErrorCode.TIMEOUT));

@@ -42,7 +42,9 @@ class ReadRepairQueueTest {
         for (int slot = 0; slot < 2 * ReadRepairQueue.SLOTS_MAX; slot++) {
             queue.request(slot);
         }
-        assertThat(takeAll(0)).hasSize(ReadRepairQueue.SLOTS_MAX).endsWith(ReadRepairQueue.SLOTS_MAX - 1);
+        assertThat(takeAll(0))
+                .hasSize(ReadRepairQueue.SLOTS_MAX)
+                .endsWith(ReadRepairQueue.SLOTS_MAX - 1);
     }
 
     @Test

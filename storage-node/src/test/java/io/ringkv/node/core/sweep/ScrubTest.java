@@ -1,9 +1,9 @@
 package io.ringkv.node.core.sweep;
 
 import static io.ringkv.node.core.Messages.put;
-import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
+import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.view;
 
@@ -94,7 +94,8 @@ public class ScrubTest {
         node.seconds(0.1);
     }
 
-    private static void assertOutcome(ScriptedNode node, int match, int repaired, int notComparable) {
+    private static void assertOutcome(
+            ScriptedNode node, int match, int repaired, int notComparable) {
         Reply status = repair(node, "STATUS");
         assertThat(status.field("state")).isEqualTo("idle");
         assertThat(status.longField("checked", -1)).isEqualTo(1);
@@ -154,7 +155,8 @@ public class ScrubTest {
         node.seconds(0.02);
         List<Reply> replies = node.network.repliesOn(ScriptedNode.from("n2"));
         assertThat(replies).hasSize(before + 1);
-        assertThat(SlotReport.decode(replies.get(before).block())).containsExactly(reportOf(5, 0, 0));
+        assertThat(SlotReport.decode(replies.get(before).block()))
+                .containsExactly(reportOf(5, 0, 0));
     }
 
     @Test

@@ -1,9 +1,5 @@
 package io.ringkv.node.core.write;
 
-
-
-import io.ringkv.redis.command.ScriptCall;
-
 import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +17,7 @@ import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.command.ScriptCall;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedPrimary;

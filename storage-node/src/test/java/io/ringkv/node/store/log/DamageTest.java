@@ -144,7 +144,8 @@ class DamageTest {
             try {
                 List<String> recovered = openAndScan();
                 // A flipped bit in the padding between two rows has no effect.
-                assertThat(recovered.size()).isGreaterThanOrEqualTo(at < syncedBytes ? ALL : SYNCED);
+                assertThat(recovered.size())
+                        .isGreaterThanOrEqualTo(at < syncedBytes ? ALL : SYNCED);
                 assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
             } catch (StoreException e) {
                 assertThat(e.kind()).as(e.getMessage()).isEqualTo(Kind.CORRUPT);
@@ -182,7 +183,9 @@ class DamageTest {
             boolean isEmpty = Files.size(file) == 0;
             copy(original, damaged);
             Files.delete(damaged.resolve(setDirectories));
-            if (setDirectories.equals(SyncMark.FILE) || setDirectories.equals(IndexFormat.TEMP_FILE) || isEmpty) {
+            if (setDirectories.equals(SyncMark.FILE)
+                    || setDirectories.equals(IndexFormat.TEMP_FILE)
+                    || isEmpty) {
                 assertThat(openAndScan()).as("without %s", setDirectories).isEqualTo(all);
             } else {
                 assertCorrupt(setDirectories.equals(newest) ? "is corrupt: it" : setDirectories);
@@ -231,7 +234,10 @@ class DamageTest {
         String first = get(open(damaged, MANY_SEGMENTS), 2, "key-00000");
         copy(original, damaged);
         Path oldest = withSuffix(damaged, ".seg").get(0);
-        flipBit(oldest, SegmentHeader.BYTES + Records.BATCH_HEADER_BYTES + Records.HEADER_BYTES + 12, 3);
+        flipBit(
+                oldest,
+                SegmentHeader.BYTES + Records.BATCH_HEADER_BYTES + Records.HEADER_BYTES + 12,
+                3);
         try (LogStore store = open(damaged, MANY_SEGMENTS)) {
             assertThat(first).startsWith("row-0-");
             assertThatThrownBy(() -> scan(store, 2))

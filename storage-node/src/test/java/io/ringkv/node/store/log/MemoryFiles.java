@@ -35,7 +35,8 @@ final class MemoryFiles implements LogFiles {
             for (int page = 0; page < longest; page += PAGE_BYTES) {
                 if (random.nextBoolean()) {
                     int end = Math.min(page + PAGE_BYTES, Math.min(longest, written.length));
-                    System.arraycopy(written, page, survivor.written, page, Math.max(0, end - page));
+                    System.arraycopy(
+                            written, page, survivor.written, page, Math.max(0, end - page));
                 }
             }
             survivor.synced = survivor.written.clone();

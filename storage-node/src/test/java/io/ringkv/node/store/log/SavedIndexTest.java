@@ -109,8 +109,10 @@ class SavedIndexTest {
         int tableAt = listAt()
                 + IndexFormat.PART_HEADER_BYTES
                 + LittleEndian.getInt(Files.readAllBytes(index), listAt());
-        for (int cut :
-                List.of(1, IndexTable.LAST_PART_BYTES + IndexFormat.PART_HEADER_BYTES, length - tableAt - 1)) {
+        for (int cut : List.of(
+                1,
+                IndexTable.LAST_PART_BYTES + IndexFormat.PART_HEADER_BYTES,
+                length - tableAt - 1)) {
             truncate(index, length - cut);
             assertThatThrownBy(this::open).hasMessageContaining("index is damaged");
         }
@@ -119,7 +121,13 @@ class SavedIndexTest {
     @Test
     void a_damaged_page_is_found_once_its_keys_are_read() {
         // The file begins with the page of slot 0.
-        flipBit(index, IndexFormat.HEADER_BYTES + IndexFormat.PART_HEADER_BYTES + IndexFormat.SLOT_BYTES + 100, 1);
+        flipBit(
+                index,
+                IndexFormat.HEADER_BYTES
+                        + IndexFormat.PART_HEADER_BYTES
+                        + IndexFormat.SLOT_BYTES
+                        + 100,
+                1);
         LogStore store = open();
         assertThat(scan(store, 1)).isEqualTo(content.get(1));
         assertThatThrownBy(() -> get(store, 0, "key-00000"))

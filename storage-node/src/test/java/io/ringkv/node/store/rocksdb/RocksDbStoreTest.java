@@ -53,8 +53,7 @@ class RocksDbStoreTest extends KeyValueStoreContract {
     }
 
     @Test
-    void unsynced_writes_of_a_killed_process_are_durable_after_reopening()
-            throws IOException {
+    void unsynced_writes_of_a_killed_process_are_durable_after_reopening() throws IOException {
         put(store, 1, "a", "1");
         Path killed = temp.resolve("killed");
         DamagedFiles.copy(temp.resolve("store"), killed);

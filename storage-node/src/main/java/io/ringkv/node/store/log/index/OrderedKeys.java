@@ -31,7 +31,8 @@ public final class OrderedKeys {
     }
 
     /** Loads the leaf from the saved index if it is not in memory yet. */
-    private Map.@Nullable Entry<byte[], Integer> loaded(Map.@Nullable Entry<byte[], Integer> found) {
+    private Map.@Nullable Entry<byte[], Integer> loaded(
+            Map.@Nullable Entry<byte[], Integer> found) {
         if (found == null || found.getValue() >= 0) {
             return found;
         }
@@ -211,10 +212,14 @@ public final class OrderedKeys {
             this.backwards = backwards;
             if (from == null) {
                 entry = loaded(backwards ? leaves.lastEntry() : leaves.firstEntry());
-                next = backwards && entry != null ? currentLeaf.at(entry.getValue()).count() - 1 : 0;
+                next = backwards && entry != null
+                        ? currentLeaf.at(entry.getValue()).count() - 1
+                        : 0;
             } else {
                 entry = leafOf(from);
-                int at = entry == null ? 0 : currentLeaf.at(entry.getValue()).search(from, 0, from.length);
+                int at = entry == null
+                        ? 0
+                        : currentLeaf.at(entry.getValue()).search(from, 0, from.length);
                 int firstNotBelow = at < 0 ? -1 - at : at;
                 next = backwards ? firstNotBelow - 1 : firstNotBelow;
             }
@@ -234,7 +239,9 @@ public final class OrderedKeys {
                     return true;
                 }
                 entry = backwards ? loaded(leaves.lowerEntry(entry.getKey())) : after(entry);
-                next = backwards && entry != null ? currentLeaf.at(entry.getValue()).count() - 1 : 0;
+                next = backwards && entry != null
+                        ? currentLeaf.at(entry.getValue()).count() - 1
+                        : 0;
             }
             return false;
         }

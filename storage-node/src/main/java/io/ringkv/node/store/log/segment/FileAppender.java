@@ -13,7 +13,8 @@ public final class FileAppender {
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
 
     /** Writes a short header, which may be empty, and then the data. */
-    public void write(LogFile file, long at, byte[] header, int headerBytes, byte[] data, int length)
+    public void write(
+            LogFile file, long at, byte[] header, int headerBytes, byte[] data, int length)
             throws IOException {
         buffer.clear().put(header, 0, headerBytes);
         long next = at;

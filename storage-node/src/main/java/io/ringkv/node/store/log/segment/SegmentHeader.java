@@ -10,7 +10,12 @@ import java.util.zip.CRC32C;
  * @param previousSegment 0 for the first segment of the log
  */
 public record SegmentHeader(
-        int kind, long storeId, int number, int previousSegment, long previousLength, long firstBatch) {
+        int kind,
+        long storeId,
+        int number,
+        int previousSegment,
+        long previousLength,
+        long firstBatch) {
     public static final int BYTES = 48;
     public static final int LOG = 1;
     public static final int CLEANED = 2;
