@@ -7,15 +7,12 @@ import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.forward.FrameSender;
-import io.ringkv.node.core.group.ReadReply;
-import io.ringkv.node.core.group.WatchPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.AccessTimes;
-import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.ScriptTable;
 import io.ringkv.node.core.script.Scripts;
@@ -28,58 +25,30 @@ import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.Background;
-import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
-import io.ringkv.redis.CallRequests;
-import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Routes data requests. Requests for slots of which this node is the primary are executed, and others are forwarded. If
  * a slot has no serving primary yet, its requests wait in order, until their deadlines.
  */
 public final class DataRequests implements StatsSource {
-    /**
-     * The maximum request timeout. A handoff of a slot waits for its requests to finish, so their duration must be
-     * bounded.
-     */
-    private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
-
-    private static final Reply CROSS_SLOT = Reply.error(
-            ErrorCode.CROSS_SLOT,
-            "all keys of one operation must be in the same slot; nothing was applied. Give them a common {tag}, such as"
-                    + " {user:1}name and {user:1}mail");
-
-    private static final Reply UNSUPPORTED_FORMAT = Reply.error(
-            ErrorCode.STARTING,
-            "some members of this cluster run an older version, or have just started, and do not know this"
-                    + " request; nothing was applied. kv status names them. Try again once all are"
-                    + " upgraded");
-
     private final NodeConfig config;
     private final SlotTable slots;
     private final RoleTable roles;
-    private final Rows rows;
     private final AccessTimes accessTimes;
     private final ViewKeeper views;
     private final Peers peers;
-    private final OperationReplies replies;
-    private final ReadRepairQueue readRepairQueue;
-    private final AgreedClock clock;
     private final Forwarding forwarding;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
     private final Deque<Operation> again = new ArrayDeque<>();
@@ -89,13 +58,13 @@ public final class DataRequests implements StatsSource {
     private final Writes writes;
     private final LongOperations longOperations;
     private final Redirects redirects;
+    private final RequestAdmission admission;
+    private final LocalReads localReads;
     private final WaitTimeouts waitTimeouts;
     private final ScriptTable scriptTable;
-    private long readCount;
     /** The time of the last retry. Operations that are queued again between two retries count as waiting since then. */
     private long lastRetryAt;
 
-    private boolean admitting = true;
     private boolean writesHeld;
 
     /** @param readRepairQueue collects the slots of reads at level {@code all}, for read repair */
@@ -116,13 +85,9 @@ public final class DataRequests implements StatsSource {
         this.config = config;
         this.slots = slots;
         this.roles = roles;
-        this.rows = rows;
         this.accessTimes = accessTimes;
         this.views = views;
         this.peers = peers;
-        this.replies = replies;
-        this.readRepairQueue = readRepairQueue;
-        this.clock = clock;
         this.arrivals = new PrefetchBatch(roles, rows);
         this.held = new HeldSlots();
         Scripts scripts = new Scripts(config.bounds());
@@ -144,6 +109,9 @@ public final class DataRequests implements StatsSource {
                 longOperations,
                 accessTimes);
         this.redirects = new Redirects(config, views, replies);
+        this.admission = new RequestAdmission(config, views, replies, scriptTable, redirects);
+        this.localReads = new LocalReads(
+                config, rows, writes, reads, replies, admission, readRepairQueue, clock);
         this.waitTimeouts = new WaitTimeouts(views, roles, longOperations, replies);
     }
 
@@ -187,77 +155,25 @@ public final class DataRequests implements StatsSource {
 
     /** Returns the number of requests that this node has executed as a primary since the process started. */
     public long served() {
-        return readCount + writes.count();
+        return localReads.count() + writes.count();
     }
 
     @Override
     public Reply addStats(Reply stats) {
         return held.addStats(stats.withItem(StatsSource.count("writes", writes.count()))
-                .withItem(StatsSource.count("reads", readCount))
+                .withItem(StatsSource.count("reads", localReads.count()))
                 .withItem(StatsSource.count("forwarded", forwarding.count())));
     }
 
     public void admit(long now, long connection, long sequence, Request received) {
-        Request request;
-        try {
-            request = MultiKeyEvaluator.isMultiKey(received)
-                    ? scriptTable.withSources(
-                            CallRequests.resolve(received, config.bounds().limits()))
-                    : received;
-        } catch (IllegalArgumentException e) {
-            replies.reject(
-                    connection,
-                    sequence,
-                    Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
-            return;
-        } catch (RespException e) {
-            replies.reject(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+        Operation operation = admission.admit(now, connection, sequence, received);
+        if (operation == null) {
             return;
         }
-        int slot = request.slot();
-        long timeout = Math.min(
-                request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos()),
-                TIMEOUT_NANOS_MAX);
-        String level = request.option(Option.LEVEL);
-        Operation operation = new Operation(
-                connection,
-                sequence,
-                request,
-                slot,
-                new Key(slot, request.key()),
-                level == null
-                        ? Operation.Level.QUORUM
-                        : Operation.Level.valueOf(level.toUpperCase(Locale.ROOT)),
-                now,
-                now + timeout,
-                request.has(Option.FORWARDED) && request.has(Option.EPOCH));
-        replies.admitted(operation);
-        if (!admitting) {
-            redirects.refuseWhileStopping(operation);
-            return;
-        }
-        if (MultiKeyEvaluator.isMultiKey(request) && !request.isIn(slot)) {
-            replies.complete(operation, CROSS_SLOT);
-            return;
-        }
-        Reply refusal = formatError(request);
-        if (refusal != null) {
-            replies.complete(operation, refusal);
-            return;
-        }
-        if (replies.inFlight() > config.bounds().openOperationsMax()) {
-            overloaded(operation, "too many requests are in flight on this node");
-            return;
-        }
-        if (request.writes()
-                && request.valueBytes() > 0
-                && replies.inFlightBytes() > config.bounds().openValuesBytes()) {
-            overloaded(operation, "too many values are waiting to be written on this node");
-            return;
-        }
+        Request request = operation.request();
         // Only simple requests are batched. Others may take long or get an immediate reply, which
         // their connection must know before it reads more requests.
-        boolean canBatch = level == null
+        boolean canBatch = !request.has(Option.LEVEL)
                 && (request.verb() == Verb.GET
                         || request.verb() == Verb.PUT
                         || request.verb() == Verb.CALL && request.keys().size() == 1);
@@ -284,9 +200,7 @@ public final class DataRequests implements StatsSource {
 
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
     public @Nullable Reply formatError(Request request) {
-        return Formats.neededBy(request) > views.view().format() && views.accepting()
-                ? UNSUPPORTED_FORMAT
-                : null;
+        return admission.formatError(request);
     }
 
     /** Cancels the scripts that run in the background, because this node is handing off its slots. */
@@ -296,7 +210,7 @@ public final class DataRequests implements StatsSource {
 
     /** Rejects every request from now on, without executing it, because this node is about to stop. */
     public void stopAdmitting() {
-        admitting = false;
+        admission.stop();
         longOperations.releaseAll().forEach(redirects::refuseWhileStopping);
     }
 
@@ -317,11 +231,6 @@ public final class DataRequests implements StatsSource {
         return writesHeld;
     }
 
-    private void overloaded(Operation operation, String reason) {
-        replies.overloaded(
-                operation, reason + "; nothing was applied. Slow down and try again", "50ms");
-    }
-
     private void route(long now, Operation operation) {
         Assignment assignment =
                 views.accepting() ? views.view().assignment(operation.slot()) : null;
@@ -333,12 +242,7 @@ public final class DataRequests implements StatsSource {
         if (operation.level() == Operation.Level.ONE
                 && !operation.isWrite()
                 && hasLiveReplica(slots.get(operation.slot()), assignment)) {
-            replies.complete(
-                    operation,
-                    operation.verb() == Verb.CALL
-                            ? writes.multiKey().readReplica(now, operation, config.rules())
-                            : readReply(
-                                    now, operation, rows.find(operation.slot(), operation.key())));
+            localReads.readAsReplica(now, operation);
             return;
         }
         boolean isPrimaryHere = assignment.primary().equals(config.id());
@@ -393,44 +297,9 @@ public final class DataRequests implements StatsSource {
         accessTimes.recordAccess(now, operation.key());
         if (operation.isWrite()) {
             writes.execute(now, operation, role);
-            return;
-        }
-        if (reads.heldBytes() > config.bounds().heldValuesBytes()) {
-            overloaded(operation, "too many large values are being read on this node");
-            return;
-        }
-        readCount++;
-        if (operation.level() == Operation.Level.ALL) {
-            readRepairQueue.request(operation.slot());
-        }
-        Row row = writes.newest(now, operation, role);
-        if (operation.verb() == Verb.WATCH) {
-            watch(operation, role, row);
-        } else if (operation.verb() == Verb.CALL) {
-            writes.multiKey().read(now, operation, role);
         } else {
-            reads.add(
-                    operation,
-                    role,
-                    Writes.sequenceToAwait(role, row),
-                    readReply(now, operation, row));
+            localReads.readAsPrimary(now, operation, role);
         }
-    }
-
-    /** Replies with the slot's last log position, once that position is committed (rule G7). */
-    private void watch(Operation operation, PrimaryRole role, @Nullable Row row) {
-        Version position = new Version(role.term(), role.lastSequence());
-        Version since = WatchPosition.of(operation.request());
-        Reply reply =
-                since == null || WatchPosition.isUnchanged(role.slot().marks().purged(), row, since)
-                        ? Reply.ok()
-                        : Reply.conflict();
-        reads.add(operation, role, position.sequence(), reply.with("place", position));
-    }
-
-    private Reply readReply(long now, Operation operation, @Nullable Row row) {
-        long nowMs = row == null || row.expiryMs() == Row.NEVER ? 0 : clock.millis(now);
-        return ReadReply.of(operation.verb(), row, nowMs);
     }
 
     /**

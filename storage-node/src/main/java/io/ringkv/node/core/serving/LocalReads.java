@@ -1,0 +1,105 @@
+package io.ringkv.node.core.serving;
+
+import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.group.ReadReply;
+import io.ringkv.node.core.group.WatchPosition;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.read.ReadConfirmation;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.sweep.ReadRepairQueue;
+import io.ringkv.node.core.write.Writes;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
+
+/** Executes the reads that were routed to this node, from its own rows. */
+final class LocalReads {
+    private final NodeConfig config;
+    private final Rows rows;
+    private final Writes writes;
+    private final ReadConfirmation reads;
+    private final OperationReplies replies;
+    private final RequestAdmission admission;
+    private final ReadRepairQueue readRepairQueue;
+    private final AgreedClock clock;
+    private long count;
+
+    LocalReads(
+            NodeConfig config,
+            Rows rows,
+            Writes writes,
+            ReadConfirmation reads,
+            OperationReplies replies,
+            RequestAdmission admission,
+            ReadRepairQueue readRepairQueue,
+            AgreedClock clock) {
+        this.config = config;
+        this.rows = rows;
+        this.writes = writes;
+        this.reads = reads;
+        this.replies = replies;
+        this.admission = admission;
+        this.readRepairQueue = readRepairQueue;
+        this.clock = clock;
+    }
+
+    /** Returns the number of reads that this process has executed as a primary. */
+    long count() {
+        return count;
+    }
+
+    /** Replies at once, because a read at level {@code one} may return an older value. */
+    void readAsReplica(long now, Operation operation) {
+        replies.complete(
+                operation,
+                operation.verb() == Verb.CALL
+                        ? writes.multiKey().readReplica(now, operation, config.rules())
+                        : readReply(now, operation, rows.find(operation.slot(), operation.key())));
+    }
+
+    /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
+    void readAsPrimary(long now, Operation operation, PrimaryRole role) {
+        if (reads.heldBytes() > config.bounds().heldValuesBytes()) {
+            admission.overloaded(operation, "too many large values are being read on this node");
+            return;
+        }
+        count++;
+        if (operation.level() == Operation.Level.ALL) {
+            readRepairQueue.request(operation.slot());
+        }
+        Row row = writes.newest(now, operation, role);
+        if (operation.verb() == Verb.WATCH) {
+            watch(operation, role, row);
+        } else if (operation.verb() == Verb.CALL) {
+            writes.multiKey().read(now, operation, role);
+        } else {
+            reads.add(
+                    operation,
+                    role,
+                    Writes.sequenceToAwait(role, row),
+                    readReply(now, operation, row));
+        }
+    }
+
+    /** Replies with the slot's last log position, once that position is committed (rule G7). */
+    private void watch(Operation operation, PrimaryRole role, @Nullable Row row) {
+        Version position = new Version(role.term(), role.lastSequence());
+        Version since = WatchPosition.of(operation.request());
+        Reply reply =
+                since == null || WatchPosition.isUnchanged(role.slot().marks().purged(), row, since)
+                        ? Reply.ok()
+                        : Reply.conflict();
+        reads.add(operation, role, position.sequence(), reply.with("place", position));
+    }
+
+    private Reply readReply(long now, Operation operation, @Nullable Row row) {
+        long nowMs = row == null || row.expiryMs() == Row.NEVER ? 0 : clock.millis(now);
+        return ReadReply.of(operation.verb(), row, nowMs);
+    }
+}

@@ -1,0 +1,144 @@
+package io.ringkv.node.core.serving;
+
+import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.script.ScriptTable;
+import io.ringkv.node.core.write.MultiKeyEvaluator;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
+
+/**
+ * Turns a data request into an operation with a slot and a deadline, or refuses it: because it is invalid, or because
+ * this node is overloaded or stopping. A refused request has had no effect.
+ */
+final class RequestAdmission {
+    /**
+     * The maximum request timeout. A handoff of a slot waits for its requests to finish, so their duration must be
+     * bounded.
+     */
+    private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
+
+    private static final Reply CROSS_SLOT = Reply.error(
+            ErrorCode.CROSS_SLOT,
+            "all keys of one operation must be in the same slot; nothing was applied. Give them a common {tag}, such as"
+                    + " {user:1}name and {user:1}mail");
+
+    private static final Reply UNSUPPORTED_FORMAT = Reply.error(
+            ErrorCode.STARTING,
+            "some members of this cluster run an older version, or have just started, and do not know this"
+                    + " request; nothing was applied. kv status names them. Try again once all are"
+                    + " upgraded");
+
+    private final NodeConfig config;
+    private final ViewKeeper views;
+    private final OperationReplies replies;
+    private final ScriptTable scriptTable;
+    private final Redirects redirects;
+    private boolean admitting = true;
+
+    RequestAdmission(
+            NodeConfig config,
+            ViewKeeper views,
+            OperationReplies replies,
+            ScriptTable scriptTable,
+            Redirects redirects) {
+        this.config = config;
+        this.views = views;
+        this.replies = replies;
+        this.scriptTable = scriptTable;
+        this.redirects = redirects;
+    }
+
+    /** Returns the operation to route; null if the request was refused, and so already has its reply. */
+    @Nullable
+    Operation admit(long now, long connection, long sequence, Request received) {
+        Request request;
+        try {
+            request = MultiKeyEvaluator.isMultiKey(received)
+                    ? scriptTable.withSources(
+                            CallRequests.resolve(received, config.bounds().limits()))
+                    : received;
+        } catch (IllegalArgumentException e) {
+            replies.reject(
+                    connection,
+                    sequence,
+                    Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
+            return null;
+        } catch (RespException e) {
+            replies.reject(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+            return null;
+        }
+        int slot = request.slot();
+        long timeout = Math.min(
+                request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos()),
+                TIMEOUT_NANOS_MAX);
+        String level = request.option(Option.LEVEL);
+        Operation operation = new Operation(
+                connection,
+                sequence,
+                request,
+                slot,
+                new Key(slot, request.key()),
+                level == null
+                        ? Operation.Level.QUORUM
+                        : Operation.Level.valueOf(level.toUpperCase(Locale.ROOT)),
+                now,
+                now + timeout,
+                request.has(Option.FORWARDED) && request.has(Option.EPOCH));
+        replies.admitted(operation);
+        if (!admitting) {
+            redirects.refuseWhileStopping(operation);
+            return null;
+        }
+        if (MultiKeyEvaluator.isMultiKey(request) && !request.isIn(slot)) {
+            replies.complete(operation, CROSS_SLOT);
+            return null;
+        }
+        Reply refusal = formatError(request);
+        if (refusal != null) {
+            replies.complete(operation, refusal);
+            return null;
+        }
+        if (replies.inFlight() > config.bounds().openOperationsMax()) {
+            overloaded(operation, "too many requests are in flight on this node");
+            return null;
+        }
+        if (request.writes()
+                && request.valueBytes() > 0
+                && replies.inFlightBytes() > config.bounds().openValuesBytes()) {
+            overloaded(operation, "too many values are waiting to be written on this node");
+            return null;
+        }
+        return operation;
+    }
+
+    /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
+    @Nullable
+    Reply formatError(Request request) {
+        return Formats.neededBy(request) > views.view().format() && views.accepting()
+                ? UNSUPPORTED_FORMAT
+                : null;
+    }
+
+    /** Refuses every request from now on. */
+    void stop() {
+        admitting = false;
+    }
+
+    void overloaded(Operation operation, String reason) {
+        replies.overloaded(
+                operation, reason + "; nothing was applied. Slow down and try again", "50ms");
+    }
+}
