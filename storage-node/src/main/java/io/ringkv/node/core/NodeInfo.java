@@ -6,7 +6,7 @@ import io.ringkv.hashing.RingSettings;
 import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
-import io.ringkv.node.core.coordinator.CoordinatorLink;
+import io.ringkv.node.core.coordinator.HeartbeatContent;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
@@ -175,12 +175,12 @@ final class NodeInfo {
         return text.toString();
     }
 
-    CoordinatorLink.Health health() {
+    HeartbeatContent.Health health() {
         SlotSet lagging = laggingSlots.in(views.view());
         byte[] laggingText = lagging.isEmpty()
                 ? new byte[0]
                 : lagging.toString().getBytes(StandardCharsets.US_ASCII);
-        return new CoordinatorLink.Health(
+        return new HeartbeatContent.Health(
                 data.writes().count(),
                 suspectSlots.storeState(),
                 data.writes().admission().full(),

@@ -11,6 +11,7 @@ import io.ringkv.node.core.cluster.ViewKeeper;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
+import io.ringkv.node.core.coordinator.HeartbeatContent;
 import io.ringkv.node.core.coordinator.UserKeeper;
 import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.copy.StagedTransfers;
@@ -252,9 +253,10 @@ final class NodeParts {
                         expiries,
                         evictions,
                         gossip));
+        HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
         coordinator = new CoordinatorLink(
-                config, network, views, info::health, clock, moveThrottle, ports.journal());
-        coordinator.countWrites(data.writes()::count);
+                config, network, views, heartbeat, clock, moveThrottle, ports.journal());
+        heartbeat.countWrites(data.writes()::count);
         users = new UserKeeper(network, ports.disk(), coordinator);
         backups = new Backups(
                 config,
@@ -274,8 +276,8 @@ final class NodeParts {
         status = new NodeStatus(config, views, peers, coordinator);
         coordinator.whenAdmitted(suspectSlots::admitted);
         coordinator.whenRegistered(this::registered);
-        coordinator.addHeartbeatOption(Option.SUSPECTS, gossip::suspects);
-        coordinator.addHeartbeatOption(Option.UNCONNECTED, peers::unconnected);
+        heartbeat.addOption(Option.SUSPECTS, gossip::suspects);
+        heartbeat.addOption(Option.UNCONNECTED, peers::unconnected);
         handoff = new PrimaryHandoff(
                 config,
                 roleKeeper,

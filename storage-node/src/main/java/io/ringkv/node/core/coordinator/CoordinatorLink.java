@@ -10,7 +10,6 @@ import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -18,18 +17,15 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.RepeatedLogFilter;
-import io.ringkv.protocol.view.StoreDoubt;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * The connection to the leading coordinator. It registers this incarnation, receives views, sends heartbeats, and
@@ -37,9 +33,6 @@ import java.util.function.Supplier;
  * continue.
  */
 public final class CoordinatorLink {
-    /** The state of this node in a heartbeat. */
-    public record Health(long writes, StoreDoubt doubt, boolean diskFull, byte[] laggingSlots) {}
-
     /** Receives the reply to a request. It is not called if the connection breaks first. */
     public interface ReplyCallback {
         void onReply(long now, Reply reply);
@@ -48,7 +41,7 @@ public final class CoordinatorLink {
     private final NodeConfig config;
     private final Network network;
     private final ViewKeeper views;
-    private final Supplier<Health> health;
+    private final HeartbeatContent content;
     private final AgreedClock clock;
     private final MoveThrottle throttle;
     private final Journal journal;
@@ -66,29 +59,23 @@ public final class CoordinatorLink {
     private long nextTag;
     private Consumer<Boolean> whenAdmitted = suspect -> {};
     private Runnable whenRegistered = () -> {};
-    private final Map<Option, Supplier<String>> unreachableNodes = new EnumMap<>(Option.class);
     private boolean admitted;
     private boolean registrationInFlight;
-    private boolean leaving;
     private boolean unregistered;
-    private boolean coordinatorSupportsFormats;
-    private LongSupplier writes = () -> 0;
     private LongConsumer onUsersVersion = version -> {};
-    private LongSupplier users = () -> 0;
-    private long reportedWrites;
 
     public CoordinatorLink(
             NodeConfig config,
             Network network,
             ViewKeeper views,
-            Supplier<Health> health,
+            HeartbeatContent content,
             AgreedClock clock,
             MoveThrottle throttle,
             Journal journal) {
         this.config = config;
         this.network = network;
         this.views = views;
-        this.health = health;
+        this.content = content;
         this.clock = clock;
         this.throttle = throttle;
         this.journal = journal;
@@ -149,30 +136,13 @@ public final class CoordinatorLink {
     }
 
     /**
-     * Adds an option to every heartbeat with the nodes that this node cannot reach.
-     *
-     * @param ids returns comma-separated ids; empty for none
-     */
-    public void addHeartbeatOption(Option option, Supplier<String> ids) {
-        unreachableNodes.put(option, ids);
-    }
-
-    /**
-     * Sets the source of this node's write count. The first write is reported at once, because the coordinators
-     * reassign slots without migrating data as long as no node has a write.
-     */
-    public void countWrites(LongSupplier count) {
-        writes = count;
-    }
-
-    /**
      * Sets the callback that receives the coordinator's version of the user list.
      *
      * @param enforced returns the version that this node enforces
      */
     public void trackUsersVersion(LongConsumer onVersion, LongSupplier enforced) {
         onUsersVersion = onVersion;
-        users = enforced;
+        content.reportUsersVersion(enforced);
     }
 
     /** Makes the next tick send a heartbeat. */
@@ -260,7 +230,7 @@ public final class CoordinatorLink {
             clock.onCoordinatorClock(now, reply.longField("clock", 0));
             registered = true;
             admitted = true;
-            coordinatorSupportsFormats = reply.field("format") != null;
+            content.onCoordinatorReply(reply);
             addresses.leaderFound();
             lastProblem = "";
             logFilter.forget();
@@ -277,7 +247,7 @@ public final class CoordinatorLink {
 
     private void onHeartbeatReply(long now, Reply reply) {
         clock.onCoordinatorClock(now, reply.longField("clock", 0));
-        coordinatorSupportsFormats = reply.field("format") != null;
+        content.onCoordinatorReply(reply);
         if (!reply.isOk()) {
             drop(now);
             return;
@@ -374,7 +344,7 @@ public final class CoordinatorLink {
         } else if (registered
                 && !unregistered
                 && (now - lastHeartbeat >= config.timing().heartbeatNanos()
-                        || reportedWrites == 0 && writes.getAsLong() > 0)) {
+                        || content.hasUnreportedFirstWrite())) {
             heartbeat(now);
         }
         reportActive();
@@ -382,7 +352,7 @@ public final class CoordinatorLink {
 
     /** Notifies the coordinator at once that this node is shutting down and must not be given more slots. */
     public void leave(long now) {
-        leaving = true;
+        content.reportLeaving();
         if (registered) {
             heartbeat(now);
         }
@@ -407,33 +377,7 @@ public final class CoordinatorLink {
 
     private void heartbeat(long now) {
         lastHeartbeat = now;
-        Health state = health.get();
-        reportedWrites = state.writes;
-        Request.Builder heartbeat = Request.builder(Verb.HEARTBEAT)
-                .option(Option.NODE, config.id())
-                .option(Option.INCARNATION, config.incarnation())
-                .option(Option.EPOCH, views.epoch())
-                .option(Option.WRITES, state.writes)
-                .option(Option.STORE, state.doubt.word());
-        if (coordinatorSupportsFormats) {
-            // A coordinator of version 0.1.0 would refuse the options.
-            heartbeat.option(Option.FORMAT, Formats.NEWEST);
-            heartbeat.option(Option.CLUSTER_PORT, config.clusterPort());
-            heartbeat.option(Option.USERS, Math.max(0, users.getAsLong()));
-        }
-        if (leaving || state.diskFull) {
-            heartbeat.option(Option.SICK, leaving ? "leaving" : "disk-full");
-        }
-        unreachableNodes.forEach((option, ids) -> {
-            String all = ids.get();
-            if (!all.isEmpty()) {
-                heartbeat.option(option, all);
-            }
-        });
-        if (state.laggingSlots.length > 0) {
-            heartbeat.value(state.laggingSlots);
-        }
-        send(heartbeat, this::onHeartbeatReply);
+        send(content.next(), this::onHeartbeatReply);
     }
 
     /** Reports the terms that became active since the last report. */
