@@ -197,7 +197,7 @@ public final class MultiKeyWrites {
             Version position = new Version(role.term(), role.nextSequence());
             RememberedId remembered =
                     new RememberedId(id, position, RequestResult.REPLIED, storedReply);
-            records.add(Writes.requestIdRecord(operation, position, remembered));
+            records.add(NoOpWrites.requestIdRecord(operation, position, remembered));
             releaseAcknowledgedIds(role, records);
         }
         slotLog.append(role, records);

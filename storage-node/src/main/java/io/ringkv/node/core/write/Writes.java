@@ -36,20 +36,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes writes on the primary in the order of the slot's log: checks the condition, assigns a version, writes to the
- * local store, and replicates. A rejection always comes before a version is assigned (rules W3 and W4). A reply that
- * changes nothing, such as a conflict, is treated as a read of the state it is based on (rule I4).
+ * local store, and replicates. A rejection always comes before a version is assigned (rules W3 and W4). Writes that
+ * change nothing are left to {@link NoOpWrites}.
  */
 public final class Writes {
     private static final Key NO_KEY = new Key(0, new byte[0]);
 
     private final Rows rows;
-    private final ReadConfirmation reads;
     private final RequestIds requestIds;
     private final OperationReplies replies;
     private final AgreedClock clock;
     private final SlotLog slotLog;
     private final NodeBounds bounds;
     private final WriteAdmission admission;
+    private final NoOpWrites noOps;
     private final MultiKeyWrites multiKey;
     private final LongOperations longOperations;
     private long count;
@@ -68,12 +68,12 @@ public final class Writes {
             AccessTimes accessTimes) {
         this.bounds = bounds;
         this.rows = rows;
-        this.reads = reads;
         this.requestIds = new RequestIds(rows, clock);
         this.slotLog = new SlotLog(rows, views, requestIds);
         this.replies = replies;
         this.clock = clock;
         this.admission = new WriteAdmission(rows, capacity, reads, replies, bounds);
+        this.noOps = new NoOpWrites(this, requestIds, slotLog, admission, reads, replies);
         this.longOperations = longOperations;
         this.multiKey = new MultiKeyWrites(
                 rows,
@@ -132,7 +132,7 @@ public final class Writes {
         Reply refusal =
                 requestIds.refusal(operation.request(), id, role.slot().marks().floorMs());
         if (refusal == null && id != null) {
-            if (replyIfDuplicate(operation, role, previous, id)) {
+            if (noOps.replyIfDuplicate(operation, role, previous, id)) {
                 return;
             }
             refusal = requestIds.validateNew(now, id);
@@ -197,7 +197,7 @@ public final class Writes {
             return;
         }
         if (!Condition.holds(request.option(Option.IF), previous)) {
-            replyConflict(operation, role, previous, id);
+            noOps.replyConflict(operation, role, previous, id);
             return;
         }
         Row live = previous == null || previous.isTombstone() ? null : previous;
@@ -207,113 +207,10 @@ public final class Writes {
             RequestResult result = request.verb() == Verb.DELETE
                     ? RequestResult.NOTHING_TO_DELETE
                     : RequestResult.CONFLICT;
-            replyWithoutWrite(operation, role, previous, id, result, change.reply());
+            noOps.replyWithoutWrite(operation, role, previous, id, result, change.reply());
         } else {
             write(operation, role, previous, id, change);
         }
-    }
-
-    /**
-     * Rejects a write whose condition failed. With a request id, the slot also stores the conflicting version, for
-     * retries.
-     */
-    private void replyConflict(
-            Operation operation, PrimaryRole role, @Nullable Row previous, @Nullable RequestId id) {
-        Version conflictingVersion = Condition.currentVersion(previous);
-        if (id == null || conflictingVersion == null) {
-            replyWithoutWrite(
-                    operation,
-                    role,
-                    previous,
-                    id,
-                    RequestResult.CONFLICT,
-                    Condition.conflict(operation.request(), previous));
-        } else if (admission.admitRequestId(operation, role)) {
-            Version original = storeConflictingVersion(operation, role, id, conflictingVersion);
-            storeResult(operation, role, id, RequestResult.CONFLICT, Condition.conflict(original));
-        }
-    }
-
-    /**
-     * Replies to a write that changes nothing. Without a request id, the reply is treated as a read of the state it is
-     * based on (rule I4). With a request id, the result is stored, so that a delayed retry cannot take effect after the
-     * reply.
-     */
-    private void replyWithoutWrite(
-            Operation operation,
-            PrimaryRole role,
-            @Nullable Row current,
-            @Nullable RequestId id,
-            RequestResult result,
-            Reply reply) {
-        if (id == null && !role.rules().isEnabled(Rule.I4)) {
-            replies.complete(operation, reply);
-            return;
-        }
-        if (id == null) {
-            reads.add(operation, role, sequenceToAwait(role, current), reply);
-        } else if (admission.admitRequestId(operation, role)) {
-            Version conflictingVersion = Condition.currentVersion(current);
-            if (result == RequestResult.CONFLICT && conflictingVersion != null) {
-                storeConflictingVersion(operation, role, id, conflictingVersion);
-            }
-            storeResult(operation, role, id, result, reply);
-        }
-    }
-
-    private void storeResult(
-            Operation operation,
-            PrimaryRole role,
-            RequestId id,
-            RequestResult result,
-            Reply reply) {
-        Version version = new Version(role.term(), role.nextSequence());
-        RememberedId remembered = new RememberedId(id, version, result);
-        replicate(role, operation, requestIdRecord(operation, version, remembered), reply);
-    }
-
-    /**
-     * Stores the version that a request conflicted with, earlier in the slot's log than the request's result. If the
-     * primary fails between the two records, a retry finds that version and gets the same reply.
-     */
-    private Version storeConflictingVersion(
-            Operation operation, PrimaryRole role, RequestId id, Version conflictingVersion) {
-        RememberedId original = requestIds.findConflictRow(operation.slot(), operation.key(), id);
-        if (original != null) {
-            return original.version();
-        }
-        Version position = new Version(role.term(), role.nextSequence());
-        RememberedId kept =
-                new RememberedId(id.ofRefusal(), conflictingVersion, RequestResult.CONFLICT);
-        slotLog.append(role, operation.key(), requestIdRecord(operation, position, kept));
-        return conflictingVersion;
-    }
-
-    static ReplicatedRecord requestIdRecord(
-            Operation operation, Version position, RememberedId remembered) {
-        int slot = operation.slot();
-        byte[] key = operation.key().bytes();
-        Row row = Row.note(slot, key, position);
-        return new ReplicatedRecord(
-                slot, position.term(), Version.NONE, false, key, row, remembered);
-    }
-
-    private boolean replyIfDuplicate(
-            Operation operation, PrimaryRole role, @Nullable Row previous, RequestId id) {
-        RememberedId original = requestIds.find(role.slot(), operation.key(), previous, id);
-        if (original == null
-                || !role.rules().isEnabled(Rule.I1) && original.version().term() != role.term()) {
-            return false;
-        }
-        long sequence =
-                original.version().term() == role.term() ? original.version().sequence() : 0;
-        Reply replayed = requestIds.replayReply(operation, original, previous);
-        if (operation.level() == Operation.Level.ALL) {
-            role.addRetried(new PendingWrite(operation, original.version(), sequence, replayed));
-        } else {
-            reads.add(operation, role, sequence, replayed);
-        }
-        return true;
     }
 
     /** Returns the sequence that must be committed before a reply based on this row may be sent. */
@@ -365,8 +262,7 @@ public final class Writes {
         replicate(role, operation, record, change.replyWithVersion(version));
     }
 
-    private void replicate(
-            PrimaryRole role, Operation operation, ReplicatedRecord record, Reply success) {
+    void replicate(PrimaryRole role, Operation operation, ReplicatedRecord record, Reply success) {
         slotLog.append(role, operation.key(), record);
         Version version = record.row().version();
         awaitReplication(role, new PendingWrite(operation, version, version.sequence(), success));
