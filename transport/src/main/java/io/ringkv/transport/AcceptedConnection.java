@@ -13,9 +13,6 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.PushEncoder;
-import io.ringkv.redis.RespCodec;
-import io.ringkv.redis.TextCodec;
-import io.ringkv.redis.session.ClientState;
 import io.ringkv.transport.auth.PasswordRequests;
 import io.ringkv.transport.flow.OrderingBarrier;
 import io.ringkv.transport.flow.Pipeline;
@@ -25,15 +22,13 @@ import io.ringkv.transport.tls.CertifiedUser;
 import io.ringkv.transport.tls.TlsDetector;
 
 import java.net.InetSocketAddress;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /**
  * An inbound connection: requests come in, and replies go out in request order. Reading pauses while the connection has
  * too many requests in flight or too much unsent output, so a client that does not read stalls only itself. Once the
  * actor has accepted the peer as a server, the limits for connections between servers apply.
  */
-final class AcceptedConnection extends Connection {
+final class AcceptedConnection extends PausableConnection {
     private static final int PUSH_BACKLOG_BYTES_MAX = 16 << 20;
 
     /**
@@ -61,14 +56,8 @@ final class AcceptedConnection extends Connection {
     private final RequestTimes times;
     private final OutputBudget.Share outputShare;
     private final InputBudget.Share inputShare;
-    /** The number of pending events (a yield or a password check) that must finish before the next request is read. */
-    private int readBlockers;
-
     private long serverHelloSequence = -1;
     private boolean isServer;
-    private boolean paused;
-    private boolean draining;
-    private boolean inputClosed;
 
     AcceptedConnection(
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
@@ -86,14 +75,7 @@ final class AcceptedConnection extends Connection {
         this.admission = new Admission(owner.users());
         this.passwordRequests = owner.secretRequests();
         this.negotiator = new ProtocolNegotiator(
-                new TextCodec(
-                        new ClientState(id, clientAddress, false),
-                        admission.login(),
-                        limits,
-                        inputShare::tryHold,
-                        System::currentTimeMillis),
-                () -> respCodec(false),
-                owner.clientCounts());
+                id, clientAddress, admission.login(), limits, inputShare, owner.clientCounts());
         this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
         this.times = owner.requestTimes(clientAddress);
     }
@@ -110,16 +92,7 @@ final class AcceptedConnection extends Connection {
 
     /** Uses RESP from the first byte, so that a plain text line is parsed as a RESP inline command. */
     void forceResp(boolean onClusterPort) {
-        negotiator.useResp(respCodec(onClusterPort));
-    }
-
-    private RespCodec respCodec(boolean onClusterPort) {
-        return new RespCodec(
-                new ClientState(id(), clientAddress, onClusterPort),
-                admission.login(),
-                limits,
-                inputShare::tryHold,
-                System::currentTimeMillis);
+        negotiator.useResp(onClusterPort);
     }
 
     /**
@@ -143,7 +116,7 @@ final class AcceptedConnection extends Connection {
     }
 
     private void closeUnlessServer() {
-        if (!isServer && !draining && !closing()) {
+        if (!isServer && !draining() && !closing()) {
             turns().input(actor -> refuse(Refusal.of(Connections.tooManyConnections(), true)));
         }
     }
@@ -154,7 +127,7 @@ final class AcceptedConnection extends Connection {
     void decode(Actor actor, ByteBuf bytes) {
         decodeAll(actor, bytes);
         long held = heldBytes(bytes);
-        if (paused || draining || closing()) {
+        if (paused() || draining() || closing()) {
             // This connection reads no more input for now, so its bytes are only accounted for, and
             // never refused.
             inputShare.setHeld(held);
@@ -171,7 +144,8 @@ final class AcceptedConnection extends Connection {
      * would use up the budget, and any request that arrives in two fragments would be refused.
      */
     private long heldBytes(ByteBuf bytes) {
-        boolean onlyDeferred = paused && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
+        boolean onlyDeferred =
+                paused() && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
         return negotiator.codec().heldBytes()
                 + barrier.heldBytes()
                 + (bytes.isReadable() && !onlyDeferred ? bytes.capacity() : 0);
@@ -180,7 +154,7 @@ final class AcceptedConnection extends Connection {
     private void decodeAll(Actor actor, ByteBuf bytes) {
         ReadSlice slice = turns().slice();
         slice.begin();
-        while (!draining && !closing() && !mustPause()) {
+        while (!draining() && !closing() && !mustPause()) {
             Inbound found =
                     barrier.hasWaitingRequest() ? barrier.release() : negotiator.next(bytes);
             if (found == null && negotiator.codec().isPaused()) {
@@ -201,7 +175,7 @@ final class AcceptedConnection extends Connection {
                 refuse(refusal);
             }
         }
-        if (draining) {
+        if (draining()) {
             bytes.skipBytes(bytes.readableBytes());
         } else if (!closing()) {
             pause(true);
@@ -212,43 +186,16 @@ final class AcceptedConnection extends Connection {
      * Connections between nodes have their own limits, and forwarded requests on them must not stall the replication
      * stream.
      */
-    private boolean mustPause() {
+    @Override
+    boolean mustPause() {
         boolean waits = barrier.hasWaitingRequest()
                 ? !pipeline.isEmpty()
                 : negotiator.codec().isPaused();
-        if (readBlockers > 0 || waits) {
+        if (isReadBlocked() || waits) {
             return true;
         }
         boolean unsent = !writable() || outBytes() >= WATER_MARK.high();
-        return unsent || !isServer && (pipeline.isFull(paused) || outputShare.mustWait());
-    }
-
-    /**
-     * Postpones this connection's next requests until the event loop has served the other connections and the timer.
-     */
-    private void yieldLoop() {
-        Channel current = channel();
-        if (current != null && readBlockers == 0) {
-            readBlockers++;
-            Future<?> unused =
-                    current.eventLoop().schedule(this::resumeAfterYield, 1, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void resumeAfterYield() {
-        readBlockers--;
-        checkResume();
-    }
-
-    private void pause(boolean on) {
-        if (paused != on) {
-            paused = on;
-            // A socket cannot be read after its input has been closed.
-            autoRead(!on && !inputClosed);
-        }
-        if (on) {
-            scheduleFlush();
-        }
+        return unsent || !isServer && (pipeline.isFull(paused()) || outputShare.mustWait());
     }
 
     private void serve(long now, Actor actor, Request request) {
@@ -294,10 +241,10 @@ final class AcceptedConnection extends Connection {
      * request.
      */
     private void servePasswordRequest(long sequence, Request request) {
-        readBlockers++;
+        blockReading();
         String host = clientAddress.substring(0, Math.max(0, clientAddress.lastIndexOf(':')));
         passwordRequests.handle(admission.login(), request, host, next -> {
-            readBlockers--;
+            unblockReading();
             if (next instanceof Request hashedRequest && !closing()) {
                 turns().input(actor ->
                         actor.request(System.nanoTime(), id(), sequence, hashedRequest));
@@ -323,29 +270,24 @@ final class AcceptedConnection extends Connection {
         }
     }
 
-    /** Stops reading. The connection closes once all its pending requests have their replies. */
-    private void closeAfterReplies() {
-        draining = true;
-        scheduleFlush();
-    }
-
     @Override
     void inputEnded() {
         turns().input(actor -> {
             if (negotiator.isResp() && times.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
                 actor.abandoned(id());
             }
-            if (!paused) {
+            if (!paused()) {
                 finishInput();
             }
         });
-        inputClosed = true;
+        markInputClosed();
     }
 
     /** Handles the end of the input. A truncated request gets an error reply, because its client may be waiting. */
-    private void finishInput() {
+    @Override
+    void finishInput() {
         Refusal truncated =
-                draining || closing() ? null : negotiator.codec().onEndOfInput(received());
+                draining() || closing() ? null : negotiator.codec().onEndOfInput(received());
         if (truncated != null) {
             refuse(truncated);
         }
@@ -405,18 +347,11 @@ final class AcceptedConnection extends Connection {
         }
     }
 
-    /** Schedules a check, at the end of the turn, of whether reading can resume. */
-    void checkResume() {
-        if (paused) {
-            scheduleFlush();
-        }
-    }
-
     /**
      * Whether the client has read all replies so far, and so may be waiting for the replies to its pending requests.
      */
     boolean waitsForReplies() {
-        return (paused || !pipeline.isEmpty() && !admission.follows()) && unsentBytes() == 0;
+        return (paused() || !pipeline.isEmpty() && !admission.follows()) && unsentBytes() == 0;
     }
 
     /** Closes the connection, because other connections need the memory of its incomplete request. */
@@ -437,16 +372,12 @@ final class AcceptedConnection extends Connection {
     @Override
     void flushed() {
         outputShare.count();
-        if (draining) {
+        if (draining()) {
             if (pipeline.isEmpty()) {
                 close();
             }
-        } else if (paused && !mustPause()) {
-            pause(false);
-            decodeMore();
-            if (inputClosed && !paused) {
-                turns().input(actor -> finishInput());
-            }
+        } else {
+            resumeIfPossible();
         }
     }
 
@@ -459,12 +390,5 @@ final class AcceptedConnection extends Connection {
             admission.login().logInByCertificate(user.name());
         }
         super.userEventTriggered(context, event);
-    }
-
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (paused && writable()) {
-            scheduleFlush();
-        }
     }
 }

@@ -22,7 +22,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.nio.charset.StandardCharsets;
-import java.util.function.Supplier;
 
 /**
  * Detects a client's protocol, text protocol or RESP, from the first byte of its connection, and holds the matching
@@ -38,19 +37,37 @@ final class ProtocolNegotiator {
             "this cluster requires TLS between servers, which make their certificates from the"
                     + " cluster secret; give all processes the same --secret-file";
 
-    private final Supplier<RespCodec> respFactory;
+    private final long connection;
+    private final String clientAddress;
+    private final Login login;
+    private final Limits clientLimits;
+    private final InputBudget.Share inputShare;
     private final ClientCounts counts;
     private ClientCodec codec;
     private boolean isCounted = true;
     private boolean isDetected;
     private boolean lacksTls;
 
-    /** @param respFactory creates the codec for a client that turns out to speak RESP */
-    ProtocolNegotiator(TextCodec text, Supplier<RespCodec> respFactory, ClientCounts counts) {
+    ProtocolNegotiator(
+            long connection,
+            String clientAddress,
+            Login login,
+            Limits clientLimits,
+            InputBudget.Share inputShare,
+            ClientCounts counts) {
+        this.connection = connection;
+        this.clientAddress = clientAddress;
+        this.login = login;
+        this.clientLimits = clientLimits;
+        this.inputShare = inputShare;
         this.counts = counts;
+        this.codec = new TextCodec(
+                new ClientState(connection, clientAddress, false),
+                login,
+                clientLimits,
+                inputShare::tryHold,
+                System::currentTimeMillis);
         counts.connected();
-        this.codec = text;
-        this.respFactory = respFactory;
     }
 
     ClientCodec codec() {
@@ -61,10 +78,15 @@ final class ProtocolNegotiator {
         return codec instanceof RespCodec;
     }
 
-    /** Uses RESP from the first byte, without detection. */
-    void useResp(RespCodec respCodec) {
+    /** Uses RESP, without further detection. */
+    void useResp(boolean onClusterPort) {
         isDetected = true;
-        codec = respCodec;
+        codec = new RespCodec(
+                new ClientState(connection, clientAddress, onClusterPort),
+                login,
+                clientLimits,
+                inputShare::tryHold,
+                System::currentTimeMillis);
     }
 
     /** Switches to the codec for connections between servers. */
@@ -102,7 +124,7 @@ final class ProtocolNegotiator {
             } else {
                 isDetected = true;
                 if (RespCodec.startsWith(first)) {
-                    codec = respFactory.get();
+                    useResp(false);
                 }
             }
         }
