@@ -1,6 +1,6 @@
 package io.ringkv.protocol;
 
-/** Help texts for the verbs that manage users; {@link VerbHelp} has those of all other verbs. */
+/** Help texts for the verbs that manage users. {@link VerbHelp} maps each verb to its text. */
 final class UserHelp {
     static final VerbHelp AUTH = new VerbHelp(
             "AUTH [user] password",
