@@ -284,21 +284,7 @@ public final class Request implements Inbound {
 
     /** Whether the request writes a key or changes the cluster. */
     public boolean changes() {
-        return switch (verb) {
-            case BATCH -> parts.stream().anyMatch(Request::changes);
-            case EVAL -> !has(Option.READ_ONLY);
-            default -> writes() || verb.changesCluster() && !isPlanOrStatus();
-        };
-    }
-
-    /** Whether this is an administrative request that changes nothing, and only shows a plan or a status. */
-    private boolean isPlanOrStatus() {
-        return switch (verb) {
-            case DRAIN, REMOVE_NODE, SET_REPLICAS -> has(Option.PLAN);
-            case REBALANCE, REPAIR ->
-                argument(0).equalsIgnoreCase("PLAN") || argument(0).equalsIgnoreCase("STATUS");
-            default -> false;
-        };
+        return RequestEffects.changes(this);
     }
 
     /** For logs: omits the value and all secrets. */
