@@ -1,29 +1,22 @@
 package io.ringkv.simulation.world;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.StoredStates;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.port.DiskEvents;
-import io.ringkv.node.port.FrozenRows;
-import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
-import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.simulation.settings.SimSettings;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -41,10 +34,7 @@ public final class SimDisk implements NodeDisk {
     private final World world;
     private final SimHost host;
     private final SimSettings settings;
-    private MemoryStore durable = new MemoryStore();
-    private MemoryStore live = new MemoryStore();
-    private final List<Written> unsynced = new ArrayList<>();
-    private final Stored stored;
+    private final SimStore store;
     private @Nullable View view;
     private @Nullable View delayedView;
     private Users users = Users.UNKNOWN;
@@ -58,7 +48,7 @@ public final class SimDisk implements NodeDisk {
 
     /** @param stored receives each key's row, when it is written and when it is synced */
     public SimDisk(World world, SimHost host, SimSettings settings, Stored stored) {
-        this.stored = stored;
+        this.store = new SimStore(settings, stored);
         this.world = world;
         this.host = host;
         this.settings = settings;
@@ -68,7 +58,6 @@ public final class SimDisk implements NodeDisk {
     public KeyValueStore store() {
         syncAll();
         bootedBefore = true;
-        Store store = new Store();
         if (store.keepsSlotStates() && !damaged) {
             StoredStates.requireMatchesRows(store);
         }
@@ -94,24 +83,17 @@ public final class SimDisk implements NodeDisk {
 
     /** Cuts the power. Returns true if written changes were lost. */
     public boolean powerCut() {
-        int kept = world.machines().nextInt(unsynced.size() + 1);
-        boolean lost = kept < unsynced.size();
-        for (int i = 0; i < kept; i++) {
-            makeDurable(unsynced.get(i));
-        }
-        unsynced.clear();
-        live = copyOf(durable);
-        return lost;
+        return store.powerCut(world.machines());
     }
 
     /** Ensures that no unsynced change survives a power cut. Otherwise, a random prefix does. */
     public void loseUnsynced() {
-        unsynced.clear();
+        store.loseUnsynced();
     }
 
     /** Ensures that every change so far survives a power cut. */
     public void syncAll() {
-        sync(unsynced.size());
+        store.sync();
     }
 
     /**
@@ -121,16 +103,14 @@ public final class SimDisk implements NodeDisk {
     public record Copy(MemoryStore store, @Nullable View view, long lastRegistered) {}
 
     Copy copy() {
-        MemoryStore rows = rowsOf(live);
+        MemoryStore rows = store.copyRows();
         StoredStates.drop(rows);
         return new Copy(rows, view, lastRegistered);
     }
 
     /** Restores an old copy, as an operator might. */
     void restore(Copy copy) {
-        durable = rowsOf(copy.store);
-        live = rowsOf(copy.store);
-        unsynced.clear();
+        store.restore(copy.store);
         view = copy.view;
         lastRegistered = copy.lastRegistered;
         markedSuspect = false;
@@ -138,53 +118,12 @@ public final class SimDisk implements NodeDisk {
 
     /** Puts a new disk into the same machine. */
     void wipe() {
-        durable = new MemoryStore();
-        live = new MemoryStore();
-        unsynced.clear();
+        store.restore(new MemoryStore());
         view = null;
         users = Users.UNKNOWN;
         lastRegistered = 0;
         markedSuspect = false;
         bootedBefore = false;
-    }
-
-    private void makeDurable(Written written) {
-        durable.write(written.changes);
-        written.rows.forEach(row -> stored.stored(row.slot, row.key, row.row, true));
-    }
-
-    private static MemoryStore copyOf(MemoryStore from) {
-        MemoryStore copy = rowsOf(from);
-        StoreBatch batch = copy.newBatch();
-        for (int database = 0; database < Slots.DATABASES; database++) {
-            try (KeyCursor keys = from.listed(database, null, false)) {
-                while (keys.next()) {
-                    batch.list(keys.slot(), keys.key());
-                }
-            }
-        }
-        copy.write(batch);
-        return copy;
-    }
-
-    private static MemoryStore rowsOf(MemoryStore from) {
-        MemoryStore copy = new MemoryStore();
-        StoreBatch batch = copy.newBatch();
-        for (RowSpace space : RowSpace.values()) {
-            try (RowCursor rows = from.scanAll(space)) {
-                while (rows.next()) {
-                    batch.put(space, rows.slot(), rows.key(), rows.row());
-                }
-            }
-        }
-        copy.write(batch);
-        return copy;
-    }
-
-    private void sync(int batches) {
-        for (int i = 0; i < batches && !unsynced.isEmpty(); i++) {
-            makeDurable(unsynced.remove(0));
-        }
     }
 
     @Override
@@ -246,7 +185,7 @@ public final class SimDisk implements NodeDisk {
 
     /** Returns a copy of the key's present row. */
     public byte[] row(int slot, byte[] key) {
-        return java.util.Objects.requireNonNull(live.get(RowSpace.DATA, slot, key))
+        return java.util.Objects.requireNonNull(store.get(RowSpace.DATA, slot, key))
                 .clone();
     }
 
@@ -264,11 +203,7 @@ public final class SimDisk implements NodeDisk {
 
     private void damage(Consumer<StoreBatch> change) {
         damaged = true;
-        for (MemoryStore store : List.of(live, durable)) {
-            StoreBatch batch = store.newBatch();
-            change.accept(batch);
-            store.write(batch);
-        }
+        store.damage(change);
     }
 
     /**
@@ -309,137 +244,14 @@ public final class SimDisk implements NodeDisk {
     @Override
     public void sync(long batch) {
         long generation = host.generation();
-        int batches = unsynced.size();
+        int batches = store.unsyncedBatches();
         world.after(settings.syncNanos(world.network()), () -> {
             if (host.generation() == generation && syncFails.getAsBoolean()) {
                 syncFails = () -> false;
             } else if (host.generation() == generation) {
-                sync(batches);
+                store.syncOldest(batches);
                 host.deliver(actor -> ((DiskEvents) actor).synced(host.clock(), batch));
             }
         });
-    }
-
-    /** Makes each change readable at once, and tracks it until it is synced. */
-    private final class Store implements KeyValueStore {
-        @Override
-        public byte @Nullable [] get(RowSpace space, int slot, byte[] key) {
-            return live.get(space, slot, key);
-        }
-
-        @Override
-        public StoreBatch newBatch() {
-            return new Batch();
-        }
-
-        @Override
-        public void write(StoreBatch batch) {
-            Written written = ((Batch) batch).detached();
-            live.write(written.changes);
-            unsynced.add(written);
-            written.rows.forEach(row -> stored.stored(row.slot, row.key, row.row, false));
-        }
-
-        @Override
-        public void sync() {
-            SimDisk.this.sync(unsynced.size());
-        }
-
-        /**
-         * With even seeds the store saves slot states, like RocksDB; with odd seeds it does not, like the log store.
-         */
-        @Override
-        public boolean keepsSlotStates() {
-            return settings.seed() % 2 == 0;
-        }
-
-        @Override
-        public RowCursor scan(RowSpace space, int slot, byte @Nullable [] afterKey) {
-            return live.scan(space, slot, afterKey);
-        }
-
-        @Override
-        public RowCursor scanAll(RowSpace space) {
-            return live.scanAll(space);
-        }
-
-        @Override
-        public FrozenRows freeze(SlotSet slots) {
-            return live.freeze(slots);
-        }
-
-        @Override
-        public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
-            return live.listed(database, from, backwards);
-        }
-
-        @Override
-        public long bytesOnDisk() {
-            return live.bytesOnDisk();
-        }
-
-        @Override
-        public void close() {
-            // The disk outlives the process.
-        }
-    }
-
-    private record KeyRow(int slot, byte[] key, byte[] row) {}
-
-    /** The changes of one batch, with the keys' rows among them. */
-    private record Written(StoreBatch changes, List<KeyRow> rows) {}
-
-    private final class Batch implements StoreBatch {
-        private Written written = new Written(live.newBatch(), new ArrayList<>());
-
-        @Override
-        public void put(RowSpace space, int slot, byte[] key, byte[] row) {
-            written.changes.put(space, slot, key, row);
-            if (space == RowSpace.DATA) {
-                written.rows.add(new KeyRow(slot, key, row));
-            }
-        }
-
-        @Override
-        public void delete(RowSpace space, int slot, byte[] key) {
-            written.changes.delete(space, slot, key);
-        }
-
-        @Override
-        public void list(int slot, byte[] key) {
-            written.changes.list(slot, key);
-        }
-
-        @Override
-        public void unlist(int slot, byte[] key) {
-            written.changes.unlist(slot, key);
-        }
-
-        @Override
-        public boolean isEmpty() {
-            return written.changes.isEmpty();
-        }
-
-        @Override
-        public long bytes() {
-            return written.changes.bytes();
-        }
-
-        /** Returns the changes for the disk to keep, and clears the batch. */
-        Written detached() {
-            Written detached = written;
-            clear();
-            return detached;
-        }
-
-        @Override
-        public void clear() {
-            written = new Written(live.newBatch(), new ArrayList<>());
-        }
-
-        @Override
-        public void close() {
-            clear();
-        }
     }
 }

@@ -1,0 +1,233 @@
+package io.ringkv.simulation.world;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.KeyCursor;
+import io.ringkv.node.port.KeyValueStore;
+import io.ringkv.node.port.RowCursor;
+import io.ringkv.node.port.RowSpace;
+import io.ringkv.node.port.StoreBatch;
+import io.ringkv.node.store.MemoryStore;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.simulation.settings.SimSettings;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** The rows on a {@link SimDisk}. Makes each change readable at once, and tracks it until it is synced. */
+final class SimStore implements KeyValueStore {
+    private final SimSettings settings;
+    private final SimDisk.Stored stored;
+    private MemoryStore durable = new MemoryStore();
+    private MemoryStore live = new MemoryStore();
+    private final List<Written> unsynced = new ArrayList<>();
+
+    SimStore(SimSettings settings, SimDisk.Stored stored) {
+        this.settings = settings;
+        this.stored = stored;
+    }
+
+    @Override
+    public byte @Nullable [] get(RowSpace space, int slot, byte[] key) {
+        return live.get(space, slot, key);
+    }
+
+    @Override
+    public StoreBatch newBatch() {
+        return new Batch();
+    }
+
+    @Override
+    public void write(StoreBatch batch) {
+        Written written = ((Batch) batch).detached();
+        live.write(written.changes);
+        unsynced.add(written);
+        written.rows.forEach(row -> stored.stored(row.slot, row.key, row.row, false));
+    }
+
+    @Override
+    public void sync() {
+        syncOldest(unsynced.size());
+    }
+
+    /**
+     * With even seeds the store saves slot states, like RocksDB; with odd seeds it does not, like the log store.
+     */
+    @Override
+    public boolean keepsSlotStates() {
+        return settings.seed() % 2 == 0;
+    }
+
+    @Override
+    public RowCursor scan(RowSpace space, int slot, byte @Nullable [] afterKey) {
+        return live.scan(space, slot, afterKey);
+    }
+
+    @Override
+    public RowCursor scanAll(RowSpace space) {
+        return live.scanAll(space);
+    }
+
+    @Override
+    public FrozenRows freeze(SlotSet slots) {
+        return live.freeze(slots);
+    }
+
+    @Override
+    public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
+        return live.listed(database, from, backwards);
+    }
+
+    @Override
+    public long bytesOnDisk() {
+        return live.bytesOnDisk();
+    }
+
+    @Override
+    public void close() {
+        // The disk outlives the process.
+    }
+
+    int unsyncedBatches() {
+        return unsynced.size();
+    }
+
+    void syncOldest(int batches) {
+        for (int i = 0; i < batches && !unsynced.isEmpty(); i++) {
+            makeDurable(unsynced.remove(0));
+        }
+    }
+
+    /** Keeps a random prefix of the unsynced changes, as a log does. Returns true if changes were lost. */
+    boolean powerCut(SplittableRandom random) {
+        int kept = random.nextInt(unsynced.size() + 1);
+        boolean lost = kept < unsynced.size();
+        for (int i = 0; i < kept; i++) {
+            makeDurable(unsynced.get(i));
+        }
+        unsynced.clear();
+        live = copyOf(durable);
+        return lost;
+    }
+
+    void loseUnsynced() {
+        unsynced.clear();
+    }
+
+    /** Returns a copy of the readable rows, without the key index. */
+    MemoryStore copyRows() {
+        return rowsOf(live);
+    }
+
+    /** Replaces all content by these rows, which count as synced. */
+    void restore(MemoryStore rows) {
+        durable = rowsOf(rows);
+        live = rowsOf(rows);
+        unsynced.clear();
+    }
+
+    /** Changes the readable and the durable rows directly, so that no listener learns of it. */
+    void damage(Consumer<StoreBatch> change) {
+        for (MemoryStore store : List.of(live, durable)) {
+            StoreBatch batch = store.newBatch();
+            change.accept(batch);
+            store.write(batch);
+        }
+    }
+
+    private void makeDurable(Written written) {
+        durable.write(written.changes);
+        written.rows.forEach(row -> stored.stored(row.slot, row.key, row.row, true));
+    }
+
+    private static MemoryStore copyOf(MemoryStore from) {
+        MemoryStore copy = rowsOf(from);
+        StoreBatch batch = copy.newBatch();
+        for (int database = 0; database < Slots.DATABASES; database++) {
+            try (KeyCursor keys = from.listed(database, null, false)) {
+                while (keys.next()) {
+                    batch.list(keys.slot(), keys.key());
+                }
+            }
+        }
+        copy.write(batch);
+        return copy;
+    }
+
+    private static MemoryStore rowsOf(MemoryStore from) {
+        MemoryStore copy = new MemoryStore();
+        StoreBatch batch = copy.newBatch();
+        for (RowSpace space : RowSpace.values()) {
+            try (RowCursor rows = from.scanAll(space)) {
+                while (rows.next()) {
+                    batch.put(space, rows.slot(), rows.key(), rows.row());
+                }
+            }
+        }
+        copy.write(batch);
+        return copy;
+    }
+
+    private record KeyRow(int slot, byte[] key, byte[] row) {}
+
+    /** The changes of one batch, with the keys' rows among them. */
+    private record Written(StoreBatch changes, List<KeyRow> rows) {}
+
+    private final class Batch implements StoreBatch {
+        private Written written = new Written(live.newBatch(), new ArrayList<>());
+
+        @Override
+        public void put(RowSpace space, int slot, byte[] key, byte[] row) {
+            written.changes.put(space, slot, key, row);
+            if (space == RowSpace.DATA) {
+                written.rows.add(new KeyRow(slot, key, row));
+            }
+        }
+
+        @Override
+        public void delete(RowSpace space, int slot, byte[] key) {
+            written.changes.delete(space, slot, key);
+        }
+
+        @Override
+        public void list(int slot, byte[] key) {
+            written.changes.list(slot, key);
+        }
+
+        @Override
+        public void unlist(int slot, byte[] key) {
+            written.changes.unlist(slot, key);
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return written.changes.isEmpty();
+        }
+
+        @Override
+        public long bytes() {
+            return written.changes.bytes();
+        }
+
+        /** Returns the changes for the disk to keep, and clears the batch. */
+        Written detached() {
+            Written detached = written;
+            clear();
+            return detached;
+        }
+
+        @Override
+        public void clear() {
+            written = new Written(live.newBatch(), new ArrayList<>());
+        }
+
+        @Override
+        public void close() {
+            clear();
+        }
+    }
+}
