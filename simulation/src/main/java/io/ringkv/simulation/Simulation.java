@@ -1,8 +1,5 @@
 package io.ringkv.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.InvariantViolation;
@@ -10,37 +7,21 @@ import io.ringkv.simulation.check.Invariant;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;
 import io.ringkv.simulation.client.Addition;
-import io.ringkv.simulation.client.LibrarySender;
-import io.ringkv.simulation.client.RandomNodeSender;
-import io.ringkv.simulation.client.RequestSender;
-import io.ringkv.simulation.client.RespAsker;
-import io.ringkv.simulation.client.SimBackup;
 import io.ringkv.simulation.client.SimClient;
-import io.ringkv.simulation.client.SimCounterPair;
-import io.ringkv.simulation.client.SimExpirer;
-import io.ringkv.simulation.client.SimLocker;
-import io.ringkv.simulation.client.SimScanner;
-import io.ringkv.simulation.client.SimSubscriber;
-import io.ringkv.simulation.client.SimTransferClient;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.fault.FaultInjector;
 import io.ringkv.simulation.history.GaveUpException;
 import io.ringkv.simulation.history.Linearizability;
 import io.ringkv.simulation.history.Operation;
 import io.ringkv.simulation.settings.SimSettings;
-import io.ringkv.simulation.settings.WorkloadSettings;
-import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
 
 /**
  * One seeded run. A cluster runs under load and faults, then all faults are healed and the cluster must converge.
@@ -50,8 +31,6 @@ public final class Simulation {
     private static final long SECOND = 1_000_000_000L;
     private static final int TRACE_MAX = 5_000;
     private static final int FINAL_ATTEMPTS = 5;
-    private static final int TRANSFER_CLIENTS = 3;
-    private static final int FIRST_TRANSFER_CLIENT_ID = 100;
 
     /**
      * The outcome of a run.
@@ -107,21 +86,13 @@ public final class Simulation {
     private final World world;
     private final SimCluster cluster;
     private final Convergence convergence;
-    private final List<SimClient> clients = new ArrayList<>();
-    private final List<String> keys = new ArrayList<>();
-    private final SimScanner scanner;
-    private final SimExpirer expirer;
-    private final List<SimTransferClient> transferClients = new ArrayList<>();
-    private final SimLocker locker;
-    private final @Nullable SimCounterPair pair;
-    private final SimBackup backup;
-    private final SimSubscriber subscriber;
     private final List<Operation> history = new ArrayList<>();
     private final List<Addition> additions = new ArrayList<>();
     private final InferredOperations inferred;
     private final Deque<TraceEvent> trace = new ArrayDeque<>();
     private final List<String> problems = new ArrayList<>();
     private final FaultInjector faults;
+    private final Workload workload;
     private boolean safetyViolated;
 
     public Simulation(SimSettings settings) {
@@ -146,84 +117,8 @@ public final class Simulation {
         this.cluster = new SimCluster(world, settings, network, invariants, this::trace);
         this.convergence = new Convergence(settings, cluster);
         this.faults = new FaultInjector(world, settings, network, cluster, this::trace);
-        WorkloadSettings workload = settings.effectiveWorkload();
-        for (int i = 0; i < workload.clients(); i++) {
-            SimHost host =
-                    new SimHost(world, "client" + i, 1, settings.cluster().driftPpm());
-            SplittableRandom random = world.workload().split();
-            RequestSender sender = i % 2 == 0
-                    ? new LibrarySender(host, network, cluster, random.split())
-                    : new RandomNodeSender(
-                            host, network, cluster, workload.duplicatePercent(), random.split());
-            SimClient client =
-                    new SimClient(i, world, sender, random, workload, this::record, this::record);
-            host.boot(sender);
-            clients.add(client);
-        }
-        for (int i = 0; keys.size() < workload.keys(); i++) {
-            String key = "key" + i;
-            if (cluster.coordinators().slots().contains(Slots.of(key.getBytes(UTF_8)))) {
-                keys.add(key);
-            }
-        }
-        SimHost scannerHost =
-                new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
-        RequestSender anyNode =
-                new RandomNodeSender(scannerHost, network, cluster, 0, world.stream("asker"));
-        scanner = new SimScanner(world, anyNode, keys, this::record);
-        scannerHost.boot(anyNode);
-        SimHost expirerHost =
-                new SimHost(world, "expirer", 1, settings.cluster().driftPpm());
-        RequestSender library =
-                new LibrarySender(expirerHost, network, cluster, world.stream("library"));
-        expirer = new SimExpirer(world, library, keys, this::record);
-        expirerHost.boot(library);
-        SimHost lockerHost = new SimHost(world, "locker", 1, settings.cluster().driftPpm());
-        RequestSender lockSender =
-                new RandomNodeSender(lockerHost, network, cluster, 0, world.stream("locks"));
-        locker = new SimLocker(world, lockSender, keys.get(0), this::record);
-        lockerHost.boot(lockSender);
-        SimHost counterHost = new SimHost(world, "pair", 1, settings.cluster().driftPpm());
-        RequestSender counterSender =
-                new RandomNodeSender(counterHost, network, cluster, 0, world.stream("pair"));
-        pair = evicts
-                ? null
-                : new SimCounterPair(
-                        world, counterSender, cluster.coordinators().slots());
-        counterHost.boot(counterSender);
-        SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
-        backup = new SimBackup(
-                world, network.of(backupHost), cluster.nodes(), keys, pair, this::record);
-        backupHost.boot(backup);
-        int database = world.stream("databases").nextInt(2);
-        SimHost subscriberHost =
-                new SimHost(world, "follower", 1, settings.cluster().driftPpm());
-        subscriber = new SimSubscriber(
-                world,
-                network.of(subscriberHost),
-                cluster,
-                invariants,
-                world.stream("followed").nextInt(4) == 0 ? database : 0);
-        subscriberHost.boot(subscriber);
-        for (int i = 0; i < TRANSFER_CLIENTS && !evicts; i++) {
-            SimHost host = new SimHost(world, "mover" + i, 1, settings.cluster().driftPpm());
-            SplittableRandom random = world.stream("moves" + i);
-            RequestSender sender = switch (i % 3) {
-                case 0 -> new LibrarySender(host, network, cluster, random);
-                case 1 ->
-                    new RandomNodeSender(
-                            host, network, cluster, workload.duplicatePercent(), random);
-                default -> new RespAsker(host, network, cluster.nodes(), random);
-            };
-            transferClients.add(new SimTransferClient(
-                    FIRST_TRANSFER_CLIENT_ID + i,
-                    world,
-                    sender,
-                    keys.get(0),
-                    database,
-                    this::record));
-            host.boot(sender);
-        }
+        this.workload = new Workload(
+                world, settings, network, cluster, invariants, evicts, this::record, this::record);
     }
 
     private void trace(Object subject) {
@@ -252,18 +147,10 @@ public final class Simulation {
         try {
             cluster.startAll();
             waitFor("the cluster to form", 30 * SECOND, convergence::everySlotServed);
-            waitFor("the follower to begin", 30 * SECOND, subscriber::hasCursor);
+            waitFor("the follower to begin", 30 * SECOND, workload.subscriber()::hasCursor);
             faults.start();
             long end = world.now() + settings.seconds() * SECOND;
-            workload(end);
-            scanner.scanUntil(end);
-            expirer.expireUntil(end);
-            transferClients.forEach(transferClient -> transferClient.runUntil(end));
-            locker.lockUntil(end);
-            if (pair != null) {
-                pair.countUntil(end);
-            }
-            backup.saveUntil(end);
+            workload.start(end);
             world.runUntil(end);
             heal();
         } catch (Invariant.Broken | Convergence.ReplicaMismatch e) {
@@ -276,9 +163,7 @@ public final class Simulation {
             e.printStackTrace(new java.io.PrintWriter(stack));
             trace(stack.toString());
         }
-        clients.forEach(SimClient::abandon);
-        transferClients.forEach(SimTransferClient::abandon);
-        locker.abandon();
+        workload.abandon();
         List<Operation> fullHistory = new ArrayList<>(history);
         fullHistory.addAll(inferred.operations(additions));
         checkLinearizability(fullHistory);
@@ -294,54 +179,28 @@ public final class Simulation {
                 trace.stream().map(TraceEvent::toString).toList());
     }
 
-    /**
-     * Repeatedly makes all clients operate on a few keys at once, because operations that do not overlap prove little.
-     */
-    private void workload(long end) {
-        if (world.now() >= end) {
-            return;
-        }
-        WorkloadSettings workload = settings.workload();
-        String hot = keys.get(world.workload().nextInt(keys.size()));
-        for (SimClient client : clients) {
-            String key = world.workload().nextInt(100) < workload.hotPercent()
-                    ? hot
-                    : keys.get(world.workload().nextInt(keys.size()));
-            world.after(world.workload().nextLong(3_000_000), () -> client.operate(key));
-        }
-        long round = clients.size() * SECOND / workload.perSecond();
-        world.after(round / 2 + world.workload().nextLong(round), () -> workload(end));
-    }
-
     private void heal() {
         faults.stop();
         trace("everything is healed");
-        waitFor(
-                "every client to be answered",
-                convergence.boundNanos(),
-                () -> clients.stream().allMatch(SimClient::idle)
-                        && scanner.idle()
-                        && expirer.idle()
-                        && locker.idle()
-                        && (pair == null || pair.idle())
-                        && transferClients.stream().allMatch(SimTransferClient::idle));
+        waitFor("every client to be answered", convergence.boundNanos(), workload::idle);
         waitFor(
                 "every slot to be served by replicas in sync, and nothing under way",
                 convergence.boundNanos(),
                 convergence::reached);
         convergence.requireEqualBytes();
         convergence.requireNothingRepaired();
-        for (String key : keys) {
+        List<SimClient> clients = workload.clients();
+        for (String key : workload.keys()) {
             for (SimClient client : clients.subList(0, Math.min(2, clients.size()))) {
                 requireReply(client, "the last read of " + key, () -> client.read(key));
                 requireReply(client, "a write of " + key, () -> client.write(key));
             }
         }
-        subscriber.stayConnected();
+        workload.subscriber().stayConnected();
         waitFor(
                 "the follower to have every change",
                 convergence.boundNanos(),
-                subscriber::matchesCluster);
+                workload.subscriber()::matchesCluster);
         requireUsersEverywhere();
     }
 
@@ -389,21 +248,10 @@ public final class Simulation {
             if (world.now() >= until) {
                 convergence.requireEqualInSync();
                 throw new IllegalStateException("waited too long for " + subject + "; "
-                        + convergence.diagnosis() + describeWaiting());
+                        + convergence.diagnosis() + workload.describeWaiting());
             }
             world.runUntil(world.now() + 50_000_000L);
         }
-    }
-
-    private String describeWaiting() {
-        StringBuilder describeWaiting = new StringBuilder();
-        if (!subscriber.matchesCluster()) {
-            describeWaiting.append("\n    ").append(subscriber);
-        }
-        clients.stream()
-                .filter(client -> !client.idle())
-                .forEach(client -> describeWaiting.append("\n    ").append(client));
-        return describeWaiting.toString();
     }
 
     private void checkLinearizability(List<Operation> fullHistory) {

@@ -1,0 +1,215 @@
+package io.ringkv.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.simulation.check.Invariants;
+import io.ringkv.simulation.client.Addition;
+import io.ringkv.simulation.client.LibrarySender;
+import io.ringkv.simulation.client.RandomNodeSender;
+import io.ringkv.simulation.client.RequestSender;
+import io.ringkv.simulation.client.RespAsker;
+import io.ringkv.simulation.client.SimBackup;
+import io.ringkv.simulation.client.SimClient;
+import io.ringkv.simulation.client.SimCounterPair;
+import io.ringkv.simulation.client.SimExpirer;
+import io.ringkv.simulation.client.SimLocker;
+import io.ringkv.simulation.client.SimScanner;
+import io.ringkv.simulation.client.SimSubscriber;
+import io.ringkv.simulation.client.SimTransferClient;
+import io.ringkv.simulation.cluster.SimCluster;
+import io.ringkv.simulation.history.Operation;
+import io.ringkv.simulation.settings.SimSettings;
+import io.ringkv.simulation.settings.WorkloadSettings;
+import io.ringkv.simulation.world.SimHost;
+import io.ringkv.simulation.world.SimNetwork;
+import io.ringkv.simulation.world.World;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** The clients of a run, each on its own host, and the load that they put on the cluster. */
+final class Workload {
+    private static final long SECOND = 1_000_000_000L;
+    private static final int TRANSFER_CLIENTS = 3;
+    private static final int FIRST_TRANSFER_CLIENT_ID = 100;
+
+    private final World world;
+    private final SimSettings settings;
+    private final List<SimClient> clients = new ArrayList<>();
+    private final List<String> keys = new ArrayList<>();
+    private final SimScanner scanner;
+    private final SimExpirer expirer;
+    private final List<SimTransferClient> transferClients = new ArrayList<>();
+    private final SimLocker locker;
+    private final @Nullable SimCounterPair pair;
+    private final SimBackup backup;
+    private final SimSubscriber subscriber;
+
+    /** @param evicts whether nodes evict keys, which rules out the clients that need their keys to stay */
+    Workload(
+            World world,
+            SimSettings settings,
+            SimNetwork network,
+            SimCluster cluster,
+            Invariants invariants,
+            boolean evicts,
+            Consumer<Operation> operations,
+            Consumer<Addition> additions) {
+        this.world = world;
+        this.settings = settings;
+        WorkloadSettings workload = settings.effectiveWorkload();
+        for (int i = 0; i < workload.clients(); i++) {
+            SimHost host =
+                    new SimHost(world, "client" + i, 1, settings.cluster().driftPpm());
+            SplittableRandom random = world.workload().split();
+            RequestSender sender = i % 2 == 0
+                    ? new LibrarySender(host, network, cluster, random.split())
+                    : new RandomNodeSender(
+                            host, network, cluster, workload.duplicatePercent(), random.split());
+            SimClient client =
+                    new SimClient(i, world, sender, random, workload, operations, additions);
+            host.boot(sender);
+            clients.add(client);
+        }
+        for (int i = 0; keys.size() < workload.keys(); i++) {
+            String key = "key" + i;
+            if (cluster.coordinators().slots().contains(Slots.of(key.getBytes(UTF_8)))) {
+                keys.add(key);
+            }
+        }
+        SimHost scannerHost =
+                new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
+        RequestSender anyNode =
+                new RandomNodeSender(scannerHost, network, cluster, 0, world.stream("asker"));
+        scanner = new SimScanner(world, anyNode, keys, operations);
+        scannerHost.boot(anyNode);
+        SimHost expirerHost =
+                new SimHost(world, "expirer", 1, settings.cluster().driftPpm());
+        RequestSender library =
+                new LibrarySender(expirerHost, network, cluster, world.stream("library"));
+        expirer = new SimExpirer(world, library, keys, operations);
+        expirerHost.boot(library);
+        SimHost lockerHost = new SimHost(world, "locker", 1, settings.cluster().driftPpm());
+        RequestSender lockSender =
+                new RandomNodeSender(lockerHost, network, cluster, 0, world.stream("locks"));
+        locker = new SimLocker(world, lockSender, keys.get(0), operations);
+        lockerHost.boot(lockSender);
+        SimHost counterHost = new SimHost(world, "pair", 1, settings.cluster().driftPpm());
+        RequestSender counterSender =
+                new RandomNodeSender(counterHost, network, cluster, 0, world.stream("pair"));
+        pair = evicts
+                ? null
+                : new SimCounterPair(
+                        world, counterSender, cluster.coordinators().slots());
+        counterHost.boot(counterSender);
+        SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
+        backup = new SimBackup(
+                world, network.of(backupHost), cluster.nodes(), keys, pair, operations);
+        backupHost.boot(backup);
+        int database = world.stream("databases").nextInt(2);
+        SimHost subscriberHost =
+                new SimHost(world, "follower", 1, settings.cluster().driftPpm());
+        subscriber = new SimSubscriber(
+                world,
+                network.of(subscriberHost),
+                cluster,
+                invariants,
+                world.stream("followed").nextInt(4) == 0 ? database : 0);
+        subscriberHost.boot(subscriber);
+        for (int i = 0; i < TRANSFER_CLIENTS && !evicts; i++) {
+            SimHost host = new SimHost(world, "mover" + i, 1, settings.cluster().driftPpm());
+            SplittableRandom random = world.stream("moves" + i);
+            RequestSender sender = switch (i % 3) {
+                case 0 -> new LibrarySender(host, network, cluster, random);
+                case 1 ->
+                    new RandomNodeSender(
+                            host, network, cluster, workload.duplicatePercent(), random);
+                default -> new RespAsker(host, network, cluster.nodes(), random);
+            };
+            transferClients.add(new SimTransferClient(
+                    FIRST_TRANSFER_CLIENT_ID + i,
+                    world,
+                    sender,
+                    keys.get(0),
+                    database,
+                    operations));
+            host.boot(sender);
+        }
+    }
+
+    List<SimClient> clients() {
+        return clients;
+    }
+
+    List<String> keys() {
+        return keys;
+    }
+
+    SimSubscriber subscriber() {
+        return subscriber;
+    }
+
+    /** Starts the clients, which send requests until the given time. */
+    void start(long end) {
+        scheduleRound(end);
+        scanner.scanUntil(end);
+        expirer.expireUntil(end);
+        transferClients.forEach(transferClient -> transferClient.runUntil(end));
+        locker.lockUntil(end);
+        if (pair != null) {
+            pair.countUntil(end);
+        }
+        backup.saveUntil(end);
+    }
+
+    /**
+     * Repeatedly makes all clients operate on a few keys at once, because operations that do not overlap prove little.
+     */
+    private void scheduleRound(long end) {
+        if (world.now() >= end) {
+            return;
+        }
+        WorkloadSettings workload = settings.workload();
+        String hot = keys.get(world.workload().nextInt(keys.size()));
+        for (SimClient client : clients) {
+            String key = world.workload().nextInt(100) < workload.hotPercent()
+                    ? hot
+                    : keys.get(world.workload().nextInt(keys.size()));
+            world.after(world.workload().nextLong(3_000_000), () -> client.operate(key));
+        }
+        long round = clients.size() * SECOND / workload.perSecond();
+        world.after(round / 2 + world.workload().nextLong(round), () -> scheduleRound(end));
+    }
+
+    boolean idle() {
+        return clients.stream().allMatch(SimClient::idle)
+                && scanner.idle()
+                && expirer.idle()
+                && locker.idle()
+                && (pair == null || pair.idle())
+                && transferClients.stream().allMatch(SimTransferClient::idle);
+    }
+
+    /** Gives up the operations in flight, which must be in the history because they may have taken effect. */
+    void abandon() {
+        clients.forEach(SimClient::abandon);
+        transferClients.forEach(SimTransferClient::abandon);
+        locker.abandon();
+    }
+
+    String describeWaiting() {
+        StringBuilder describeWaiting = new StringBuilder();
+        if (!subscriber.matchesCluster()) {
+            describeWaiting.append("\n    ").append(subscriber);
+        }
+        clients.stream()
+                .filter(client -> !client.idle())
+                .forEach(client -> describeWaiting.append("\n    ").append(client));
+        return describeWaiting.toString();
+    }
+}
