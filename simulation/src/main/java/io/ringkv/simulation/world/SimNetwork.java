@@ -2,23 +2,14 @@ package io.ringkv.simulation.world;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Incoming;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
-import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.ReplyOrder;
-import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.PushEncoder;
-import io.ringkv.protocol.codec.ReplyDecoder;
-import io.ringkv.protocol.codec.ReplyEncoder;
-import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.redis.RespCodec;
@@ -26,9 +17,6 @@ import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.settings.NetworkSettings;
 import io.ringkv.simulation.settings.SimSettings;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,8 +30,7 @@ import java.util.function.Consumer;
  * partition: it holds back all traffic from one host to another until it is healed, without notifying the processes.
  */
 public final class SimNetwork {
-    private static final Limits LIMITS =
-            Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING);
+    static final Limits LIMITS = Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING);
 
     private final World world;
     private final SimSettings settings;
@@ -134,7 +121,7 @@ public final class SimNetwork {
         }
     }
 
-    private long delay(SimHost one, SimHost other) {
+    long delay(SimHost one, SimHost other) {
         NetworkSettings network = settings.network();
         long base = world.network().nextLong(network.delayNanosMax());
         boolean lost = world.network().nextInt(100) < network.lostPercent();
@@ -162,154 +149,11 @@ public final class SimNetwork {
         });
     }
 
-    /** One end of a connection. */
-    private final class ConnectionEnd {
-        final long id;
-        final SimHost owner;
-        final boolean initiator;
-        final ByteBuf received = Unpooled.buffer();
-        final ReplyOrder order = new ReplyOrder();
-        final Map<Long, Invariants.TrackedRequest> tracked = new TreeMap<>();
-        final RequestDecoder requests = new RequestDecoder(LIMITS);
-        final ReplyDecoder replies = new ReplyDecoder(LIMITS);
-        final List<Runnable> heldByPartition = new ArrayList<>();
-        ConnectionEnd other = this;
-        boolean open = true;
-        final SimAccessControl accessControl;
-        long deliverNotBefore;
-
-        /** Receives the bytes that arrive at a Redis client's end; null for every other end. */
-        @Nullable
-        Consumer<ByteBuf> redisClient;
-
-        /** The codec at the server's end of a Redis client's connection; null for every other end. */
-        @Nullable
-        RespCodec resp;
-
-        ConnectionEnd(SimHost owner, boolean initiator) {
-            this.accessControl = new SimAccessControl(users.getOrDefault(owner.name(), Users.NONE));
-            this.id = nextEndpointId++;
-            this.owner = owner;
-            this.initiator = initiator;
-        }
-
-        void send(ByteBuf bytes) {
-            ConnectionEnd to = other;
-            if (!open || !to.open) {
-                return;
-            }
-            long at = Math.max(deliverNotBefore, world.now() + delay(owner, to.owner));
-            deliverNotBefore = at;
-            world.after(at - world.now(), () -> arrive(to, bytes));
-        }
-
-        /** Preserves the order across a cut: once some bytes are held back, later bytes are held back too. */
-        private void arrive(ConnectionEnd to, ByteBuf bytes) {
-            if (cuts.isCut(owner, to.owner) || !to.heldByPartition.isEmpty()) {
-                Runnable later = () -> to.read(bytes);
-                to.heldByPartition.add(later);
-                cuts.hold(owner, to.owner, () -> release(to));
-                return;
-            }
-            to.read(bytes);
-        }
-
-        private void release(ConnectionEnd to) {
-            List<Runnable> all = List.copyOf(to.heldByPartition);
-            to.heldByPartition.clear();
-            all.forEach(Runnable::run);
-        }
-
-        void read(ByteBuf bytes) {
-            if (!open) {
-                return;
-            }
-            owner.deliver(actor -> {
-                while (open && bytes.isReadable()) {
-                    int fragmentBytes =
-                            1 + world.network().nextInt(Math.min(bytes.readableBytes(), 4096));
-                    received.writeBytes(bytes, fragmentBytes);
-                    decode(actor);
-                }
-            });
-        }
-
-        void answer(long sequence, Reply reply) {
-            order.complete(sequence, reply, (which, ready) -> {
-                ByteBuf bytes = Unpooled.buffer();
-                if (resp == null) {
-                    ReplyEncoder.encode(ready, bytes);
-                } else {
-                    resp.write(ready, bytes);
-                }
-                send(bytes);
-            });
-            if (resp != null) {
-                // The reply may allow the codec to resume decoding, or to send the rest of a
-                // transaction.
-                world.after(0, () -> owner.deliver(this::decode));
-            }
-        }
-
-        private @Nullable Incoming nextReply() {
-            try {
-                return replies.next(received);
-            } catch (ProtocolException e) {
-                throw new IllegalStateException("a simulated process sent a malformed reply", e);
-            }
-        }
-
-        private void decodeResp(RespCodec codec, Actor actor) {
-            while (open && !codec.isPaused()) {
-                Inbound in = codec.next(received);
-                if (in == null) {
-                    return;
-                }
-                long sequence = order.arrived(null);
-                if (in instanceof Request request) {
-                    actor.request(owner.clock(), id, sequence, request);
-                } else {
-                    answer(sequence, Reply.ok());
-                }
-            }
-        }
-
-        private void decode(Actor actor) {
-            if (redisClient != null) {
-                redisClient.accept(received);
-            } else if (resp != null) {
-                decodeResp(resp, actor);
-            } else if (initiator) {
-                for (Incoming in = nextReply(); in != null && open; in = nextReply()) {
-                    if (in instanceof Reply reply) {
-                        actor.reply(owner.clock(), id, reply);
-                    } else if (in instanceof Push push) {
-                        actor.push(owner.clock(), id, push);
-                    }
-                }
-            } else {
-                for (Inbound in = requests.next(received);
-                        in != null && open;
-                        in = requests.next(received)) {
-                    if (in instanceof Request request) {
-                        long sequence = order.arrived(request.tag());
-                        Reply refusal = accessControl.intercept(request);
-                        if (refusal != null) {
-                            answer(sequence, refusal);
-                            continue;
-                        }
-                        if (request.verb().isData() && request.hasKey()) {
-                            tracked.put(sequence, invariants.requested(request));
-                        }
-                        actor.request(owner.clock(), id, sequence, request);
-                    } else if (in instanceof Refusal refusal) {
-                        throw new IllegalStateException(
-                                "a simulated process sent a malformed request: " + refusal);
-                    }
-                }
-            }
-            received.discardReadBytes();
-        }
+    private ConnectionEnd newEnd(SimHost owner, boolean initiator) {
+        SimAccessControl accessControl =
+                new SimAccessControl(users.getOrDefault(owner.name(), Users.NONE));
+        return new ConnectionEnd(
+                this, world, invariants, nextEndpointId++, owner, initiator, accessControl);
     }
 
     private final class HostNetwork implements Network {
@@ -321,7 +165,7 @@ public final class SimNetwork {
 
         @Override
         public long connect(String toHost, int port) {
-            ConnectionEnd local = new ConnectionEnd(host, true);
+            ConnectionEnd local = newEnd(host, true);
             endpoints.put(local.id, local);
             SimHost to = byAddress.get(toHost + ":" + port);
             long generation = host.generation();
@@ -341,7 +185,7 @@ public final class SimNetwork {
                 route(to, host, () -> disconnect(local));
                 return;
             }
-            ConnectionEnd remote = new ConnectionEnd(to, false);
+            ConnectionEnd remote = newEnd(to, false);
             remote.other = local;
             if (local.redisClient != null) {
                 remote.resp = RespCodec.forClient(LIMITS, () -> world.now() / 1_000_000);

@@ -1,0 +1,189 @@
+package io.ringkv.simulation.world;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Incoming;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.ReplyOrder;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.codec.ReplyDecoder;
+import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.redis.RespCodec;
+import io.ringkv.simulation.check.Invariants;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** One end of a simulated connection: delivers bytes to the other end in order, and decodes those that arrive. */
+final class ConnectionEnd {
+    private final SimNetwork network;
+    private final World world;
+    private final Invariants invariants;
+    final long id;
+    final SimHost owner;
+    private final boolean initiator;
+    private final ByteBuf received = Unpooled.buffer();
+    final ReplyOrder order = new ReplyOrder();
+    final Map<Long, Invariants.TrackedRequest> tracked = new TreeMap<>();
+    private final RequestDecoder requests = new RequestDecoder(SimNetwork.LIMITS);
+    private final ReplyDecoder replies = new ReplyDecoder(SimNetwork.LIMITS);
+    private final List<Runnable> heldByPartition = new ArrayList<>();
+    ConnectionEnd other = this;
+    boolean open = true;
+    final SimAccessControl accessControl;
+    long deliverNotBefore;
+
+    /** Receives the bytes that arrive at a Redis client's end; null for every other end. */
+    @Nullable
+    Consumer<ByteBuf> redisClient;
+
+    /** The codec at the server's end of a Redis client's connection; null for every other end. */
+    @Nullable
+    RespCodec resp;
+
+    ConnectionEnd(
+            SimNetwork network,
+            World world,
+            Invariants invariants,
+            long id,
+            SimHost owner,
+            boolean initiator,
+            SimAccessControl accessControl) {
+        this.network = network;
+        this.world = world;
+        this.invariants = invariants;
+        this.id = id;
+        this.owner = owner;
+        this.initiator = initiator;
+        this.accessControl = accessControl;
+    }
+
+    void send(ByteBuf bytes) {
+        ConnectionEnd to = other;
+        if (!open || !to.open) {
+            return;
+        }
+        long at = Math.max(deliverNotBefore, world.now() + network.delay(owner, to.owner));
+        deliverNotBefore = at;
+        world.after(at - world.now(), () -> arrive(to, bytes));
+    }
+
+    /** Preserves the order across a cut: once some bytes are held back, later bytes are held back too. */
+    private void arrive(ConnectionEnd to, ByteBuf bytes) {
+        if (network.cuts().isCut(owner, to.owner) || !to.heldByPartition.isEmpty()) {
+            Runnable later = () -> to.read(bytes);
+            to.heldByPartition.add(later);
+            network.cuts().hold(owner, to.owner, () -> release(to));
+            return;
+        }
+        to.read(bytes);
+    }
+
+    private void release(ConnectionEnd to) {
+        List<Runnable> all = List.copyOf(to.heldByPartition);
+        to.heldByPartition.clear();
+        all.forEach(Runnable::run);
+    }
+
+    void read(ByteBuf bytes) {
+        if (!open) {
+            return;
+        }
+        owner.deliver(actor -> {
+            while (open && bytes.isReadable()) {
+                int fragmentBytes =
+                        1 + world.network().nextInt(Math.min(bytes.readableBytes(), 4096));
+                received.writeBytes(bytes, fragmentBytes);
+                decode(actor);
+            }
+        });
+    }
+
+    void answer(long sequence, Reply reply) {
+        order.complete(sequence, reply, (which, ready) -> {
+            ByteBuf bytes = Unpooled.buffer();
+            if (resp == null) {
+                ReplyEncoder.encode(ready, bytes);
+            } else {
+                resp.write(ready, bytes);
+            }
+            send(bytes);
+        });
+        if (resp != null) {
+            // The reply may allow the codec to resume decoding, or to send the rest of a
+            // transaction.
+            world.after(0, () -> owner.deliver(this::decode));
+        }
+    }
+
+    private @Nullable Incoming nextReply() {
+        try {
+            return replies.next(received);
+        } catch (ProtocolException e) {
+            throw new IllegalStateException("a simulated process sent a malformed reply", e);
+        }
+    }
+
+    private void decodeResp(RespCodec codec, Actor actor) {
+        while (open && !codec.isPaused()) {
+            Inbound in = codec.next(received);
+            if (in == null) {
+                return;
+            }
+            long sequence = order.arrived(null);
+            if (in instanceof Request request) {
+                actor.request(owner.clock(), id, sequence, request);
+            } else {
+                answer(sequence, Reply.ok());
+            }
+        }
+    }
+
+    private void decode(Actor actor) {
+        if (redisClient != null) {
+            redisClient.accept(received);
+        } else if (resp != null) {
+            decodeResp(resp, actor);
+        } else if (initiator) {
+            for (Incoming in = nextReply(); in != null && open; in = nextReply()) {
+                if (in instanceof Reply reply) {
+                    actor.reply(owner.clock(), id, reply);
+                } else if (in instanceof Push push) {
+                    actor.push(owner.clock(), id, push);
+                }
+            }
+        } else {
+            for (Inbound in = requests.next(received);
+                    in != null && open;
+                    in = requests.next(received)) {
+                if (in instanceof Request request) {
+                    long sequence = order.arrived(request.tag());
+                    Reply refusal = accessControl.intercept(request);
+                    if (refusal != null) {
+                        answer(sequence, refusal);
+                        continue;
+                    }
+                    if (request.verb().isData() && request.hasKey()) {
+                        tracked.put(sequence, invariants.requested(request));
+                    }
+                    actor.request(owner.clock(), id, sequence, request);
+                } else if (in instanceof Refusal refusal) {
+                    throw new IllegalStateException(
+                            "a simulated process sent a malformed request: " + refusal);
+                }
+            }
+        }
+        received.discardReadBytes();
+    }
+}
