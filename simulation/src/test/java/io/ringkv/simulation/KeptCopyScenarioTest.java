@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
@@ -39,7 +40,7 @@ class KeptCopyScenarioTest {
     private final Script script = stage.script;
 
     private static SimSettings withSmallChunks() {
-        SimSettings quiet = SimSettings.quiet(7, Rules.ALL);
+        SimSettings quiet = Script.fewSlots(Rules.ALL);
         ClusterSettings usual = quiet.cluster();
         return quiet.cluster(new ClusterSettings(
                 usual.nodes(),

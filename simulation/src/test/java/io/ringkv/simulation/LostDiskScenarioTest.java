@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.port.StoreHealth;
@@ -7,7 +8,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.simulation.world.SimDisks;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimLogMember;
@@ -63,7 +63,7 @@ class LostDiskScenarioTest extends Scenario {
                 .isTrue();
         script.cut(survivor, replicas.get(0));
         script.cut(survivor, replicas.get(1));
-        assertThat(acceptLoss().field("slots")).isEqualTo(Integer.toString(SlotSet.SLOTS));
+        assertThat(acceptLoss().field("slots")).isEqualTo(Integer.toString(script.slotCount()));
         script.cluster().kill(survivor);
         script.seconds(8);
         assertThat(replicas.subList(0, 2))

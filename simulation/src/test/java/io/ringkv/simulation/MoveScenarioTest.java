@@ -1,5 +1,7 @@
 package io.ringkv.simulation;
 
+
+import io.ringkv.node.core.config.Rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
@@ -25,23 +27,29 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /** Nodes join and leave a cluster that has data, and clients notice nothing but the load. */
 class MoveScenarioTest extends Scenario {
     private static final int KEYS = 300;
 
+    private final List<String> keys = script.keys("k", KEYS);
+
+    MoveScenarioTest() {
+        // Enough slots for the shares of the nodes to be close to their weights.
+        super(Script.withSlots(Rules.ALL, 2_048));
+    }
+
     @BeforeEach
     void data() {
         for (int i = 0; i < KEYS; i++) {
-            assertThat(script.put(replicas.get(0), "k" + i, "v" + i).status()).isEqualTo(Status.OK);
+            assertThat(script.put(replicas.get(0), keys.get(i), "v" + i).status()).isEqualTo(Status.OK);
         }
         script.seconds(1);
     }
 
     private void assertAllKeysReadable(SimHost entryNode) {
         for (int i = 0; i < KEYS; i++) {
-            Reply reply = script.get(entryNode, "k" + i);
+            Reply reply = script.get(entryNode, keys.get(i));
             assertThat(new String(Objects.requireNonNull(reply.block()), StandardCharsets.UTF_8))
                     .isEqualTo("v" + i);
         }
@@ -138,7 +146,7 @@ class MoveScenarioTest extends Scenario {
     void a_fourth_node_gets_its_share_and_the_sources_drop_the_moved_slots() {
         SimHost fourth = joined();
         assertThat(slotsOn(fourth))
-                .isBetween(3 * SlotSet.SLOTS / 4 * 9L / 10, 3 * SlotSet.SLOTS / 4 * 11L / 10);
+                .isBetween(3 * script.slotCount() / 4 * 9L / 10, 3 * script.slotCount() / 4 * 11L / 10);
         assertAllKeysReadable(fourth);
         script.waitFor(
                 "leftovers to be dropped",
@@ -216,10 +224,10 @@ class MoveScenarioTest extends Scenario {
     @Test
     void the_replica_count_can_be_lowered_and_raised() {
         assertThat(ask(Verb.SET_REPLICAS, "2").isOk()).isTrue();
-        script.waitFor("two copies", () -> isBalanced() && copies() == 2L * SlotSet.SLOTS);
+        script.waitFor("two copies", () -> isBalanced() && copies() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));
         assertThat(ask(Verb.SET_REPLICAS, "3").isOk()).isTrue();
-        script.waitFor("three copies", () -> isBalanced() && copies() == 3L * SlotSet.SLOTS);
+        script.waitFor("three copies", () -> isBalanced() && copies() == 3L * script.slotCount());
         assertAllKeysReadable(replicas.get(1));
     }
 
@@ -231,7 +239,7 @@ class MoveScenarioTest extends Scenario {
         assertThat(ask(Verb.RAISE_EPOCH, "" + wanted).longField("epoch", 0)).isEqualTo(wanted);
         assertThat(script.cluster().view().shares())
                 .allMatch(share -> share.assignment().term() >= wanted);
-        script.waitFor("two copies", () -> isBalanced() && copies() == 2L * SlotSet.SLOTS);
+        script.waitFor("two copies", () -> isBalanced() && copies() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));
     }
 
@@ -290,8 +298,7 @@ class MoveScenarioTest extends Scenario {
         SimHost fifth = script.cluster().addNode();
         script.cluster().startNode(fifth, StoreHealth.EMPTY);
         script.waitFor("everything to have moved", () -> isBalancedWith(fifth));
-        String key = IntStream.range(0, KEYS)
-                .mapToObj(i -> "k" + i)
+        String key = keys.stream()
                 .filter(one -> !formerReplicas(one).isEmpty())
                 .findFirst()
                 .orElseThrow();

@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -8,7 +9,6 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.settings.SimSettings;
@@ -180,7 +180,7 @@ class PowerCutScenarioTest extends Scenario {
         script.seconds(10);
         script.cluster().startNode(cut, StoreHealth.DOUBTFUL);
         script.seconds(10);
-        assertThat(script.cluster().core(cut).suspectSlotCount()).isEqualTo(SlotSet.SLOTS);
+        assertThat(script.cluster().core(cut).suspectSlotCount()).isEqualTo(script.slotCount());
         others.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("v49");

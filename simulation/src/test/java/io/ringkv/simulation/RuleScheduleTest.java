@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
@@ -97,7 +98,7 @@ class RuleScheduleTest {
     }
 
     private static SimSettings settings(Rule rule, Rules rules) {
-        SimSettings quiet = SimSettings.quiet(7, rules);
+        SimSettings quiet = Script.fewSlots(rules);
         if (rule == Rule.E6) {
             return quiet.cluster(quiet.cluster().withLeases(Hunt.LONG_LEASE));
         }
@@ -216,7 +217,7 @@ class RuleScheduleTest {
         Script script = stage.script;
         SimCluster cluster = stage.cluster();
         // A cluster without any data would simply form again, without learners.
-        script.put(stage.primary, "another", "first");
+        script.put(stage.primary, script.keys("another", 1).get(0), "first");
         script.seconds(1);
         cluster.startNode(cluster.addNode(), StoreHealth.EMPTY);
         script.waitFor(

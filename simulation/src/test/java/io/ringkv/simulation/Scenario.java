@@ -1,5 +1,7 @@
 package io.ringkv.simulation;
 
+import io.ringkv.simulation.settings.SimSettings;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
@@ -28,7 +30,11 @@ abstract class Scenario {
     }
 
     Scenario(Rules rules) {
-        script = new Script(rules);
+        this(Script.fewSlots(rules));
+    }
+
+    Scenario(SimSettings settings) {
+        script = new Script(settings);
         replicas = script.replicasOf(KEY);
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.metadata.LogEntry;
@@ -11,7 +12,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.MemberState;
-import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.simulation.world.AppendOutcome;
 import io.ringkv.simulation.world.SimHost;
 
@@ -65,7 +65,7 @@ class ScenarioTest extends Scenario {
         script.seconds(6);
         Reply last = script.call(node, Request.of(Verb.STATUS));
         assertThat(last.field("health")).isEqualTo("UNAVAILABLE");
-        assertThat(last.field("unavailable")).isEqualTo(Integer.toString(SlotSet.SLOTS));
+        assertThat(last.field("unavailable")).isEqualTo(Integer.toString(script.slotCount()));
         assertThat(last.toString()).contains("does not answer " + node.name());
     }
 

@@ -1,5 +1,7 @@
 package io.ringkv.simulation;
 
+import java.util.stream.IntStream;
+
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.ErrorClass;
@@ -40,6 +42,7 @@ import java.util.function.Supplier;
  */
 final class Script {
     private static final long SECOND = 1_000_000_000L;
+    private static final int FEW_SLOTS = 256;
 
     private final World world = new World(7);
     private final SimNetwork network;
@@ -51,7 +54,31 @@ final class Script {
     private int clients;
 
     Script(Rules rules) {
-        this(SimSettings.quiet(7, rules));
+        this(fewSlots(rules));
+    }
+
+    /** Returns a quiet cluster with few slots. Forming one with all slots takes longer than most scenarios. */
+    static SimSettings fewSlots(Rules rules) {
+        return withSlots(rules, FEW_SLOTS);
+    }
+
+    static SimSettings withSlots(Rules rules, int slots) {
+        SimSettings quiet = SimSettings.quiet(7, rules);
+        return quiet.cluster(quiet.cluster().withSlots(slots));
+    }
+
+    /** Returns the number of slots in the cluster, those of the databases included. */
+    int slotCount() {
+        return cluster.coordinators().slots().size();
+    }
+
+    /** Returns keys that start with the prefix and belong to slots of the cluster. */
+    List<String> keys(String prefix, int count) {
+        return IntStream.iterate(0, i -> i + 1)
+                .mapToObj(i -> prefix + i)
+                .filter(key -> cluster.coordinators().slots().contains(Slots.of(key.getBytes(StandardCharsets.UTF_8))))
+                .limit(count)
+                .toList();
     }
 
     Script(SimSettings settings) {

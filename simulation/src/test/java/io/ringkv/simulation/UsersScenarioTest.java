@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
@@ -12,7 +13,6 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.simulation.cluster.SimCoordinators;
-import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every node enforces the ACL users, whichever servers are down. */
 class UsersScenarioTest {
-    private final Script script = new Script(SimSettings.quiet(7, Rules.ALL).coordinators(3));
+    private final Script script = new Script(Script.fewSlots(Rules.ALL).coordinators(3));
     private final SimHost node = script.cluster().nodes().get(0);
     private final SimHost other = script.cluster().nodes().get(1);
 

@@ -1,5 +1,6 @@
 package io.ringkv.simulation.settings;
 
+
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
@@ -42,6 +43,9 @@ public record ClusterSettings(
     static final long LONGER_THAN_A_RUN = 86_400 * SECOND;
     /** With fewer slots, a node may have none. */
     public static final int SLOTS_MIN = 64;
+
+    /** The slot of {@code user:alice}, the key of the scenarios, so that these can run with few slots too. */
+    private static final int SLOT_IN_EVERY_SUBSET = 4489;
 
     static ClusterSettings draw(SplittableRandom random) {
         return new ClusterSettings(
@@ -139,6 +143,7 @@ public record ClusterSettings(
      */
     public SlotSet slotSet() {
         BitSet spread = new BitSet(SlotSet.SLOTS);
+        spread.set(SLOT_IN_EVERY_SUBSET);
         for (int slot = 0; slot < Slots.COUNT; slot += Slots.COUNT / slots) {
             spread.set(slot);
         }
