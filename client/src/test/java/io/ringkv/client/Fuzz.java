@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.ringkv.client.command.output.Json;
-
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 
@@ -40,7 +39,8 @@ public final class Fuzz {
             if (thrown == null) {
                 accepted++;
             } else if (!documented.isInstance(thrown)) {
-                throw new AssertionError("input " + Json.write(input), thrown);
+                throw new AssertionError(
+                        "input " + HexFormat.of().formatHex(input.getBytes(ISO_8859_1)), thrown);
             }
         }
         assertThat(accepted).as("inputs that were accepted").isPositive();

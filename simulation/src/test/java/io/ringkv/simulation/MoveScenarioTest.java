@@ -1,10 +1,9 @@
 package io.ringkv.simulation;
 
-
-import io.ringkv.node.core.config.Rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -42,7 +41,8 @@ class MoveScenarioTest extends Scenario {
     @BeforeEach
     void data() {
         for (int i = 0; i < KEYS; i++) {
-            assertThat(script.put(replicas.get(0), keys.get(i), "v" + i).status()).isEqualTo(Status.OK);
+            assertThat(script.put(replicas.get(0), keys.get(i), "v" + i).status())
+                    .isEqualTo(Status.OK);
         }
         script.seconds(1);
     }
@@ -146,7 +146,9 @@ class MoveScenarioTest extends Scenario {
     void a_fourth_node_gets_its_share_and_the_sources_drop_the_moved_slots() {
         SimHost fourth = joined();
         assertThat(slotsOn(fourth))
-                .isBetween(3 * script.slotCount() / 4 * 9L / 10, 3 * script.slotCount() / 4 * 11L / 10);
+                .isBetween(
+                        3 * script.slotCount() / 4 * 9L / 10,
+                        3 * script.slotCount() / 4 * 11L / 10);
         assertAllKeysReadable(fourth);
         script.waitFor(
                 "leftovers to be dropped",

@@ -1,6 +1,5 @@
 package io.ringkv.simulation;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;

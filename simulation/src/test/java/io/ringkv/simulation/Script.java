@@ -1,7 +1,5 @@
 package io.ringkv.simulation;
 
-import java.util.stream.IntStream;
-
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.ErrorClass;
@@ -35,6 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Drives a simulated cluster through a fixed schedule: three nodes, no random faults, and every step chosen by the
@@ -76,7 +75,9 @@ final class Script {
     List<String> keys(String prefix, int count) {
         return IntStream.iterate(0, i -> i + 1)
                 .mapToObj(i -> prefix + i)
-                .filter(key -> cluster.coordinators().slots().contains(Slots.of(key.getBytes(StandardCharsets.UTF_8))))
+                .filter(key -> cluster.coordinators()
+                        .slots()
+                        .contains(Slots.of(key.getBytes(StandardCharsets.UTF_8))))
                 .limit(count)
                 .toList();
     }

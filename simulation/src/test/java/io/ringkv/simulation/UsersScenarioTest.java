@@ -1,6 +1,5 @@
 package io.ringkv.simulation;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;

@@ -263,7 +263,7 @@ class ActorLoopTest {
     @Test
     void anUnimplementedVerbIsRejectedAsUnsupported() throws Exception {
         start(0);
-        assertThat(netcat("MGET a\n")).startsWith("ERR FATAL UNSUPPORTED").contains("MGET");
+        assertThat(netcat("MDELETE a\n")).startsWith("ERR FATAL UNSUPPORTED").contains("MDELETE");
     }
 
     @Test

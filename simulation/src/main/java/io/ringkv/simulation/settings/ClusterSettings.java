@@ -1,6 +1,5 @@
 package io.ringkv.simulation.settings;
 
-
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
