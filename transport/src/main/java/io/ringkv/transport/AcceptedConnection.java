@@ -46,7 +46,6 @@ final class AcceptedConnection extends PausableConnection {
     private final boolean loopback;
     private final String clientAddress;
     private final String peer;
-    private final Limits limits;
     private final Limits nodeLimits;
     private final ProtocolNegotiator negotiator;
     private final Pipeline pipeline;
@@ -71,7 +70,6 @@ final class AcceptedConnection extends PausableConnection {
         this.nodeLimits = nodeLimits;
         this.outputShare = owner.outputBudget().share(this);
         this.inputShare = owner.inputBudget().share(this);
-        this.limits = limits;
         this.admission = new Admission(owner.users());
         this.passwordRequests = owner.secretRequests();
         this.negotiator = new ProtocolNegotiator(
