@@ -212,7 +212,7 @@ class InputBudgetTest {
         Socket typed = connect();
         Socket redis = connect();
         send(typed, "GET never\n");
-        send(redis, mget("never", 1));
+        send(redis, "*2\r\n$3\r\nGET\r\n$5\r\nnever\r\n");
         Wait.until(() -> actor.requests.get() == 2);
         long before = actor.ticks.get();
         Wait.until(() -> actor.ticks.get() > before + 10);
