@@ -23,7 +23,7 @@ final class LoadConnection {
         /** Waiting for replies. */
         BUSY,
         /** Backing off briefly after the server refused a request. */
-        RESTING
+        BACKING_OFF
     }
 
     /** Longer than any line of a reply. */
@@ -288,7 +288,7 @@ final class LoadConnection {
         }
         refused |= reply.isRefusal();
         if (completed == sent) {
-            enter(refused ? State.RESTING : State.IDLE, now);
+            enter(refused ? State.BACKING_OFF : State.IDLE, now);
         }
     }
 

@@ -212,7 +212,7 @@ public final class LoadGenerator implements AutoCloseable {
                     : Math.min(timeoutNanos, OLD_PRIMARY_TIMEOUT_NANOS);
             if (connection.state() == State.CLOSED && elapsed >= RECONNECT_NANOS) {
                 connect(connection, now);
-            } else if (connection.state() == State.RESTING) {
+            } else if (connection.state() == State.BACKING_OFF) {
                 connection.endBackoff(now);
                 idle.add(connection);
             } else if (connection.isWaiting() && elapsed >= timeout) {
