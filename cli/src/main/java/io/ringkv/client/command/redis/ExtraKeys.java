@@ -16,9 +16,9 @@ final class ExtraKeys {
 
     private enum Disposition {
         DELETED,
-        STAYS,
+        KEPT,
         /** The key expired meanwhile. */
-        GONE
+        EXPIRED
     }
 
     private record RedisLookup(byte[] key, boolean inRedis) {}
@@ -94,7 +94,7 @@ final class ExtraKeys {
     private void count(Resolved one) {
         if (one.disposition == Disposition.DELETED) {
             deleted++;
-        } else if (one.disposition == Disposition.STAYS) {
+        } else if (one.disposition == Disposition.KEPT) {
             otherKeys++;
             Difference.add(others, one.key, Entry.ONLY_IN_RINGKV);
         }
@@ -112,7 +112,7 @@ final class ExtraKeys {
     private CompletableFuture<Disposition> others(byte[] key) {
         return target.entry(key)
                 .thenApply(here -> Entry.difference(null, here.orElse(null)).isEmpty()
-                        ? Disposition.GONE
-                        : Disposition.STAYS);
+                        ? Disposition.EXPIRED
+                        : Disposition.KEPT);
     }
 }
