@@ -57,11 +57,11 @@ final class ClusterRestart {
         }
         boolean nodesHaveData = false;
         for (ServerProcess node : known.nodes()) {
-            nodesHaveData |= !Trees.isEmptyOrGone(launcher.data(node.name()));
+            nodesHaveData |= !DirectoryTrees.isEmptyOrGone(launcher.data(node.name()));
         }
         for (ServerProcess coordinator : known.coordinators()) {
             if (coordinator.isRunning()
-                    || !Trees.isEmptyOrGone(launcher.data(coordinator.name()))) {
+                    || !DirectoryTrees.isEmptyOrGone(launcher.data(coordinator.name()))) {
                 return false;
             }
         }

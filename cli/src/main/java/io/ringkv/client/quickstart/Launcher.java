@@ -141,7 +141,7 @@ final class Launcher {
 
     /** Deletes the files of a server that has exited. */
     void deleteFiles(String name) throws IOException {
-        Trees.delete(dir.resolve(name));
+        DirectoryTrees.delete(dir.resolve(name));
     }
 
     private ServerProcess start(String name, int port, String main, List<String> more)

@@ -246,14 +246,14 @@ public final class Quickstart {
             return FAILED;
         }
         for (ServerProcess server : all.all()) {
-            Trees.delete(dir.resolve(server.name()));
+            DirectoryTrees.delete(dir.resolve(server.name()));
         }
         Files.deleteIfExists(dir.resolve(QuickstartLock.FILE));
         return 0;
     }
 
     private void deleteIfEmpty() throws IOException {
-        if (Files.isDirectory(dir) && Trees.isEmptyOrGone(dir)) {
+        if (Files.isDirectory(dir) && DirectoryTrees.isEmptyOrGone(dir)) {
             Files.delete(dir);
         }
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Deletes directory trees, and checks whether a directory is empty. */
-final class Trees {
-    private Trees() {}
+final class DirectoryTrees {
+    private DirectoryTrees() {}
 
     static boolean isEmptyOrGone(Path dir) throws IOException {
         if (!Files.isDirectory(dir)) {
