@@ -165,7 +165,7 @@ final class Calls implements Links.Listener {
                 retry(now, call, Durations.nanos(reply.field("retry-after")));
             }
             case REDIRECT -> redirect(now, call, reply);
-            case MAYBE -> {
+            case RETRY_IF_SAFE -> {
                 call.refused(reply);
                 call.markMaybeApplied();
                 retryOrFail(now, call);

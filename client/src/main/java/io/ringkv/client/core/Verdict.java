@@ -19,7 +19,7 @@ enum Verdict {
     /** Another server handles this request. */
     REDIRECT,
     /** This attempt may have been applied. The call is retried if that is safe. */
-    MAYBE,
+    RETRY_IF_SAFE,
     /** The outcome is unknown, and no retry can resolve it. */
     UNKNOWN;
 
@@ -33,7 +33,7 @@ enum Verdict {
             case RETRY, BUSY -> RETRY;
             case REDIRECT -> REDIRECT;
             case FATAL, AUTH -> mayBeApplied ? UNKNOWN : FINAL;
-            case UNKNOWN -> reply.isError(ErrorCode.TOO_OLD) && isWrite(request) ? UNKNOWN : MAYBE;
+            case UNKNOWN -> reply.isError(ErrorCode.TOO_OLD) && isWrite(request) ? UNKNOWN : RETRY_IF_SAFE;
         };
     }
 
