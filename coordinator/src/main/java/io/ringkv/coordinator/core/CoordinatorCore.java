@@ -81,7 +81,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.now = at;
         parts.pauseDetector.start(at);
         parts.group.start(at);
-        parts.enforced.start();
+        parts.enforcedUsers.start();
     }
 
     @Override
@@ -180,7 +180,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
     }
 
     private void enforceUsers() {
-        parts.enforced.metadataChanged(parts.proposals.leading() && parts.rebuilding() == null);
+        parts.enforcedUsers.metadataChanged(parts.proposals.leading() && parts.rebuilding() == null);
     }
 
     private void publishChange(View before) {

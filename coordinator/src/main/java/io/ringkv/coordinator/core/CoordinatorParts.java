@@ -76,7 +76,7 @@ final class CoordinatorParts {
     final UserPropagation userPropagation = new UserPropagation(metadata, nodeStates);
     final UserChanges userChanges;
     final AccessWarnings accessWarnings;
-    final EnforcedUsers enforced;
+    final EnforcedUsers enforcedUsers;
     /** The time of the event that is being handled. */
     long now;
 
@@ -97,7 +97,7 @@ final class CoordinatorParts {
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
         this.proposals = new Proposals(metadata, log, new EpochLeap(config.epochLeap()));
         this.accessWarnings = new AccessWarnings(metadata, config.secret());
-        this.enforced = new EnforcedUsers(network, config.secret(), metadata, log::group);
+        this.enforcedUsers = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);
         Probing probing = new Probing(network, config.secret());
         this.detector =
@@ -163,7 +163,7 @@ final class CoordinatorParts {
                 new Heartbeats(
                         network, metadata, nodeStates, membership, proposals, probing, clock),
                 this::rebuilding);
-        outbound.add(probing, forwarding, candidateCheck, versions, enforced);
+        outbound.add(probing, forwarding, candidateCheck, versions, enforcedUsers);
     }
 
     /** Rebuilds the metadata from the nodes' saved views, unless the log has metadata (rule M4). */

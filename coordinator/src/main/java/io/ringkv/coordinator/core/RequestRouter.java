@@ -44,13 +44,13 @@ final class RequestRouter {
                 parts.network.sendReply(connection, sequence, parts.queries.handle(request));
             case LIST_USERS ->
                 parts.network.sendReply(
-                        connection, sequence, UserReplies.list(parts.enforced.users(), request));
+                        connection, sequence, UserReplies.list(parts.enforcedUsers.users(), request));
             case GET_USERS ->
                 parts.network.sendReply(
                         connection,
                         sequence,
                         UserReplies.fullTable(
-                                parts.enforced.users(),
+                                parts.enforcedUsers.users(),
                                 parts.handshakes.isNode(connection)
                                         || parts.handshakes.isCoordinator(connection)));
             case SUBSCRIBE_VIEW -> {
