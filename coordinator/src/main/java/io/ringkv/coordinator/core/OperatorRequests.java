@@ -3,7 +3,7 @@ package io.ringkv.coordinator.core;
 import io.ringkv.coordinator.core.loss.ForcedRemoval;
 import io.ringkv.coordinator.core.loss.LossAcceptance;
 import io.ringkv.coordinator.core.loss.LossReport;
-import io.ringkv.coordinator.core.loss.RaisedEpoch;
+import io.ringkv.coordinator.core.loss.RaiseEpochHandler;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
@@ -85,7 +85,7 @@ final class OperatorRequests {
         return switch (request.verb()) {
             case ACKNOWLEDGE_LOSS -> losses.acknowledge(request);
             case ACCEPT_LOSS -> lossAcceptance.accept(request);
-            case RAISE_EPOCH -> RaisedEpoch.decide(metadata.view(), request.argument(0));
+            case RAISE_EPOCH -> RaiseEpochHandler.decide(metadata.view(), request.argument(0));
             case DRAIN ->
                 request.has(Option.CANCEL)
                         ? ringMembership.cancelLeaving(request.argument(0))

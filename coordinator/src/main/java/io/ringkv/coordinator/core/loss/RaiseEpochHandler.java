@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * Handles {@code RAISE_EPOCH n}, for a cluster that replaces a lost one. A version starts with its term, so every slot
  * starts a new term, with its current primary.
  */
-public final class RaisedEpoch {
-    private RaisedEpoch() {}
+public final class RaiseEpochHandler {
+    private RaiseEpochHandler() {}
 
     public static Decision decide(View view, String wanted) {
         // Longer numbers would lose digits in JSON.
