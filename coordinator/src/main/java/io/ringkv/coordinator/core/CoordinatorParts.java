@@ -23,7 +23,7 @@ import io.ringkv.coordinator.core.membership.LeaderMaintenance;
 import io.ringkv.coordinator.core.membership.Membership;
 import io.ringkv.coordinator.core.membership.Registration;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
-import io.ringkv.coordinator.core.metadata.EpochLeap;
+import io.ringkv.coordinator.core.metadata.EpochJump;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
@@ -95,7 +95,7 @@ final class CoordinatorParts {
         this.group = new CoordinatorGroup(metadata, log::group, handshakes::cluster);
         this.waiting = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
-        this.proposals = new Proposals(metadata, log, new EpochLeap(config.epochLeap()));
+        this.proposals = new Proposals(metadata, log, new EpochJump(config.epochLeap()));
         this.accessWarnings = new AccessWarnings(metadata, config.secret());
         this.enforcedUsers = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);

@@ -58,7 +58,7 @@ public final class SimCoordinators {
         this.invariants = invariants;
         this.trace = trace;
         this.epochSkips = () ->
-                world.machines().nextLong(CoordinatorConfig.LEAP_MIN, CoordinatorConfig.LEAP_MAX);
+                world.machines().nextLong(CoordinatorConfig.EPOCH_JUMP_MIN, CoordinatorConfig.EPOCH_JUMP_MAX);
         this.log = new SimLog(world, settings, network.cuts()::isCut);
         this.slots = settings.cluster().slotSet();
         for (int i = 1; i <= settings.cluster().coordinators(); i++) {

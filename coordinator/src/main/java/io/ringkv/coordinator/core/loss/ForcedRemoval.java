@@ -112,14 +112,14 @@ public final class ForcedRemoval {
      * own.
      */
     private SlotSet slotsCountingOn(Disk lostDisk) {
-        return metadata.where(state ->
+        return metadata.slotsWhere(state ->
                 state.replicaSets().stream().anyMatch(newSet -> newSet.contains(lostDisk)));
     }
 
     /** Returns the slots that have no majority present and wait for stores that are down. */
     private SlotSet waiting(Disk lostDisk, List<LossAccepted.ReplacementSlots> newSets) {
         View view = metadata.view();
-        SlotSet waiting = metadata.where(state -> state.replicaSets().stream()
+        SlotSet waiting = metadata.slotsWhere(state -> state.replicaSets().stream()
                 .anyMatch(newSet -> !Majority.of(
                         newSet,
                         voter -> !voter.equals(lostDisk) && nodeStates.isPresent(view, voter))));

@@ -58,7 +58,7 @@ public final class LostMajorities {
     }
 
     private SlotSet slots(Function<Disk, @Nullable Member> holder) {
-        return metadata.where(state -> state.replicaSets().stream()
+        return metadata.slotsWhere(state -> state.replicaSets().stream()
                 .anyMatch(replicaSet ->
                         !Majority.of(replicaSet, voter -> holder.apply(voter) != null)));
     }

@@ -45,7 +45,7 @@ public final class RaiseEpochHandler {
         long increment = Math.max(1, Long.parseLong(wanted) - view.epoch() - 1);
         return new Decision(
                 List.of(
-                        new MetadataRecord.EpochLeapt(increment),
+                        new MetadataRecord.EpochJumped(increment),
                         new MetadataRecord.PrimariesChanged(newPrimaries, false)),
                 Reply.ok());
     }

@@ -305,7 +305,7 @@ public final class Membership {
         // An older report does not cover the node's newest slots.
         boolean current = node.epoch >= metadata.view().epoch();
         if (member != null && current && member.doubtful() != suspectStoreCheck.isSuspect(member)) {
-            records.add(new MetadataRecord.MemberDoubt(id, !member.doubtful()));
+            records.add(new MetadataRecord.SuspectStoreChanged(id, !member.doubtful()));
         } else if (member != null && hasOtherClusterPort(member, node)) {
             records.add(
                     new MetadataRecord.MemberRegistered(member.withClusterPort(node.clusterPort)));

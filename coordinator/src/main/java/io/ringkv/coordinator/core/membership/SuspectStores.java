@@ -36,7 +36,7 @@ public final class SuspectStores {
      */
     SlotSet slots() {
         View view = metadata.view();
-        return metadata.where(state -> !state.assignment().forced()
+        return metadata.slotsWhere(state -> !state.assignment().forced()
                 && (state.isRecovering() || PrimarySelector.lacksPrimary(view, state.assignment()))
                 && state.replicaSets().stream()
                         .anyMatch(replicaSet -> !Majority.of(
@@ -75,7 +75,7 @@ public final class SuspectStores {
     /** Returns the slots for which too few members of some replica set are present. */
     private SlotSet missing(boolean majorityIsEnough) {
         View view = metadata.view();
-        return metadata.where(state -> state.replicaSets().stream()
+        return metadata.slotsWhere(state -> state.replicaSets().stream()
                 .anyMatch(replicaSet -> !isPresent(view, replicaSet, majorityIsEnough)));
     }
 
@@ -99,7 +99,7 @@ public final class SuspectStores {
     }
 
     private boolean countsInEarlierReplicaSets(Disk disk) {
-        SlotSet slots = metadata.where(state -> !state.assignment().voters().contains(disk)
+        SlotSet slots = metadata.slotsWhere(state -> !state.assignment().voters().contains(disk)
                 && state.replicaSets().stream().anyMatch(replicaSet -> replicaSet.contains(disk)));
         return !slots.isEmpty();
     }

@@ -28,9 +28,9 @@ public record CoordinatorConfig(
         SlotSet slots) {
 
     /** More than the epochs that one run of a coordinator issues, and still a short number. */
-    public static final long LEAP_MIN = 1 << 10;
+    public static final long EPOCH_JUMP_MIN = 1 << 10;
 
-    public static final long LEAP_MAX = 1 << 20;
+    public static final long EPOCH_JUMP_MAX = 1 << 20;
 
     /** After a start or a change of leader, no node is declared DOWN for the node timeout plus this long (rule M2). */
     public static final long GRACE_NANOS = 2_000_000_000L;

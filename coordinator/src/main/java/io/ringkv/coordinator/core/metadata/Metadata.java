@@ -81,7 +81,7 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     /** Returns the slots whose state matches. The condition is tested once for all slots with the same state. */
-    public SlotSet where(Predicate<SlotState> condition) {
+    public SlotSet slotsWhere(Predicate<SlotState> condition) {
         return slots.where(condition);
     }
 
@@ -192,9 +192,9 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     @Override
-    public void doubt(MetadataRecord.MemberDoubt record) {
+    public void doubt(MetadataRecord.SuspectStoreChanged record) {
         members.computeIfPresent(
-                record.id(), (id, member) -> member.withDoubtful(record.doubtful()));
+                record.id(), (id, member) -> member.withDoubtful(record.suspect()));
     }
 
     @Override
@@ -298,7 +298,7 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     @Override
-    public void leapt(MetadataRecord.EpochLeapt record) {
+    public void leapt(MetadataRecord.EpochJumped record) {
         gaps = gaps.with(epoch, epoch + record.increment() - 1);
         epoch += record.increment();
     }

@@ -28,7 +28,7 @@ public sealed interface MetadataRecord {
 
         void state(MemberStateChanged record);
 
-        void doubt(MemberDoubt record);
+        void doubt(SuspectStoreChanged record);
 
         void assigned(SlotsAssigned record);
 
@@ -46,7 +46,7 @@ public sealed interface MetadataRecord {
 
         void accepted(LossAccepted record);
 
-        void leapt(EpochLeapt record);
+        void leapt(EpochJumped record);
 
         void coordinators(CoordinatorsChanged record);
 
@@ -103,7 +103,7 @@ public sealed interface MetadataRecord {
     }
 
     /** A node's store has become suspect (it may have lost recent writes) or has been brought in sync. */
-    record MemberDoubt(String id, boolean doubtful) implements MetadataRecord {
+    record SuspectStoreChanged(String id, boolean suspect) implements MetadataRecord {
         @Override
         public void accept(Handler handler) {
             handler.doubt(this);
@@ -165,7 +165,7 @@ public sealed interface MetadataRecord {
     }
 
     /** Raises the epoch by this number, in addition to the usual step. */
-    record EpochLeapt(long increment) implements MetadataRecord {
+    record EpochJumped(long increment) implements MetadataRecord {
         @Override
         public void accept(Handler handler) {
             handler.leapt(this);

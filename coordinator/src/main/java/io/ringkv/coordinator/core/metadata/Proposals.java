@@ -25,12 +25,12 @@ public final class Proposals {
 
     private final Metadata metadata;
     private final MetadataLog log;
-    private final EpochLeap leap;
+    private final EpochJump leap;
     private final Deque<Proposal> queue = new ArrayDeque<>();
     private @Nullable Appended appended;
     private boolean leading;
 
-    public Proposals(Metadata metadata, MetadataLog log, EpochLeap leap) {
+    public Proposals(Metadata metadata, MetadataLog log, EpochJump leap) {
         this.leap = leap;
         this.metadata = metadata;
         this.log = log;

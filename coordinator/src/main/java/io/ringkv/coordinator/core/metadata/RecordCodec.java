@@ -51,7 +51,7 @@ final class RecordCodec {
             case "state" ->
                 new MetadataRecord.MemberStateChanged(
                         line.word(), MemberState.valueOf(line.word()));
-            case "doubt" -> new MetadataRecord.MemberDoubt(line.word(), line.flag());
+            case "doubt" -> new MetadataRecord.SuspectStoreChanged(line.word(), line.flag());
             case "assign" -> new MetadataRecord.SlotsAssigned(assignments(line));
             case "primaries" -> {
                 boolean forced = line.flag();
@@ -63,7 +63,7 @@ final class RecordCodec {
             case "active" -> new MetadataRecord.TermsActive(terms(line));
             case "coordinators" -> new MetadataRecord.CoordinatorsChanged(coordinators(line));
             case "format" -> new MetadataRecord.FormatRaised(line.number());
-            case "leap" -> new MetadataRecord.EpochLeapt(line.longNumber());
+            case "leap" -> new MetadataRecord.EpochJumped(line.longNumber());
             case "acknowledged" -> new MetadataRecord.LossAcknowledged(line.longNumber());
             case "accepted" -> new MetadataRecord.LossAccepted(replacements(line));
             case "writes" -> new MetadataRecord.WritesSeen();
@@ -223,8 +223,8 @@ final class RecordCodec {
         }
 
         @Override
-        public void doubt(MetadataRecord.MemberDoubt r) {
-            words("doubt", r.id(), r.doubtful());
+        public void doubt(MetadataRecord.SuspectStoreChanged r) {
+            words("doubt", r.id(), r.suspect());
         }
 
         @Override
@@ -258,7 +258,7 @@ final class RecordCodec {
         }
 
         @Override
-        public void leapt(MetadataRecord.EpochLeapt r) {
+        public void leapt(MetadataRecord.EpochJumped r) {
             words("leap", r.increment());
         }
 

@@ -293,7 +293,7 @@ public final class Moves {
      */
     SlotSet slotsNeeding(Member member) {
         Disk disk = member.disk();
-        return metadata.where(state -> state.assignment().voter(member.id()) != null
+        return metadata.slotsWhere(state -> state.assignment().voter(member.id()) != null
                 || state.assignment().next().contains(disk)
                 || state.replicaSets().stream().anyMatch(replicaSet -> replicaSet.contains(disk)));
     }

@@ -45,7 +45,7 @@ public final class SafeToStop {
     }
 
     private SlotSet atRisk(String id) {
-        SlotSet without = metadata.where(state -> involves(state, id)
+        SlotSet without = metadata.slotsWhere(state -> involves(state, id)
                 && state.replicaSets().stream()
                         .anyMatch(replicaSet -> !hasMajority(replicaSet, id)));
         // A replica that is lagging in a slot counts there only after it has caught up.
@@ -53,7 +53,7 @@ public final class SafeToStop {
         for (Member other : metadata.view().members()) {
             if (!other.id().equals(id)) {
                 SlotSet laggingSlots = nodeStates.of(other.id()).laggingSlots;
-                lagging = lagging.union(laggingSlots.intersection(metadata.where(
+                lagging = lagging.union(laggingSlots.intersection(metadata.slotsWhere(
                         state -> involves(state, id) && involves(state, other.id()))));
             }
         }

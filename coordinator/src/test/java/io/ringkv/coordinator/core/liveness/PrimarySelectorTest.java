@@ -72,7 +72,7 @@ class PrimarySelectorTest {
 
     @Test
     void a_suspect_store_becomes_primary_only_where_suspect_stores_are_accepted() {
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n2", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n2", true)));
         View view = cluster.view();
         List<MetadataRecord> accepted = selector.successors(
                 view, this::slotsIfContainingTestSlot, (assignment, id) -> id.equals("n2"), true);
@@ -89,8 +89,8 @@ class PrimarySelectorTest {
     void a_slot_without_a_successor_keeps_its_primary_and_its_term() {
         long term = cluster.assignment(slot).term();
         cluster.apply(List.of(
-                new MetadataRecord.MemberDoubt("n2", true),
-                new MetadataRecord.MemberDoubt("n3", true)));
+                new MetadataRecord.SuspectStoreChanged("n2", true),
+                new MetadataRecord.SuspectStoreChanged("n3", true)));
         cluster.nodeStates.of("n2").laggingSlots = SlotSet.ALL;
         cluster.nodeStates.of("n3").epoch = term - 1;
         assertThat(successorOf("n1")).isEqualTo("n1");
@@ -100,8 +100,8 @@ class PrimarySelectorTest {
     @Test
     void a_suspect_store_becomes_primary_of_slots_that_it_has_in_sync() {
         cluster.apply(List.of(
-                new MetadataRecord.MemberDoubt("n2", true),
-                new MetadataRecord.MemberDoubt("n3", true)));
+                new MetadataRecord.SuspectStoreChanged("n2", true),
+                new MetadataRecord.SuspectStoreChanged("n3", true)));
         cluster.nodeStates.of("n2").laggingSlots = SlotSet.parse(Integer.toString(slot));
         assertThat(successorOf("n1")).isEqualTo("n3");
     }

@@ -71,7 +71,7 @@ class ForcedRemovalTest {
     }
 
     private SlotSet slotsOf(List<String> all, List<String> none) {
-        return cluster.metadata.where(state ->
+        return cluster.metadata.slotsWhere(state ->
                 all.stream().allMatch(id -> state.assignment().voter(id) != null)
                         && none.stream().allMatch(id -> state.assignment().voter(id) == null));
     }

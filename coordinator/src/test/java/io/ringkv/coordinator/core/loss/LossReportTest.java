@@ -22,11 +22,11 @@ class LossReportTest {
 
     private void cutPowerOfAllNodes() {
         for (String id : List.of("n1", "n2", "n3")) {
-            cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
+            cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(id, true)));
         }
         cluster.apply(cluster.membership.suspectStores().accept(SlotSet.NONE));
         for (String id : List.of("n1", "n2", "n3")) {
-            cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, false)));
+            cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(id, false)));
         }
     }
 

@@ -8,7 +8,7 @@ import io.ringkv.coordinator.core.ScriptedLog;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.Probing;
 import io.ringkv.coordinator.core.liveness.UnconnectedPeers;
-import io.ringkv.coordinator.core.metadata.EpochLeap;
+import io.ringkv.coordinator.core.metadata.EpochJump;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.protocol.Option;
@@ -28,7 +28,7 @@ class HeartbeatsTest {
     private final Cluster cluster = Cluster.formed(3, 3);
     private final ScriptedNetwork network = new ScriptedNetwork();
     private final ScriptedLog log = new ScriptedLog();
-    private final Proposals proposals = new Proposals(cluster.metadata, log, new EpochLeap(0));
+    private final Proposals proposals = new Proposals(cluster.metadata, log, new EpochJump(0));
     private final Probing probing = new Probing(network, "");
     private final Heartbeats heartbeats = new Heartbeats(
             network,

@@ -187,7 +187,7 @@ class LeaderMaintenanceTest {
         formCluster("n1", "n2", "n3");
         SlotSet slots = cluster.primariesOf("n2");
         for (String id : List.of("n1", "n3")) {
-            cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
+            cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(id, true)));
             cluster.nodeStates.of(id).laggingSlots = SlotSet.ALL;
         }
         cluster.register(
@@ -198,7 +198,7 @@ class LeaderMaintenanceTest {
         assertThat(cluster.primariesOf("n2")).as("nobody can follow").isEqualTo(slots);
         cluster.apply(cluster.membership.up("n2"));
         assertThat(tick(6)).isEmpty();
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n2", false)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n2", false)));
         cluster.apply(tick(7));
         assertThat(cluster.slotsWhere(
                         a -> a.primary().equals("n2") && a.primaryIncarnation() == 12))
@@ -210,7 +210,7 @@ class LeaderMaintenanceTest {
     private SlotSet makeTwoStoresSuspect() {
         formCluster("n1", "n2", "n3");
         for (String id : List.of("n1", "n2")) {
-            cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
+            cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(id, true)));
         }
         return cluster.membership.suspectStores().slots();
     }
@@ -257,7 +257,7 @@ class LeaderMaintenanceTest {
     @Test
     void a_trusted_store_that_stays_down_is_not_part_of_a_majority() {
         formCluster("n1", "n2", "n3");
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
         assertThat(tick(10)).as("two of three are whole and here").isEmpty();
         cluster.apply(cluster.membership.down("n3"));
         cluster.apply(tick(20));
@@ -273,11 +273,11 @@ class LeaderMaintenanceTest {
         makeTwoStoresSuspect();
         cluster.apply(cluster.membership.down("n3"));
         assertThat(tick(10)).isEmpty();
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", false)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", false)));
         cluster.apply(cluster.membership.up("n3"));
         assertThat(tick(60)).isEmpty();
         cluster.apply(cluster.membership.down("n3"));
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
         assertThat(tick(65)).isEmpty();
         assertThat(tick(124.9)).isEmpty();
         assertThat(tick(125)).isNotEmpty();
@@ -288,11 +288,11 @@ class LeaderMaintenanceTest {
         createCluster();
         join(0, "n1", "n2", "n3", "n4");
         cluster.apply(tick(5));
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
         cluster.apply(cluster.membership.down("n2"));
         SlotSet first = cluster.membership.suspectStores().slots();
         assertThat(tick(10)).isEmpty();
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n3", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n3", true)));
         assertThat(cluster.membership.suspectStores().slots().size()).isGreaterThan(first.size());
         cluster.apply(tick(60));
         cluster.apply(tick(70));
@@ -318,7 +318,7 @@ class LeaderMaintenanceTest {
         cluster.apply(tick(5));
         SlotSet waits = cluster.slotsWhere(a -> a.voter("n4") == null && a.voter("n5") == null);
         for (String id : List.of("n1", "n2")) {
-            cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
+            cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(id, true)));
         }
         cluster.apply(cluster.membership.down("n3"));
         for (int at = 10; at <= 75; at++) {
@@ -339,7 +339,7 @@ class LeaderMaintenanceTest {
     @Test
     void a_trusted_store_is_preferred_as_primary_over_an_accepted_suspect_store() {
         formCluster("n1", "n2", "n3");
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
         cluster.apply(cluster.membership.down("n3"));
         cluster.apply(tick(10));
         List<MetadataRecord> accepted = tick(70);

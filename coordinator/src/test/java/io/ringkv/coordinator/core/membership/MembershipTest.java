@@ -224,7 +224,7 @@ class MembershipTest {
 
     @Test
     void a_store_that_was_brought_in_sync_is_no_longer_suspect() {
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
         cluster.nodeStates.of("n1").storeState = StoreDoubt.IN_PRESENT_LISTS;
         assertThat(membership.onHeartbeat("n1")).isEmpty();
         cluster.nodeStates.of("n1").storeState = StoreDoubt.NONE;
@@ -234,7 +234,7 @@ class MembershipTest {
 
     @Test
     void the_store_report_of_a_node_with_a_stale_view_is_ignored() {
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n1", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
         cluster.nodeStates.of("n1").epoch = cluster.view().epoch() - 1;
         assertThat(membership.onHeartbeat("n1")).isEmpty();
     }

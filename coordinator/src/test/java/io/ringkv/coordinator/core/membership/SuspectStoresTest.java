@@ -22,7 +22,7 @@ class SuspectStoresTest {
 
     private void markSuspect(String... ids) {
         for (String id : ids) {
-            cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, true)));
+            cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(id, true)));
         }
     }
 
@@ -73,7 +73,7 @@ class SuspectStoresTest {
         markSuspect("n1", "n2", "n3", "n4");
         cluster.apply(suspectStores.accept(SlotSet.NONE));
         for (String id : List.of("n1", "n2", "n3", "n4")) {
-            cluster.apply(List.of(new MetadataRecord.MemberDoubt(id, false)));
+            cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(id, false)));
         }
         SlotSet others = cluster.slotsWhere(a -> a.voter("n2") == null);
         cluster.register(

@@ -160,7 +160,7 @@ class MetadataTest {
         records.add(new MetadataRecord.ClusterCreated("c", "name", 3, 100));
         records.add(
                 new MetadataRecord.MemberRegistered(metadata.view().members().get(0)));
-        records.add(new MetadataRecord.MemberDoubt("n1", true));
+        records.add(new MetadataRecord.SuspectStoreChanged("n1", true));
         records.add(new MetadataRecord.MoveBegun(
                 List.of(new Disk("n1", "x"), new Disk("n2", "y")), SlotSet.parse("1-3")));
         records.add(new MetadataRecord.TermsActive(

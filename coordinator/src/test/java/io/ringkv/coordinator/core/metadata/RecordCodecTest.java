@@ -39,8 +39,8 @@ class RecordCodecTest {
                         new Member("n2", "d2", 8, "n2", 5002, "", 1, MemberState.UP, 0, false)
                                 .withClusterPort(15002)),
                 new MetadataRecord.MemberStateChanged("n1", MemberState.DRAINING),
-                new MetadataRecord.MemberDoubt("n1", true),
-                new MetadataRecord.MemberDoubt("n1", false),
+                new MetadataRecord.SuspectStoreChanged("n1", true),
+                new MetadataRecord.SuspectStoreChanged("n1", false),
                 new MetadataRecord.SlotsAssigned(List.of()),
                 new MetadataRecord.SlotsAssigned(List.of(
                         new MetadataRecord.SlotsAssigned.ReplicaSetSlots(List.of(a, b), "n1", some),
@@ -73,7 +73,7 @@ class RecordCodecTest {
                                 new MetadataRecord.LossAccepted.ReplacementSet(
                                         List.of(a), List.of(), "n1"),
                                 some))),
-                new MetadataRecord.EpochLeapt(5_000),
+                new MetadataRecord.EpochJumped(5_000),
                 new MetadataRecord.CoordinatorsChanged(List.of()),
                 new MetadataRecord.CoordinatorsChanged(List.of(
                         new Coordinator("c1", "10.0.0.1", 5000), new Coordinator("c2", "::1", 1))),

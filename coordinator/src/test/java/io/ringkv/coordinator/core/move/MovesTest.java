@@ -214,7 +214,7 @@ class MovesTest {
         now.next().stream()
                 .filter(voter -> !voter.node().equals(now.primary()))
                 .forEach(voter ->
-                        cluster.apply(List.of(new MetadataRecord.MemberDoubt(voter.node(), true))));
+                        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(voter.node(), true))));
         assertThat(cluster.promote(slot).records()).isEmpty();
     }
 

@@ -46,9 +46,9 @@ class SafeToStopTest {
 
     @Test
     void with_another_store_suspect_or_lagging_the_shared_slots_are_at_risk() {
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n3", true)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n3", true)));
         assertThat(atRisk("n1")).isEqualTo(slotsOf("n1", "n3"));
-        cluster.apply(List.of(new MetadataRecord.MemberDoubt("n3", false)));
+        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n3", false)));
         int slot = slotsOf("n1", "n4").first();
         cluster.nodeStates.of("n4").laggingSlots = SlotSet.parse("" + slot);
         assertThat(atRisk("n1")).isEqualTo(SlotSet.parse("" + slot));

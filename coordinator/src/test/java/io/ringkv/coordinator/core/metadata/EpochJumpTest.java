@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-class EpochLeapTest {
+class EpochJumpTest {
     private static final List<MetadataRecord> DOWN =
             List.of(new MetadataRecord.MemberStateChanged("n1", MemberState.DOWN));
 
     private final Cluster cluster = Cluster.formed(3, 3);
-    private final EpochLeap leap = new EpochLeap(5_000);
+    private final EpochJump leap = new EpochJump(5_000);
 
     @Test
     void only_the_first_change_after_a_start_skips_epochs() {
@@ -83,12 +83,12 @@ class EpochLeapTest {
     /** Three processes lead in rotation. Each skips epochs once, so there are three gaps however often they rotate. */
     @Test
     void leader_changes_leave_one_gap_per_process_start() {
-        List<EpochLeap> leaps =
-                List.of(new EpochLeap(2_000), new EpochLeap(3_000), new EpochLeap(4_000));
+        List<EpochJump> leaps =
+                List.of(new EpochJump(2_000), new EpochJump(3_000), new EpochJump(4_000));
         for (int i = 0; i < 300; i++) {
-            EpochLeap leader = leaps.get(i % leaps.size());
+            EpochJump leader = leaps.get(i % leaps.size());
             List<MetadataRecord> change =
-                    leader.addTo(List.of(new MetadataRecord.MemberDoubt("n1", i % 2 == 0)));
+                    leader.addTo(List.of(new MetadataRecord.SuspectStoreChanged("n1", i % 2 == 0)));
             cluster.apply(change);
             leader.committed(new LogEntry(0, change));
         }

@@ -9,12 +9,12 @@ import java.util.List;
  * already issued (rule E1). The skipped epochs are recorded. A node that has seen one of them has seen changes that the
  * copy lacks, so the two reject each other.
  */
-public final class EpochLeap {
+public final class EpochJump {
     private final long increment;
     private boolean done;
 
     /** @param increment 0 for no leap */
-    public EpochLeap(long increment) {
+    public EpochJump(long increment) {
         this.increment = increment;
     }
 
@@ -27,13 +27,13 @@ public final class EpochLeap {
         List<MetadataRecord> withLeap = new ArrayList<>(records);
         // A rebuilt view brings its own epoch, and the leap starts there.
         boolean rebuilds = records.get(0) instanceof MetadataRecord.ClusterRebuilt;
-        withLeap.add(rebuilds ? 1 : 0, new MetadataRecord.EpochLeapt(increment));
+        withLeap.add(rebuilds ? 1 : 0, new MetadataRecord.EpochJumped(increment));
         return withLeap;
     }
 
     void committed(LogEntry entry) {
         done |= entry.records().stream()
-                .anyMatch(record -> record instanceof MetadataRecord.EpochLeapt
+                .anyMatch(record -> record instanceof MetadataRecord.EpochJumped
                         || record instanceof MetadataRecord.ClusterCreated);
     }
 }
