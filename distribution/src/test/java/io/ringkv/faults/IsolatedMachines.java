@@ -1,6 +1,6 @@
 package io.ringkv.faults;
 
-import io.ringkv.process.PowerStrip;
+import io.ringkv.process.SimulatedMachines;
 import io.ringkv.process.RealCluster;
 
 import java.io.IOException;
@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Gives each process its own network namespace and its own disk, which can fail independently. */
-record IsolatedMachines(Network network, PowerStrip power) implements RealCluster.Machines {
+record IsolatedMachines(Network network, SimulatedMachines power) implements RealCluster.Machines {
     @Override
     public void prepare(Path dir, List<String> processes) throws IOException {
         Tools.requireInstalled("mkfs.xfs", "xfs_io", "losetup", "fallocate", "mount", "umount");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.process.Await;
 import io.ringkv.process.DiskImage;
-import io.ringkv.process.PowerStrip;
+import io.ringkv.process.SimulatedMachines;
 import io.ringkv.process.RealServer;
 import io.ringkv.process.StoreFiles;
 import io.ringkv.process.Tool;
@@ -30,7 +30,7 @@ class StorageFaultTest extends FaultTestBase {
     /** About a third of the 16384 slots. */
     private static final int MOST_OF_ITS_SLOTS = 4_000;
 
-    private final PowerStrip power = new PowerStrip();
+    private final SimulatedMachines power = new SimulatedMachines();
 
     /** A fault on one node's disk, including its repair. */
     @FunctionalInterface

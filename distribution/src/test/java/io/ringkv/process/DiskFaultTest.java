@@ -21,11 +21,11 @@ class DiskFaultTest {
     private static final int KEYS = 400;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private PowerStrip machines;
+    private SimulatedMachines machines;
     private RealCluster cluster;
 
     private void start(String... embedded) throws IOException {
-        machines = new PowerStrip(embedded);
+        machines = new SimulatedMachines(embedded);
         cluster = RealCluster.start(
                 3,
                 new RealCluster.Options(Map.of(), List.of(), List.of("--durability=fsync")),

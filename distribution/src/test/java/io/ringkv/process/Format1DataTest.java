@@ -28,7 +28,7 @@ class Format1DataTest {
     @Test
     void everything_that_a_released_version_stored_is_there() throws IOException {
         try (RealCluster cluster = RealCluster.start(
-                        3, RealCluster.Options.NONE, Release.V0_1_0.withItsData());
+                        3, RealCluster.Options.NONE, Release.V0_1_0.installDataDirectories());
                 Wire wire = cluster.nodes().get(0).wire()) {
             assertThat(wire.call("PUT --request-id=" + SESSION + "-1 request-60 again")
                             .field("v"))

@@ -19,10 +19,10 @@ class PowerCutTest {
     private static final String MAY_HAVE_LOST = "this store may have lost its newest writes";
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-    private PowerStrip power;
+    private SimulatedMachines power;
 
     private RealCluster cluster(String durability, String... embedded) throws IOException {
-        power = new PowerStrip(embedded);
+        power = new SimulatedMachines(embedded);
         return RealCluster.start(
                 3,
                 new RealCluster.Options(Map.of(), List.of(), List.of("--durability=" + durability)),

@@ -68,7 +68,7 @@ enum Release {
     }
 
     /** Gives a coordinator and three nodes the data directories that this release wrote. */
-    RealCluster.Machines withItsData() {
+    RealCluster.Machines installDataDirectories() {
         return new RealCluster.Machines() {
             @Override
             public void prepare(Path dir, List<String> processes) throws IOException {

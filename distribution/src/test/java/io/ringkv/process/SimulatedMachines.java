@@ -13,7 +13,7 @@ import java.util.UUID;
 /**
  * Simulates a machine with its own disk for each process. Its power can be cut, and it then reboots with a new boot id.
  */
-public final class PowerStrip implements RealCluster.Machines {
+public final class SimulatedMachines implements RealCluster.Machines {
     /** The image is sparse. 5 % of it is well above the size of a node's ballast file. */
     private static final int DISK_MEGABYTES = 2048;
 
@@ -22,7 +22,7 @@ public final class PowerStrip implements RealCluster.Machines {
     private Path dir = Path.of("");
 
     /** @param embedded the servers that never lose power, and so can run in the test's JVM */
-    public PowerStrip(String... embedded) {
+    public SimulatedMachines(String... embedded) {
         this.embedded = Set.of(embedded);
     }
 

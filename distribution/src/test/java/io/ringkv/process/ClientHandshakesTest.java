@@ -20,7 +20,7 @@ import java.util.List;
 
 /** Replays the exact handshakes of Redis clients in other languages, and checks the replies as those clients do. */
 @Tag("process")
-class ClientOpeningsTest extends SharedClusterTestBase {
+class ClientHandshakesTest extends SharedClusterTestBase {
     private static final int SLOTS = 16_384;
 
     /** redis/redis-py v8.1.0: on_connect_check_health in redis/connection.py, initialize in redis/cluster.py. */

@@ -30,7 +30,7 @@ import java.util.List;
  */
 @Tag("process")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class AnyDoorTest {
+class AnyEntryPointTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private static RealCluster cluster;

@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** The only replica of some slots is damaged. The store is not quarantined, and an operator decides what to do. */
 @Tag("process")
-class OnlyCopyTest {
+class SoleReplicaTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private static RealCluster start(String... options) throws IOException {

@@ -12,7 +12,7 @@ import java.time.Duration;
 
 /** The only replica of all slots is repeatedly stopped right after it starts. */
 @Tag("process")
-class SoonStoppedTest {
+class StopAfterStartTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int STARTS = 6;
 

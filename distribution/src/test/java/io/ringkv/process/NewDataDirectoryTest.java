@@ -18,7 +18,7 @@ import java.util.List;
  * reports that the directory is new.
  */
 @Tag("process")
-class BegunAnewTest {
+class NewDataDirectoryTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @TempDir

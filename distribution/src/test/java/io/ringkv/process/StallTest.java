@@ -17,7 +17,7 @@ import java.util.List;
 
 /** Clients that idle, do not read, or flood a server with requests do not stall other clients. */
 @Tag("process")
-class HoldUpTest extends SharedClusterTestBase {
+class StallTest extends SharedClusterTestBase {
     @Test
     void twoHundredIdleConnectionsAffectNoOtherClient() throws IOException {
         List<Wire> idle = new ArrayList<>();
