@@ -5,10 +5,10 @@ public final class Port {
     public static final int MAX = 65_535;
 
     /** Offset of the default metadata log port from the port of its coordinator. */
-    public static final int LOG_BEHIND = 1_000;
+    public static final int LOG_OFFSET = 1_000;
 
     /** Offset of the default coordinator port from the node's port, in a process with both roles. */
-    public static final int COORDINATOR_BEHIND = 100;
+    public static final int COORDINATOR_OFFSET = 100;
 
     /** Offset of a node's default Redis Cluster port from its main port; subtracted if the sum is not a port. */
     private static final int CLUSTER_CLIENTS_BEHIND = 10_000;

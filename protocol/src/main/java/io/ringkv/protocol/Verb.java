@@ -216,7 +216,7 @@ public enum Verb {
 
     /** Returns the verb that a mistyped name probably means: the nearest within an edit distance of two, or null. */
     public static @Nullable Verb nearest(String name) {
-        String upper = OtherNames.here(name).toUpperCase(Locale.ROOT);
+        String upper = CommandSynonyms.translate(name).toUpperCase(Locale.ROOT);
         Verb nearest = null;
         int minDistance = Math.min(3, (upper.length() + 1) / 2 + 1);
         for (Verb verb : values()) {

@@ -70,7 +70,7 @@ public final class BothRolesCommand implements ServerCommand {
 
     @Override
     public void check(Problems problems) {
-        List<Peer> all = coordinator.peers(problems, Port.COORDINATOR_BEHIND);
+        List<Peer> all = coordinator.peers(problems, Port.COORDINATOR_OFFSET);
         problems.name("--id", id);
         Peer self = CoordinatorOptions.listed(problems, all, id);
         Listen process = listen.read(
@@ -125,11 +125,11 @@ public final class BothRolesCommand implements ServerCommand {
             return given;
         }
         boolean portIsGood = problems.isEmpty() || processPort != 0;
-        if (portIsGood && (processPort == 0 || processPort + Port.COORDINATOR_BEHIND > Port.MAX)) {
+        if (portIsGood && (processPort == 0 || processPort + Port.COORDINATOR_OFFSET > Port.MAX)) {
             problems.add("--coordinator-port is missing: with --port=" + processPort
-                    + " there is no port " + Port.COORDINATOR_BEHIND + " above it; give one");
+                    + " there is no port " + Port.COORDINATOR_OFFSET + " above it; give one");
         }
-        return Math.min(processPort + Port.COORDINATOR_BEHIND, Port.MAX);
+        return Math.min(processPort + Port.COORDINATOR_OFFSET, Port.MAX);
     }
 
     @Override

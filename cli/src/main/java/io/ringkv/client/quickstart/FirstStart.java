@@ -63,9 +63,9 @@ final class FirstStart {
             all.put(
                     String.format(Locale.ROOT, names, i),
                     ports.nextWith(
-                            Port.COORDINATOR_BEHIND,
-                            Port.LOG_BEHIND,
-                            Port.COORDINATOR_BEHIND + Port.LOG_BEHIND));
+                            Port.COORDINATOR_OFFSET,
+                            Port.LOG_OFFSET,
+                            Port.COORDINATOR_OFFSET + Port.LOG_OFFSET));
         }
         List<ServerProcess> started = new ArrayList<>();
         for (String name : all.keySet()) {

@@ -46,7 +46,7 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
 
     /** Returns the address of this server's coordinator role. */
     HostAndPort coordinator() {
-        return new HostAndPort(HOST, hasBothRoles() ? port + Port.COORDINATOR_BEHIND : port);
+        return new HostAndPort(HOST, hasBothRoles() ? port + Port.COORDINATOR_OFFSET : port);
     }
 
     HostAndPort address() {

@@ -51,7 +51,7 @@ public record LogMember(Coordinator coordinator, int logPort, String disk) {
 
     /** Returns this member as the argument of {@code kv coordinators add}. */
     public String asArgument() {
-        boolean isDefault = logPort == coordinator.port() + Port.LOG_BEHIND;
+        boolean isDefault = logPort == coordinator.port() + Port.LOG_OFFSET;
         return id() + "=" + coordinator.address() + (isDefault ? "" : "/" + logPort);
     }
 }

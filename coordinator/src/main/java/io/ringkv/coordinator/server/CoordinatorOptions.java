@@ -236,11 +236,11 @@ public final class CoordinatorOptions {
             return given;
         }
         boolean portIsGood = problems.isEmpty() || port != 0;
-        if (portIsGood && (port == 0 || port + Port.LOG_BEHIND > Port.MAX)) {
+        if (portIsGood && (port == 0 || port + Port.LOG_OFFSET > Port.MAX)) {
             problems.add("--log-port is missing: with "
                     + (identity.bothRoles() ? COORDINATOR_PORT : "--port") + "=" + port
-                    + " there is no port " + Port.LOG_BEHIND + " above it; give one");
+                    + " there is no port " + Port.LOG_OFFSET + " above it; give one");
         }
-        return Math.min(port + Port.LOG_BEHIND, Port.MAX);
+        return Math.min(port + Port.LOG_OFFSET, Port.MAX);
     }
 }

@@ -89,7 +89,7 @@ final class PeerOptions {
         Address given = Address.parse(parts.get(0));
         int used = portOffset > 0 ? 2 : 1;
         int port = portOffset > 0 ? port(parts, 1, given.port() + portOffset) : given.port();
-        int logPort = port(parts, used, Math.min(port, Port.MAX) + Port.LOG_BEHIND);
+        int logPort = port(parts, used, Math.min(port, Port.MAX) + Port.LOG_OFFSET);
         if (!Port.isPort(port)) {
             noPort(text, "its coordinator", given + "/5100");
         } else if (!Port.isPort(logPort)) {

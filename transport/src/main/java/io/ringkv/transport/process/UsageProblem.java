@@ -1,7 +1,7 @@
 package io.ringkv.transport.process;
 
 import io.ringkv.protocol.EditDistance;
-import io.ringkv.protocol.OtherNames;
+import io.ringkv.protocol.CommandSynonyms;
 
 import org.jspecify.annotations.Nullable;
 
@@ -251,7 +251,7 @@ public final class UsageProblem {
 
     public static String suggestion(String word, List<String> names) {
         String nearest = null;
-        String typed = OtherNames.here(word).toLowerCase(Locale.ROOT);
+        String typed = CommandSynonyms.translate(word).toLowerCase(Locale.ROOT);
         int bestDistance = DISTANCE_MAX + 1;
         for (String name : names) {
             int distance = word.length() > TEXT_MAX

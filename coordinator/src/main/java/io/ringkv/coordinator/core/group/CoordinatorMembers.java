@@ -226,7 +226,7 @@ public final class CoordinatorMembers {
         int port = Integer.parseInt(request.argument(2));
         int logPort = request.arguments().size() > 3
                 ? Integer.parseInt(request.argument(3))
-                : port + Port.LOG_BEHIND;
+                : port + Port.LOG_OFFSET;
         return new LogMember(
                 new Coordinator(request.argument(0), request.argument(1), port), logPort);
     }
