@@ -20,7 +20,7 @@ import java.util.List;
  * @param joined whether the next record belongs to the same operation; a replica stores both or none (rule G1)
  * @param forgotten the request-id rows of this key that are deleted, because their clients have acknowledged the
  *     replies
- * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNTOLD}
+ * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNKNOWN_LENGTH}
  *     while a member of the cluster does not support format 2
  */
 public record ReplicatedRecord(
@@ -30,13 +30,13 @@ public record ReplicatedRecord(
         boolean replacesLive,
         byte[] key,
         Row row,
-        @Nullable RememberedId remembered,
+        @Nullable StoredRequestId storedId,
         int replacedBytes,
         boolean joined,
-        List<RememberedId> forgotten) {
+        List<StoredRequestId> forgotten) {
 
     /** The value of {@code replacedBytes} in a record that does not carry the length of the replaced row. */
-    public static final int UNTOLD = -1;
+    public static final int UNKNOWN_LENGTH = -1;
 
     private static final int FIXED_BYTES = 2 + 8 + 16 + 2 + 1 + 4;
     private static final int HAS_REMEMBERED_ID = 1;
@@ -56,8 +56,8 @@ public record ReplicatedRecord(
             boolean replacesLive,
             byte[] key,
             Row row,
-            @Nullable RememberedId remembered) {
-        this(slot, term, previous, replacesLive, key, row, remembered, UNTOLD);
+            @Nullable StoredRequestId storedId) {
+        this(slot, term, previous, replacesLive, key, row, storedId, UNKNOWN_LENGTH);
     }
 
     /** A record that is a complete operation by itself. */
@@ -68,7 +68,7 @@ public record ReplicatedRecord(
             boolean replacesLive,
             byte[] key,
             Row row,
-            @Nullable RememberedId remembered,
+            @Nullable StoredRequestId storedId,
             int replacedBytes) {
         this(
                 slot,
@@ -77,7 +77,7 @@ public record ReplicatedRecord(
                 replacesLive,
                 key,
                 row,
-                remembered,
+                storedId,
                 replacedBytes,
                 false,
                 List.of());
@@ -92,14 +92,14 @@ public record ReplicatedRecord(
                 replacesLive,
                 key,
                 row,
-                remembered,
+                storedId,
                 replacedBytes,
                 true,
                 forgotten);
     }
 
     /** Returns a copy that also deletes these request ids of its key. */
-    public ReplicatedRecord forgetting(List<RememberedId> ids) {
+    public ReplicatedRecord forgetting(List<StoredRequestId> ids) {
         return new ReplicatedRecord(
                 slot,
                 term,
@@ -107,7 +107,7 @@ public record ReplicatedRecord(
                 replacesLive,
                 key,
                 row,
-                remembered,
+                storedId,
                 replacedBytes,
                 joined,
                 ids);
@@ -118,8 +118,8 @@ public record ReplicatedRecord(
         return FIXED_BYTES
                 + key.length
                 + row.bytes().length
-                + (remembered == null ? 0 : remembered.bytes())
-                + (replacedBytes == UNTOLD ? 0 : Integer.BYTES)
+                + (storedId == null ? 0 : storedId.bytes())
+                + (replacedBytes == UNKNOWN_LENGTH ? 0 : Integer.BYTES)
                 + bytesOfForgotten();
     }
 
@@ -142,9 +142,9 @@ public record ReplicatedRecord(
         p += 24;
         to[p++] = (byte) (key.length >>> 8);
         to[p++] = (byte) key.length;
-        to[p++] = (byte) ((remembered == null ? 0 : HAS_REMEMBERED_ID)
+        to[p++] = (byte) ((storedId == null ? 0 : HAS_REMEMBERED_ID)
                 | (replacesLive ? REPLACES_LIVE : 0)
-                | (replacedBytes == UNTOLD ? 0 : HAS_REPLACED_BYTES)
+                | (replacedBytes == UNKNOWN_LENGTH ? 0 : HAS_REPLACED_BYTES)
                 | (joined ? JOINED : 0)
                 | (forgotten.isEmpty() ? 0 : HAS_FORGOTTEN_IDS));
         Bytes.putInt(to, p, row.bytes().length);
@@ -153,17 +153,17 @@ public record ReplicatedRecord(
         p += key.length;
         System.arraycopy(row.bytes(), 0, to, p, row.bytes().length);
         p += row.bytes().length;
-        if (remembered != null) {
-            System.arraycopy(remembered.encode(), 0, to, p, remembered.bytes());
-            p += remembered.bytes();
+        if (storedId != null) {
+            System.arraycopy(storedId.encode(), 0, to, p, storedId.bytes());
+            p += storedId.bytes();
         }
-        if (replacedBytes != UNTOLD) {
+        if (replacedBytes != UNKNOWN_LENGTH) {
             Bytes.putInt(to, p, replacedBytes);
             p += Integer.BYTES;
         }
         if (!forgotten.isEmpty()) {
             to[p++] = (byte) forgotten.size();
-            for (RememberedId id : forgotten) {
+            for (StoredRequestId id : forgotten) {
                 System.arraycopy(id.encode(), 0, to, p, id.bytes());
                 p += id.bytes();
             }
@@ -208,16 +208,16 @@ public record ReplicatedRecord(
             at += FIXED_BYTES;
             byte[] key = take(keyLength);
             Row row = Row.of(take(rowLength));
-            RememberedId remembered = (flags & HAS_REMEMBERED_ID) == 0
+            StoredRequestId storedId = (flags & HAS_REMEMBERED_ID) == 0
                     ? null
-                    : RememberedId.decode(take(RememberedId.length(block, at)));
-            int replacedBytes = (flags & HAS_REPLACED_BYTES) != 0 ? takeInt() : UNTOLD;
-            List<RememberedId> forgotten = List.of();
+                    : StoredRequestId.decode(take(StoredRequestId.length(block, at)));
+            int replacedBytes = (flags & HAS_REPLACED_BYTES) != 0 ? takeInt() : UNKNOWN_LENGTH;
+            List<StoredRequestId> forgotten = List.of();
             if ((flags & HAS_FORGOTTEN_IDS) != 0) {
                 int count = take(1)[0];
                 forgotten = new ArrayList<>(FORGOTTEN_MAX);
                 for (int i = 0; i < count; i++) {
-                    forgotten.add(RememberedId.decode(take(RememberedId.length(block, at))));
+                    forgotten.add(StoredRequestId.decode(take(StoredRequestId.length(block, at))));
                 }
             }
             Version previous = previousTerm == 0 && previousSequence == 0
@@ -234,7 +234,7 @@ public record ReplicatedRecord(
                     (flags & REPLACES_LIVE) != 0,
                     key,
                     row,
-                    remembered,
+                    storedId,
                     replacedBytes,
                     (flags & JOINED) != 0,
                     forgotten);

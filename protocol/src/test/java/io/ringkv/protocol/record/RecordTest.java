@@ -62,7 +62,7 @@ class RecordTest {
 
     @Test
     void replicated_records_are_decoded_in_sequence() {
-        RememberedId displaced = new RememberedId(ID, new Version(3, 1), RequestResult.DELETED);
+        StoredRequestId displaced = new StoredRequestId(ID, new Version(3, 1), RequestResult.DELETED);
         ReplicatedRecord one = new ReplicatedRecord(
                 9,
                 3,
@@ -84,13 +84,13 @@ class RecordTest {
         assertThat(two.encode(block, one.encode(block, 0))).isEqualTo(block.length);
         ReplicatedRecord.Reader reader = new ReplicatedRecord.Reader(block);
         ReplicatedRecord first = reader.next();
-        assertThat(first.remembered()).isEqualTo(displaced);
+        assertThat(first.storedId()).isEqualTo(displaced);
         assertThat(first.previous()).isEqualTo(new Version(3, 3));
         assertThat(first.replacesLive()).isTrue();
         assertThat(first.row().bytes()).isEqualTo(one.row().bytes());
         assertThat(first.replacedBytes()).isEqualTo(70_000);
         ReplicatedRecord second = reader.next();
-        assertThat(second.replacedBytes()).isEqualTo(ReplicatedRecord.UNTOLD);
+        assertThat(second.replacedBytes()).isEqualTo(ReplicatedRecord.UNKNOWN_LENGTH);
         assertThat(second.previous().isNone()).isTrue();
         assertThat(second.slot()).isEqualTo(16383);
         assertThat(reader.hasNext()).isFalse();
@@ -126,11 +126,11 @@ class RecordTest {
 
     @Test
     void a_remembered_id_is_found_by_the_users_key_and_the_id() {
-        byte[] rowKey = RememberedId.rowKey(KEY, ID);
-        assertThat(RememberedId.userKey(rowKey)).isEqualTo(KEY);
-        RememberedId displaced = new RememberedId(ID, new Version(3, 1), RequestResult.DELETED);
-        assertThat(RememberedId.decode(displaced.encode())).isEqualTo(displaced);
-        assertThatThrownBy(() -> RememberedId.decode(new byte[3]))
+        byte[] rowKey = StoredRequestId.rowKey(KEY, ID);
+        assertThat(StoredRequestId.userKey(rowKey)).isEqualTo(KEY);
+        StoredRequestId displaced = new StoredRequestId(ID, new Version(3, 1), RequestResult.DELETED);
+        assertThat(StoredRequestId.decode(displaced.encode())).isEqualTo(displaced);
+        assertThatThrownBy(() -> StoredRequestId.decode(new byte[3]))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -151,11 +151,11 @@ class RecordTest {
         RequestId last = new RequestId(Long.MAX_VALUE, -1, Long.MAX_VALUE);
         byte[] upperBound = new byte[0];
         for (byte[] key : keys) {
-            byte[] first = RememberedId.rowKey(key, new RequestId(0, 0, 0));
+            byte[] first = StoredRequestId.rowKey(key, new RequestId(0, 0, 0));
             assertThat(Arrays.compareUnsigned(upperBound, first)).isNegative();
-            assertThat(RememberedId.userKey(first)).isEqualTo(key);
-            upperBound = RememberedId.behindRowsOf(key);
-            assertThat(Arrays.compareUnsigned(RememberedId.rowKey(key, last), upperBound))
+            assertThat(StoredRequestId.userKey(first)).isEqualTo(key);
+            upperBound = StoredRequestId.upperBoundOf(key);
+            assertThat(Arrays.compareUnsigned(StoredRequestId.rowKey(key, last), upperBound))
                     .isNegative();
         }
     }

@@ -29,7 +29,7 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -64,7 +64,7 @@ class CopyTest {
         final Rows rows = new Rows(store, 1 << 20);
         final Slot slot = new Slot(SLOT, new DirtySlots(), new StoredBytes());
 
-        void apply(Key key, Row row, Version previous, @Nullable RememberedId id) {
+        void apply(Key key, Row row, Version previous, @Nullable StoredRequestId id) {
             boolean replaces = !previous.equals(Version.NONE);
             AppliedRecord.apply(
                     rows,
@@ -81,7 +81,7 @@ class CopyTest {
         /** Overwrites the key and preserves the request id of the old row, as a primary does. */
         void overwrite(long sequence, @Nullable RequestId id, RequestId first) {
             Version version = new Version(5, sequence - 1);
-            RememberedId kept = new RememberedId(first, version, RequestResult.WRITTEN);
+            StoredRequestId kept = new StoredRequestId(first, version, RequestResult.WRITTEN);
             apply(KEY, row(sequence, id), version, kept);
         }
 
@@ -92,7 +92,7 @@ class CopyTest {
                     KEY,
                     Row.note(SLOT, KEY.bytes(), version),
                     Version.NONE,
-                    new RememberedId(id, version, RequestResult.CONFLICT));
+                    new StoredRequestId(id, version, RequestResult.CONFLICT));
         }
 
         void floor(long sequence, long floorMs) {
@@ -115,7 +115,7 @@ class CopyTest {
         }
 
         @Nullable
-        RememberedId remembered(RequestId id) {
+        StoredRequestId remembered(RequestId id) {
             return new RequestIds(rows, new AgreedClock(() -> 0)).find(slot, KEY, null, id);
         }
 

@@ -23,7 +23,7 @@ import io.ringkv.node.core.slot.StoredBytes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
@@ -61,10 +61,10 @@ class RandomCopiesTest {
         /** The state that a client can observe: the value's version, and the original result of each request. */
         KeyState state(Key key, Set<RequestId> requests) {
             Row row = rows.find(SLOT, key);
-            Map<String, RememberedId> results = new TreeMap<>();
+            Map<String, StoredRequestId> results = new TreeMap<>();
             RequestIds ids = new RequestIds(rows, new AgreedClock(() -> 0));
             for (RequestId request : requests) {
-                RememberedId result = ids.find(slot, key, row, request);
+                StoredRequestId result = ids.find(slot, key, row, request);
                 if (result != null) {
                     results.put(request.toString(), result);
                 }
@@ -103,10 +103,10 @@ class RandomCopiesTest {
         }
     }
 
-    private record KeyState(Version version, Map<String, RememberedId> results) {
+    private record KeyState(Version version, Map<String, StoredRequestId> results) {
         /** Requests of sessions before the floor are refused, so their remaining ids do not matter. */
         KeyState above(long floorMs) {
-            Map<String, RememberedId> left = new TreeMap<>(results);
+            Map<String, StoredRequestId> left = new TreeMap<>(results);
             left.values().removeIf(result -> result.id().sessionCreatedMs() < floorMs);
             return new KeyState(version, left);
         }
@@ -204,7 +204,7 @@ class RandomCopiesTest {
             if (previous != null && previous.requestId() != null && random.nextInt(3) == 0) {
                 acknowledged.add(previous.requestId());
             }
-            RememberedId displaced = previous == null || acknowledged.contains(previous.requestId())
+            StoredRequestId displaced = previous == null || acknowledged.contains(previous.requestId())
                     ? null
                     : RequestIds.rowForOverwrittenOnReplica(
                             previous, primary.slot.marks().floorMs());

@@ -24,7 +24,7 @@ import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -73,7 +73,7 @@ class SlotContentTest {
     }
 
     private static ReplicatedRecord requestIdRecord(long sequence, long sessionMs) {
-        RememberedId id = new RememberedId(
+        StoredRequestId id = new StoredRequestId(
                 new RequestId(sessionMs, 1, sequence),
                 new Version(5, sequence),
                 RequestResult.CONFLICT);
@@ -238,11 +238,11 @@ class SlotContentTest {
     void a_request_id_with_another_result_or_session_has_another_digest() {
         RequestId id = new RequestId(1000, 1, 2);
         Version version = new Version(5, 1);
-        long digest = SlotDigest.of(KEY, new RememberedId(id, version, RequestResult.CONFLICT));
-        assertThat(SlotDigest.of(KEY, new RememberedId(id, version, RequestResult.WRITTEN)))
+        long digest = SlotDigest.of(KEY, new StoredRequestId(id, version, RequestResult.CONFLICT));
+        assertThat(SlotDigest.of(KEY, new StoredRequestId(id, version, RequestResult.WRITTEN)))
                 .isNotEqualTo(digest);
         RequestId later = new RequestId(1001, 1, 2);
-        assertThat(SlotDigest.of(KEY, new RememberedId(later, version, RequestResult.CONFLICT)))
+        assertThat(SlotDigest.of(KEY, new StoredRequestId(later, version, RequestResult.CONFLICT)))
                 .isNotEqualTo(digest);
     }
 
@@ -250,7 +250,7 @@ class SlotContentTest {
     void a_corrupt_request_id_row_counts_as_absent_and_is_detected() {
         apply(requestIdRecord(1, 1000));
         rows.flush();
-        byte[] rowKey = RememberedId.rowKey(KEY.bytes(), new RequestId(1000, 1, 1));
+        byte[] rowKey = StoredRequestId.rowKey(KEY.bytes(), new RequestId(1000, 1, 1));
         byte[] row = store.get(RowSpace.REQUEST, SLOT, rowKey).clone();
         row[row.length - 1] = 77;
         try (StoreBatch batch = store.newBatch()) {

@@ -14,7 +14,7 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ import java.util.SplittableRandom;
 /** The contract of every store implementation. */
 public abstract class KeyValueStoreContract extends FrozenRowsContract {
     /** The longest row key: that of a request id under the longest key, if every byte has to be escaped. */
-    private static final int KEY_BYTES_MAX = RememberedId.rowKey(
+    private static final int KEY_BYTES_MAX = StoredRequestId.rowKey(
                     new byte[Limits.DEFAULT.keyBytesMax()], new RequestId(1, 2, 3))
             .length;
 

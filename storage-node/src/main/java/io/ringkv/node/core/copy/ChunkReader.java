@@ -6,7 +6,7 @@ import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
@@ -153,7 +153,7 @@ public final class ChunkReader implements AutoCloseable {
         boolean isNewer =
                 stored.row() != null && Row.of(stored.row()).version().compareTo(than) > 0;
         for (byte[] id : stored.ids()) {
-            isNewer = isNewer || RememberedId.decode(id).version().compareTo(than) > 0;
+            isNewer = isNewer || StoredRequestId.decode(id).version().compareTo(than) > 0;
         }
         return isNewer;
     }

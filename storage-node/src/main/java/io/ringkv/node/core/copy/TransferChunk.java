@@ -3,7 +3,7 @@ package io.ringkv.node.core.copy;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +136,7 @@ public record TransferChunk(
             byte[] row = rowLength == -1 ? null : take(rowLength);
             List<byte[]> ids = new ArrayList<>(0);
             for (int i = 0; i < idCount; i++) {
-                ids.add(take(RememberedId.length(block, at)));
+                ids.add(take(StoredRequestId.length(block, at)));
             }
             return new StoredKey(key, row, ids);
         }

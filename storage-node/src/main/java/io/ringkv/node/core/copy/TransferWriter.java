@@ -13,7 +13,7 @@ import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.TransferAccounting;
 import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
@@ -188,7 +188,7 @@ public final class TransferWriter {
         }
         for (byte[] id : local.ids()) {
             byte[] rowKey =
-                    RememberedId.rowKey(local.key(), RememberedId.decode(id).id());
+                    StoredRequestId.rowKey(local.key(), StoredRequestId.decode(id).id());
             rows.batch().delete(RowSpace.REQUEST, slot.number(), rowKey);
         }
     }
@@ -216,7 +216,7 @@ public final class TransferWriter {
             }
         }
         for (byte[] row : incomingKey.ids()) {
-            rows.putRemembered(slot.number(), key, RememberedId.decode(row));
+            rows.putRemembered(slot.number(), key, StoredRequestId.decode(row));
         }
         TransferAccounting.added(slot, key, incomingKey);
     }

@@ -9,7 +9,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 
 /** The reply of a multi-key operation, stored under its request id, since the rows cannot reproduce it (rule G5). */
 public final class RememberedReply {
@@ -24,7 +24,7 @@ public final class RememberedReply {
         return ByteBufUtil.getBytes(bytes);
     }
 
-    static Reply decode(RememberedId remembered) {
+    static Reply decode(StoredRequestId remembered) {
         byte[] bytes = remembered.reply();
         try {
             if (bytes != null

@@ -9,7 +9,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
@@ -91,15 +91,15 @@ public final class RequestIds {
     }
 
     /** Returns the original result of this id on this key; null for a new id. */
-    public @Nullable RememberedId find(Slot slot, Key key, @Nullable Row newest, RequestId id) {
+    public @Nullable StoredRequestId find(Slot slot, Key key, @Nullable Row newest, RequestId id) {
         if (newest != null && id.equals(newest.requestId())) {
-            return new RememberedId(id, newest.version(), resultOf(newest));
+            return new StoredRequestId(id, newest.version(), resultOf(newest));
         }
         return slot.sessions().mayHave(id) ? rows.findRemembered(slot.number(), key, id) : null;
     }
 
     /** Returns the row that preserves the id of a record about to be overwritten; null if no retry can arrive. */
-    public @Nullable RememberedId rowForOverwritten(Row overwritten, long floorMs) {
+    public @Nullable StoredRequestId rowForOverwritten(Row overwritten, long floorMs) {
         RequestId id = overwritten.requestId();
         return id == null || settled.has(id)
                 ? null
@@ -110,15 +110,15 @@ public final class RequestIds {
      * Returns the same row on a replica, which does not know which requests clients have acknowledged; null if the
      * record has no id, or its session has expired.
      */
-    public static @Nullable RememberedId rowForOverwrittenOnReplica(Row overwritten, long floorMs) {
+    public static @Nullable StoredRequestId rowForOverwrittenOnReplica(Row overwritten, long floorMs) {
         RequestId id = overwritten.requestId();
         return id == null || id.sessionCreatedMs() < floorMs
                 ? null
-                : new RememberedId(id, overwritten.version(), resultOf(overwritten));
+                : new StoredRequestId(id, overwritten.version(), resultOf(overwritten));
     }
 
     /** Whether the client has acknowledged the request, so that no retry can arrive and its id need not be kept. */
-    public boolean isAcknowledged(RememberedId remembered) {
+    public boolean isAcknowledged(StoredRequestId remembered) {
         RequestId id = remembered.id();
         return settled.has(id.number() < 0 ? id.ofRefusal() : id);
     }
@@ -128,12 +128,12 @@ public final class RequestIds {
     }
 
     /** Returns the row with the version that made the request's condition fail; null if there is none. */
-    public @Nullable RememberedId findConflictRow(int slot, Key key, RequestId id) {
+    public @Nullable StoredRequestId findConflictRow(int slot, Key key, RequestId id) {
         return rows.findRemembered(slot, key, id.ofRefusal());
     }
 
     /** Builds the reply to a retry from the original result. */
-    public Reply replayReply(Operation operation, RememberedId original, @Nullable Row newest) {
+    public Reply replayReply(Operation operation, StoredRequestId original, @Nullable Row newest) {
         Reply ok = Reply.ok();
         String version = original.version().toString();
         return switch (original.result()) {
@@ -159,7 +159,7 @@ public final class RequestIds {
 
     /** Adds the result of INCR or APPEND, which is known only while the row that the request wrote is the newest. */
     private static Reply withResult(
-            Operation operation, RememberedId original, @Nullable Row newest, Reply reply) {
+            Operation operation, StoredRequestId original, @Nullable Row newest, Reply reply) {
         if (newest == null || !newest.version().equals(original.version())) {
             return reply;
         }
@@ -175,8 +175,8 @@ public final class RequestIds {
      * be the cause if it is older than the record of the failure.
      */
     private @Nullable Version conflictingVersion(
-            Operation operation, RememberedId original, @Nullable Row newest) {
-        RememberedId refusal = findConflictRow(operation.slot(), operation.key(), original.id());
+            Operation operation, StoredRequestId original, @Nullable Row newest) {
+        StoredRequestId refusal = findConflictRow(operation.slot(), operation.key(), original.id());
         if (refusal != null) {
             return refusal.version();
         }

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.request;
 
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 
 import org.jspecify.annotations.Nullable;
@@ -24,10 +24,10 @@ public final class StoredRequestIds {
     /** Ids beyond this number are not tracked, and stay until their session expires. */
     private static final int IDS_MAX = 10_000;
 
-    private final Map<Key, Deque<RememberedId>> idsByKey = new LinkedHashMap<>(0);
+    private final Map<Key, Deque<StoredRequestId>> idsByKey = new LinkedHashMap<>(0);
     private int count;
 
-    public void add(Key key, RememberedId id) {
+    public void add(Key key, StoredRequestId id) {
         if (count < IDS_MAX) {
             idsByKey.computeIfAbsent(key, any -> new ArrayDeque<>(2)).add(id);
             count++;
@@ -35,14 +35,14 @@ public final class StoredRequestIds {
     }
 
     /** Removes and returns some of the key's acknowledged ids, whose rows are no longer needed. */
-    public List<RememberedId> takeAcknowledged(Key key, Predicate<RememberedId> isAcknowledged) {
-        Deque<RememberedId> stored = count == 0 ? null : idsByKey.get(key);
+    public List<StoredRequestId> takeAcknowledged(Key key, Predicate<StoredRequestId> isAcknowledged) {
+        Deque<StoredRequestId> stored = count == 0 ? null : idsByKey.get(key);
         if (stored == null) {
             return List.of();
         }
-        List<RememberedId> acknowledged = new ArrayList<>(2);
+        List<StoredRequestId> acknowledged = new ArrayList<>(2);
         for (int i = Math.min(stored.size(), ReplicatedRecord.FORGOTTEN_MAX); i > 0; i--) {
-            RememberedId id = stored.remove();
+            StoredRequestId id = stored.remove();
             if (isAcknowledged.test(id)) {
                 acknowledged.add(id);
                 count--;
@@ -60,12 +60,12 @@ public final class StoredRequestIds {
      * Returns the key that has waited longest, if its oldest id is acknowledged. Otherwise moves that key to the end of
      * the queue, and returns null.
      */
-    public @Nullable Key nextAcknowledgedKey(Predicate<RememberedId> isAcknowledged) {
+    public @Nullable Key nextAcknowledgedKey(Predicate<StoredRequestId> isAcknowledged) {
         if (count == 0) {
             return null;
         }
         Key oldest = idsByKey.keySet().iterator().next();
-        Deque<RememberedId> stored = Objects.requireNonNull(idsByKey.get(oldest));
+        Deque<StoredRequestId> stored = Objects.requireNonNull(idsByKey.get(oldest));
         if (isAcknowledged.test(stored.element())) {
             return oldest;
         }

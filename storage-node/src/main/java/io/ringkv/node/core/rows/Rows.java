@@ -7,7 +7,7 @@ import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
@@ -47,7 +47,7 @@ public final class Rows {
     private final BitSet cachedSlots = new BitSet(SlotSet.SLOTS);
 
     private final UnwrittenRows writtenThisTurn = new UnwrittenRows();
-    private final Map<Key, RememberedId> rememberedThisTurn = new LinkedHashMap<>();
+    private final Map<Key, StoredRequestId> rememberedThisTurn = new LinkedHashMap<>();
     /** Keys whose newest row is only in the batch. */
     private final Set<Key> onlyInBatch = new LinkedHashSet<>();
 
@@ -182,27 +182,27 @@ public final class Rows {
     }
 
     /** Keeps the request id of an overwritten record (rule I1). */
-    public void putRemembered(int slot, Key key, RememberedId remembered) {
-        byte[] rowKey = RememberedId.rowKey(key.bytes(), remembered.id());
+    public void putRemembered(int slot, Key key, StoredRequestId remembered) {
+        byte[] rowKey = StoredRequestId.rowKey(key.bytes(), remembered.id());
         batch.put(RowSpace.REQUEST, slot, rowKey, remembered.encode());
         rememberedThisTurn.put(new Key(slot, rowKey), remembered);
     }
 
     /** Drops the row of a request id. */
     public void dropRemembered(int slot, Key key, RequestId id) {
-        byte[] rowKey = RememberedId.rowKey(key.bytes(), id);
+        byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
         batch.delete(RowSpace.REQUEST, slot, rowKey);
         rememberedThisTurn.remove(new Key(slot, rowKey));
     }
 
-    public @Nullable RememberedId findRemembered(int slot, Key key, RequestId id) {
-        byte[] rowKey = RememberedId.rowKey(key.bytes(), id);
-        RememberedId recent = rememberedThisTurn.get(new Key(slot, rowKey));
+    public @Nullable StoredRequestId findRemembered(int slot, Key key, RequestId id) {
+        byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
+        StoredRequestId recent = rememberedThisTurn.get(new Key(slot, rowKey));
         if (recent != null) {
             return recent;
         }
         byte[] stored = store.get(RowSpace.REQUEST, slot, rowKey);
-        return stored == null ? null : RememberedId.decode(stored);
+        return stored == null ? null : StoredRequestId.decode(stored);
     }
 
     /** Whether a key of {@code RowSpace.SLOT} is the key of a label. */

@@ -2,7 +2,7 @@ package io.ringkv.node.core.rows;
 
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +18,12 @@ final class StoredIds implements AutoCloseable {
     /** @param after exclusive; null for the first key */
     StoredIds(Rows rows, int slot, byte @Nullable [] after) {
         this.rows = rows.scan(
-                RowSpace.REQUEST, slot, after == null ? null : RememberedId.behindRowsOf(after));
+                RowSpace.REQUEST, slot, after == null ? null : StoredRequestId.upperBoundOf(after));
         next();
     }
 
     private void next() {
-        key = rows.next() ? RememberedId.userKey(rows.key()) : null;
+        key = rows.next() ? StoredRequestId.userKey(rows.key()) : null;
     }
 
     /** Returns the next key that has ids; null if there is none. */

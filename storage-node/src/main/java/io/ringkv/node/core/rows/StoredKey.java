@@ -1,6 +1,6 @@
 package io.ringkv.node.core.rows;
 
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
 
@@ -25,8 +25,8 @@ public record StoredKey(byte[] key, byte @Nullable [] row, List<byte[]> ids) {
                 && (row == null
                         || Row.of(other.row).version().compareTo(Row.of(row).version()) > 0);
         Map<RequestId, byte[]> both = new LinkedHashMap<>();
-        other.ids.forEach(id -> both.put(RememberedId.decode(id).id(), id));
-        ids.forEach(id -> both.put(RememberedId.decode(id).id(), id));
+        other.ids.forEach(id -> both.put(StoredRequestId.decode(id).id(), id));
+        ids.forEach(id -> both.put(StoredRequestId.decode(id).id(), id));
         return new StoredKey(key, otherIsNewer ? other.row : row, List.copyOf(both.values()));
     }
 }

@@ -2,7 +2,7 @@ package io.ringkv.node.core.slot;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
 
@@ -31,12 +31,12 @@ public final class AppliedRecord {
             applyRow(rows, slot, key, record, isPrimary);
         }
         for (int i = 0; i < record.forgotten().size(); i++) {
-            RememberedId forgotten = record.forgotten().get(i);
+            StoredRequestId forgotten = record.forgotten().get(i);
             rows.dropRemembered(slot.number(), key, forgotten.id());
             slot.sessions().removedId();
             slot.changeDigest(SlotDigest.of(key, forgotten), 0);
         }
-        RememberedId remembered = record.remembered();
+        StoredRequestId remembered = record.storedId();
         if (remembered != null) {
             rows.putRemembered(slot.number(), key, remembered);
             slot.sessions().add(remembered.id());
@@ -77,7 +77,7 @@ public final class AppliedRecord {
             return 0;
         }
         long rows = slot.counts().keys() + slot.counts().tombstones();
-        return record.replacedBytes() == ReplicatedRecord.UNTOLD
+        return record.replacedBytes() == ReplicatedRecord.UNKNOWN_LENGTH
                 ? slot.bytes() / Math.max(1, rows)
                 : record.key().length + record.replacedBytes();
     }

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.slot;
 
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import java.util.Arrays;
@@ -30,7 +30,7 @@ public final class SlotDigest {
     }
 
     /** Returns the contribution of a request-id row. It covers the whole row, which has no checksum of its own. */
-    public static long of(Key key, RememberedId remembered) {
+    public static long of(Key key, StoredRequestId remembered) {
         long id = remembered.id().sessionRandom()
                 ^ Long.rotateLeft(remembered.id().number(), 23)
                 ^ mix(remembered.id().sessionCreatedMs() + remembered.result().code());

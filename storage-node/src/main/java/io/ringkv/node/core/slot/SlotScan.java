@@ -4,7 +4,7 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
 
 /**
@@ -81,9 +81,9 @@ public final class SlotScan {
             return;
         }
         rows++;
-        if (RememberedId.isRow(ids.key(), ids.row())) {
-            Key key = new Key(slot, RememberedId.userKey(ids.key()));
-            digest += SlotDigest.of(key, RememberedId.decode(ids.row()));
+        if (StoredRequestId.isRow(ids.key(), ids.row())) {
+            Key key = new Key(slot, StoredRequestId.userKey(ids.key()));
+            digest += SlotDigest.of(key, StoredRequestId.decode(ids.row()));
         }
     }
 

@@ -10,7 +10,7 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.SlotSet;
 
@@ -75,8 +75,8 @@ public final class SlotTable {
             while (ids.next()) {
                 addRemembered(
                         ids.slot(),
-                        RememberedId.userKey(ids.key()),
-                        RememberedId.decode(ids.row()));
+                        StoredRequestId.userKey(ids.key()),
+                        StoredRequestId.decode(ids.row()));
             }
         }
     }
@@ -95,7 +95,7 @@ public final class SlotTable {
         advance(slot, row.term(), row.sequence());
     }
 
-    private void addRemembered(int number, byte[] key, RememberedId remembered) {
+    private void addRemembered(int number, byte[] key, StoredRequestId remembered) {
         Slot slot = slots[number];
         slot.changeDigest(0, SlotDigest.of(new Key(number, key), remembered));
         slot.sessions().add(remembered.id());

@@ -2,7 +2,7 @@ package io.ringkv.node.core.slot;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.StoredKey;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
 
 /**
@@ -21,7 +21,7 @@ public final class TransferAccounting {
             slot.added(row);
         }
         for (byte[] id : rows.ids()) {
-            RememberedId remembered = RememberedId.decode(id);
+            StoredRequestId remembered = StoredRequestId.decode(id);
             slot.changeDigest(0, SlotDigest.of(key, remembered));
             slot.sessions().add(remembered.id());
         }
@@ -38,7 +38,7 @@ public final class TransferAccounting {
             }
         }
         for (byte[] id : rows.ids()) {
-            slot.changeDigest(SlotDigest.of(key, RememberedId.decode(id)), 0);
+            slot.changeDigest(SlotDigest.of(key, StoredRequestId.decode(id)), 0);
             slot.sessions().removedId();
         }
     }

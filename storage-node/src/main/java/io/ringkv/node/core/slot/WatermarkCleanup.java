@@ -5,7 +5,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
@@ -62,9 +62,9 @@ public final class WatermarkCleanup {
 
     private static void dropIds(Rows rows, Slot slot, RowCursor ids) {
         while (ids.next()) {
-            RememberedId remembered = RememberedId.decode(ids.row());
+            StoredRequestId remembered = StoredRequestId.decode(ids.row());
             if (remembered.id().sessionCreatedMs() < slot.marks().floorMs()) {
-                Key key = new Key(slot.number(), RememberedId.userKey(ids.key()));
+                Key key = new Key(slot.number(), StoredRequestId.userKey(ids.key()));
                 slot.changeDigest(SlotDigest.of(key, remembered), 0);
                 rows.batch().delete(RowSpace.REQUEST, slot.number(), ids.key());
             } else {

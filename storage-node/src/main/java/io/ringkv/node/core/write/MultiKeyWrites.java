@@ -20,7 +20,7 @@ import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -195,8 +195,8 @@ public final class MultiKeyWrites {
         }
         if (id != null && storedReply != null) {
             Version position = new Version(role.term(), role.nextSequence());
-            RememberedId remembered =
-                    new RememberedId(id, position, RequestResult.REPLIED, storedReply);
+            StoredRequestId remembered =
+                    new StoredRequestId(id, position, RequestResult.REPLIED, storedReply);
             records.add(NoOpWrites.requestIdRecord(operation, position, remembered));
             releaseAcknowledgedIds(role, records);
         }

@@ -9,7 +9,7 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -47,7 +47,7 @@ final class NoOpWrites {
 
     boolean replyIfDuplicate(
             Operation operation, PrimaryRole role, @Nullable Row previous, RequestId id) {
-        RememberedId original = requestIds.find(role.slot(), operation.key(), previous, id);
+        StoredRequestId original = requestIds.find(role.slot(), operation.key(), previous, id);
         if (original == null
                 || !role.rules().isEnabled(Rule.I1) && original.version().term() != role.term()) {
             return false;
@@ -118,7 +118,7 @@ final class NoOpWrites {
             RequestResult result,
             Reply reply) {
         Version version = new Version(role.term(), role.nextSequence());
-        RememberedId remembered = new RememberedId(id, version, result);
+        StoredRequestId remembered = new StoredRequestId(id, version, result);
         writes.replicate(role, operation, requestIdRecord(operation, version, remembered), reply);
     }
 
@@ -128,19 +128,19 @@ final class NoOpWrites {
      */
     private Version storeConflictingVersion(
             Operation operation, PrimaryRole role, RequestId id, Version conflictingVersion) {
-        RememberedId original = requestIds.findConflictRow(operation.slot(), operation.key(), id);
+        StoredRequestId original = requestIds.findConflictRow(operation.slot(), operation.key(), id);
         if (original != null) {
             return original.version();
         }
         Version position = new Version(role.term(), role.nextSequence());
-        RememberedId kept =
-                new RememberedId(id.ofRefusal(), conflictingVersion, RequestResult.CONFLICT);
+        StoredRequestId kept =
+                new StoredRequestId(id.ofRefusal(), conflictingVersion, RequestResult.CONFLICT);
         slotLog.append(role, operation.key(), requestIdRecord(operation, position, kept));
         return conflictingVersion;
     }
 
     static ReplicatedRecord requestIdRecord(
-            Operation operation, Version position, RememberedId remembered) {
+            Operation operation, Version position, StoredRequestId remembered) {
         int slot = operation.slot();
         byte[] key = operation.key().bytes();
         Row row = Row.note(slot, key, position);

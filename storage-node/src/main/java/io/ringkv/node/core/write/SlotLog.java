@@ -9,7 +9,7 @@ import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
 
@@ -50,7 +50,7 @@ final class SlotLog {
 
     private final Rows rows;
     private final ViewKeeper views;
-    private final Predicate<RememberedId> isAcknowledged;
+    private final Predicate<StoredRequestId> isAcknowledged;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
 
@@ -123,12 +123,12 @@ final class SlotLog {
     /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
     private ReplicatedRecord withAcknowledgedIdsDropped(
             PrimaryRole role, Key key, ReplicatedRecord record) {
-        List<RememberedId> acknowledgedIds =
+        List<StoredRequestId> acknowledgedIds =
                 !role.hasKeptIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
                         ? List.of()
                         : role.keptIds().takeAcknowledged(key, isAcknowledged);
-        if (record.remembered() != null) {
-            role.keptIds().add(key, record.remembered());
+        if (record.storedId() != null) {
+            role.keptIds().add(key, record.storedId());
         }
         return acknowledgedIds.isEmpty() ? record : record.forgetting(acknowledgedIds);
     }
@@ -136,7 +136,7 @@ final class SlotLog {
     /** Returns the length of the replaced row for a record to carry, unless a member of format 1 could not read it. */
     int replacedBytesField(@Nullable Row replaced) {
         return replaced == null || views.view().format() < EXTENDED_RECORDS_FORMAT
-                ? ReplicatedRecord.UNTOLD
+                ? ReplicatedRecord.UNKNOWN_LENGTH
                 : replaced.length();
     }
 }

@@ -25,7 +25,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -163,7 +163,7 @@ public final class Writes {
         int slot = role.slot().number();
         Version version = new Version(role.term(), role.nextSequence());
         Row tombstone = Row.tombstone(slot, key.bytes(), version, null);
-        RememberedId overwrittenId =
+        StoredRequestId overwrittenId =
                 requestIds.rowForOverwritten(value, role.slot().marks().floorMs());
         slotLog.append(
                 role,
@@ -224,7 +224,7 @@ public final class Writes {
             @Nullable Row previous,
             @Nullable RequestId id,
             Change change) {
-        RememberedId overwrittenId = previous == null
+        StoredRequestId overwrittenId = previous == null
                 ? null
                 : requestIds.rowForOverwritten(previous, role.slot().marks().floorMs());
         // When a value expires, its request id gets a separate row, and at that time there is no

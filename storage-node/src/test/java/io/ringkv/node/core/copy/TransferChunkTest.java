@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Version;
@@ -21,7 +21,7 @@ class TransferChunkTest {
     private static final byte[] EMPTY = {};
     private static final SlotWatermarks MARKS =
             new SlotWatermarks(1_700_000_000_000L, new Version(7, 9));
-    private static final byte[] ID = new RememberedId(
+    private static final byte[] ID = new StoredRequestId(
                     new RequestId(1, 2, 3), new Version(4, 5), RequestResult.WRITTEN)
             .encode();
 

@@ -19,7 +19,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -194,7 +194,7 @@ class RequestIdsTest {
     }
 
     private static byte[] rowKey(int number) {
-        return RememberedId.rowKey(
+        return StoredRequestId.rowKey(
                 ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8),
                 RequestId.parse("1700000000000-a-" + number));
     }

@@ -70,8 +70,8 @@ class SlotBytesTest {
     @Test
     void the_sum_follows_each_record_and_is_the_same_after_a_restart() {
         Row first = put(KEY, 1, 10);
-        apply(KEY, first, Version.NONE, ReplicatedRecord.UNTOLD);
-        apply(OTHER, put(OTHER, 2, 300), Version.NONE, ReplicatedRecord.UNTOLD);
+        apply(KEY, first, Version.NONE, ReplicatedRecord.UNKNOWN_LENGTH);
+        apply(OTHER, put(OTHER, 2, 300), Version.NONE, ReplicatedRecord.UNKNOWN_LENGTH);
         put(KEY, 3, 1_000, first);
         assertThat(slot.bytes()).isEqualTo(stored()).isGreaterThan(1_300);
         Row tombstone = Row.tombstone(SLOT, KEY.bytes(), new Version(5, 4), null);
@@ -84,7 +84,7 @@ class SlotBytesTest {
     @Test
     void a_purge_takes_tombstones_out_of_the_sum() {
         Row first = put(KEY, 1, 10);
-        apply(KEY, first, Version.NONE, ReplicatedRecord.UNTOLD);
+        apply(KEY, first, Version.NONE, ReplicatedRecord.UNKNOWN_LENGTH);
         Row tombstone = Row.tombstone(SLOT, KEY.bytes(), new Version(5, 2), null);
         apply(KEY, tombstone, first.version(), first.bytes().length);
         WatermarkCleanup.raise(rows, slot, slot.marks().withPurged(new Version(5, 2)));
@@ -93,16 +93,16 @@ class SlotBytesTest {
 
     @Test
     void a_slot_that_was_emptied_has_no_bytes() {
-        apply(KEY, put(KEY, 1, 10), Version.NONE, ReplicatedRecord.UNTOLD);
+        apply(KEY, put(KEY, 1, 10), Version.NONE, ReplicatedRecord.UNKNOWN_LENGTH);
         slot.reset();
         assertThat(table.bytes().sum()).isZero();
     }
 
     @Test
     void a_scan_corrects_the_sum_after_records_without_the_replaced_length() {
-        apply(KEY, put(KEY, 1, 10), Version.NONE, ReplicatedRecord.UNTOLD);
-        apply(OTHER, put(OTHER, 2, 500), Version.NONE, ReplicatedRecord.UNTOLD);
-        apply(KEY, put(KEY, 3, 20), new Version(5, 1), ReplicatedRecord.UNTOLD);
+        apply(KEY, put(KEY, 1, 10), Version.NONE, ReplicatedRecord.UNKNOWN_LENGTH);
+        apply(OTHER, put(OTHER, 2, 500), Version.NONE, ReplicatedRecord.UNKNOWN_LENGTH);
+        apply(KEY, put(KEY, 3, 20), new Version(5, 1), ReplicatedRecord.UNKNOWN_LENGTH);
         assertThat(slot.bytes()).isNotEqualTo(stored());
         SlotScan scan = new SlotScan(rows, slot);
         scan.read(1);

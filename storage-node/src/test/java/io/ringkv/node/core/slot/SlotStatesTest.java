@@ -12,7 +12,7 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.RememberedId;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -127,7 +127,7 @@ class SlotStatesTest {
     private void requireKnownIds(Slot slot) {
         try (RowCursor ids = memory.scan(RowSpace.REQUEST, slot.number(), null)) {
             while (ids.next()) {
-                RequestId kept = RememberedId.decode(ids.row()).id();
+                RequestId kept = StoredRequestId.decode(ids.row()).id();
                 assertThat(slot.sessions().mayHave(kept)).as("%s", kept).isTrue();
             }
         }
@@ -163,12 +163,12 @@ class SlotStatesTest {
             Row row = kind < 6
                     ? Row.tombstone(slot.number(), key.bytes(), version, kind < 4 ? id : null)
                     : Row.put(slot.number(), key.bytes(), version, null, new byte[kind]);
-            RememberedId remembered =
-                    kind > 9 ? new RememberedId(id, version, RequestResult.WRITTEN) : null;
+            StoredRequestId remembered =
+                    kind > 9 ? new StoredRequestId(id, version, RequestResult.WRITTEN) : null;
             apply(slot, key, row, remembered);
         }
 
-        private void apply(Slot slot, Key key, Row row, @Nullable RememberedId remembered) {
+        private void apply(Slot slot, Key key, Row row, @Nullable StoredRequestId remembered) {
             Row replaced = rows.find(slot.number(), key);
             AppliedRecord.apply(
                     rows,

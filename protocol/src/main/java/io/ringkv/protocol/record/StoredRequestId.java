@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
  *     slot's log
  * @param reply the complete reply of a multi-key operation; null for the other results, which need none
  */
-public record RememberedId(
+public record StoredRequestId(
         RequestId id, Version version, RequestResult result, byte @Nullable [] reply) {
     /** The size of a row without a reply: id, version, kind. */
     private static final int FIXED_BYTES = RequestId.BYTES + 17;
@@ -22,7 +22,7 @@ public record RememberedId(
     private static final int LENGTH_BYTES = 4;
     private static final int CHECKSUM_BYTES = 4;
 
-    public RememberedId(RequestId id, Version version, RequestResult result) {
+    public StoredRequestId(RequestId id, Version version, RequestResult result) {
         this(id, version, result, null);
     }
 
@@ -40,7 +40,7 @@ public record RememberedId(
     }
 
     /** Returns a key that sorts after the rows of all ids of this key, and before those of the next key. */
-    public static byte[] behindRowsOf(byte[] key) {
+    public static byte[] upperBoundOf(byte[] key) {
         byte[] upperBound = withEscaped(key, 1);
         // No id starts with this byte, because no session was created before 1970.
         upperBound[upperBound.length - 1] = (byte) 0xff;
@@ -131,13 +131,13 @@ public record RememberedId(
         return row;
     }
 
-    public static RememberedId decode(byte[] row) {
+    public static StoredRequestId decode(byte[] row) {
         if (row.length != length(row, 0)) {
             throw new IllegalArgumentException("a request-id row of " + row.length + " bytes");
         }
         Version version = new Version(
                 Bytes.getLong(row, RequestId.BYTES), Bytes.getLong(row, RequestId.BYTES + 8));
-        return new RememberedId(
+        return new StoredRequestId(
                 Row.getRequestId(row, 0),
                 version,
                 RequestResult.of(row[FIXED_BYTES - 1]),
@@ -149,7 +149,7 @@ public record RememberedId(
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof RememberedId that
+        return other instanceof StoredRequestId that
                 && id.equals(that.id)
                 && version.equals(that.version)
                 && result == that.result
