@@ -104,7 +104,7 @@ public final class ScriptedServer implements Actor, AutoCloseable {
 
     private static View viewOf(long epoch, List<Member> members) {
         List<Disk> voters = List.of(new Disk("n1", "d1"));
-        View.Share all = new View.Share(
+        View.AssignedSlots all = new View.AssignedSlots(
                 new Assignment(3, "n1", 1, voters, List.of(), false, List.of()),
                 SlotSet.parse("0-16383"));
         return new View("k1", "test", epoch, 1, 100, members, List.of(all), EpochGaps.NONE);

@@ -176,7 +176,7 @@ class FailoverTest {
     private boolean allPrimariesArePreferred() throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
             return ViewCodec.decode(wire.call("GET_VIEW").block()).shares().stream()
-                    .map(View.Share::assignment)
+                    .map(View.AssignedSlots::assignment)
                     .allMatch(one -> one.primary().equals(one.voters().get(0).node()));
         }
     }

@@ -57,7 +57,7 @@ final class ClusterHealth {
         }
         long unavailable = status.longField("unavailable", 0);
         return Health.of(status) != Health.UNAVAILABLE
-                || unavailable > 0 && unavailable < SlotSet.HASHED.size();
+                || unavailable > 0 && unavailable < SlotSet.HASH_SLOTS.size();
     }
 
     /** Reports all services as NOT_SERVING from now on. */

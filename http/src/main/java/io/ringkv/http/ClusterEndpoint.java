@@ -149,7 +149,7 @@ public final class ClusterEndpoint implements Endpoint {
             json.writeNumberField("epoch", view.epoch());
             json.writeNumberField("replicas", view.replicas());
             json.writeArrayFieldStart("lists");
-            for (View.Share share : view.shares()) {
+            for (View.AssignedSlots share : view.shares()) {
                 Assignment assignment = share.assignment();
                 json.writeStartObject();
                 json.writeStringField("slots", share.slots().toString());

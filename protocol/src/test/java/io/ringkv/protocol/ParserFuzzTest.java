@@ -17,7 +17,7 @@ import io.ringkv.protocol.value.DecimalNumber;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.protocol.view.ViewCodecTest;
 
@@ -106,8 +106,8 @@ class ParserFuzzTest {
                 new Parser("slots", "0-99,200,16000-16383", SlotSet::parse),
                 new Parser(
                         "term list",
-                        ViewCodecTest.view().assignment(1).priorLists().get(1).toString(),
-                        TermList::parse),
+                        ViewCodecTest.view().assignment(1).priorReplicaSets().get(1).toString(),
+                        TermReplicaSet::parse),
                 new Parser("version", "12.345", Version::parse),
                 new Parser("request id", new RequestId(1, 2, 3).toString(), RequestId::parse));
     }

@@ -68,9 +68,9 @@ class ClusterModeTest {
                 .toString();
     }
 
-    private static View.Share share(String primary, String slots) {
+    private static View.AssignedSlots share(String primary, String slots) {
         List<Disk> voters = List.of(new Disk("n1", "d"), new Disk("n2", "d"), new Disk("n3", "d"));
-        return new View.Share(
+        return new View.AssignedSlots(
                 new Assignment(3, primary, 1, voters, List.of(), false, List.of()),
                 SlotSet.parse(slots));
     }

@@ -133,7 +133,7 @@ class MoveScenarioTest extends Scenario {
         for (int i = 0; i < 6; i++) {
             relocate(nodes.get(i), 1, List.of("a", "a", "b", "b", "c", "c").get(i));
         }
-        for (View.Share share : script.cluster().view().shares()) {
+        for (View.AssignedSlots share : script.cluster().view().shares()) {
             assertThat(share.assignment().voters())
                     .extracting(voter ->
                             script.cluster().view().member(voter.node()).zone())
@@ -280,7 +280,7 @@ class MoveScenarioTest extends Scenario {
     private List<SimHost> formerReplicas(String key) {
         Assignment assignment = Objects.requireNonNull(
                 script.cluster().view().assignment(Slots.of(key.getBytes(StandardCharsets.UTF_8))));
-        return assignment.priorLists().stream()
+        return assignment.priorReplicaSets().stream()
                 .map(prior -> script.cluster().nodes().stream()
                         .filter(node -> Disk.nodes(prior.voters()).contains(node.name()))
                         .filter(node -> assignment.voter(node.name()) == null)

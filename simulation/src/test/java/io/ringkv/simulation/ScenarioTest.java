@@ -123,7 +123,7 @@ class ScenarioTest extends Scenario {
         script.seconds(1);
         assertThat(script.memberOf(node).incarnation()).as("it may be a twin").isEqualTo(before);
         script.waitFor("it to be let in", () -> script.memberOf(node).incarnation() != before);
-        script.waitFor("it to be beyond doubt", () -> !script.memberOf(node).doubtful());
+        script.waitFor("it to be beyond doubt", () -> !script.memberOf(node).suspect());
         script.waitFor("it to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(script.now() - cut).as("before the old connections broke").isLessThan(10);
         assertThat(ask(put("second").option(Option.LEVEL, "all")).field("acks")).isEqualTo("3/3");

@@ -75,7 +75,7 @@ final class Cores implements AutoCloseable {
                 NODES,
                 100,
                 members,
-                List.of(new View.Share(all, SlotSet.ALL)),
+                List.of(new View.AssignedSlots(all, SlotSet.ALL)),
                 EpochGaps.NONE);
     }
 

@@ -56,7 +56,7 @@ final class FakeServers implements Network {
             members.add(new Member(id, "d" + id, 1, id, 7, "", 1, MemberState.UP, 0, false));
             voters.add(new Disk(id, "d" + id));
         }
-        View.Share all = new View.Share(
+        View.AssignedSlots all = new View.AssignedSlots(
                 new Assignment(epoch, primary, 1, voters, List.of(), false, List.of()),
                 SlotSet.parse("0-16383"));
         return new View("k1", "test", epoch, 3, 100, members, List.of(all), EpochGaps.NONE);

@@ -15,7 +15,7 @@ import java.util.List;
  * @param next the pending replica set, or empty; those of its disks that are not yet voters are learners
  * @param forced whether too few voters with a trusted store were left; suspect stores, which may have lost recent
  *     writes, then count as well in this term, and the possible loss is reported
- * @param priorLists every other replica set since the last term that was reported active; term recovery queries a
+ * @param priorReplicaSets every other replica set since the last term that was reported active; term recovery queries a
  *     majority of each, except for sets that prove to be superseded (rule T1)
  */
 public record Assignment(
@@ -25,12 +25,12 @@ public record Assignment(
         List<Disk> voters,
         List<Disk> next,
         boolean forced,
-        List<TermList> priorLists) {
+        List<TermReplicaSet> priorReplicaSets) {
 
     public Assignment {
         voters = List.copyOf(voters);
         next = List.copyOf(next);
-        priorLists = List.copyOf(priorLists);
+        priorReplicaSets = List.copyOf(priorReplicaSets);
     }
 
     /**
@@ -56,12 +56,12 @@ public record Assignment(
                         && primary.equals(that.primary)
                         && voters.equals(that.voters)
                         && next.equals(that.next)
-                        && priorLists.equals(that.priorLists);
+                        && priorReplicaSets.equals(that.priorReplicaSets);
     }
 
     /** Returns the same term with another pending replica set. */
     public Assignment withNext(List<Disk> list) {
-        return new Assignment(term, primary, primaryIncarnation, voters, list, forced, priorLists);
+        return new Assignment(term, primary, primaryIncarnation, voters, list, forced, priorReplicaSets);
     }
 
     /** Returns the pending replicas. They get a slot transfer and every write, but are in no quorum (rule T4). */
@@ -74,7 +74,7 @@ public record Assignment(
     /** Returns the same term, with suspect stores counted or not. */
     public Assignment withForced(boolean accepted) {
         return new Assignment(
-                term, primary, primaryIncarnation, voters, next, accepted, priorLists);
+                term, primary, primaryIncarnation, voters, next, accepted, priorReplicaSets);
     }
 
     public @Nullable Disk voter(String node) {
@@ -82,16 +82,16 @@ public record Assignment(
     }
 
     /** Whether term recovery may query this disk: it is in the replica set, or in a prior one that may still count. */
-    public boolean counts(Disk voter) {
-        boolean counts = voters.contains(voter);
-        for (int i = 0; !counts && i < priorLists.size(); i++) {
-            counts = priorLists.get(i).voters().contains(voter);
+    public boolean countsInRecovery(Disk voter) {
+        boolean countsInRecovery = voters.contains(voter);
+        for (int i = 0; !countsInRecovery && i < priorReplicaSets.size(); i++) {
+            countsInRecovery = priorReplicaSets.get(i).voters().contains(voter);
         }
-        return counts;
+        return countsInRecovery;
     }
 
     /** Whether this disk is a voter or a learner. */
-    public boolean holds(Disk disk) {
+    public boolean isVoterOrLearner(Disk disk) {
         return voters.contains(disk) || next.contains(disk);
     }
 

@@ -25,7 +25,7 @@ final class Assignments {
     private static final Assignments NONE = none();
 
     /** Each assignment once, with its slots, ordered by first slot. */
-    private final List<View.Share> shares;
+    private final List<View.AssignedSlots> shares;
 
     /** For each slot, the index of its assignment in {@code shares}. */
     private final short[] numbers;
@@ -33,7 +33,7 @@ final class Assignments {
     /** For each assignment, its index in {@code shares}. */
     private final Map<Assignment, Short> numberOf;
 
-    private Assignments(List<View.Share> shares, short[] numbers, Map<Assignment, Short> numberOf) {
+    private Assignments(List<View.AssignedSlots> shares, short[] numbers, Map<Assignment, Short> numberOf) {
         this.shares = shares;
         this.numbers = numbers;
         this.numberOf = numberOf;
@@ -44,7 +44,7 @@ final class Assignments {
      *
      * @param shares in any order; slots in none of them are unassigned
      */
-    static Assignments of(List<View.Share> shares) {
+    static Assignments of(List<View.AssignedSlots> shares) {
         return NONE.after(shares, SlotSet.NONE);
     }
 
@@ -58,27 +58,27 @@ final class Assignments {
      * Returns a copy in which some slots are reassigned, and others are unassigned. Throws IllegalArgumentException if
      * a slot is in two shares.
      */
-    Assignments after(List<View.Share> changed, SlotSet unassigned) {
+    Assignments after(List<View.AssignedSlots> changed, SlotSet unassigned) {
         BitSet affected = union(changed);
         unassigned.addTo(affected);
         if (affected.isEmpty()) {
             return this;
         }
-        List<View.Share> after = sharesAfter(SlotSet.of(affected), changed);
+        List<View.AssignedSlots> after = sharesAfter(SlotSet.of(affected), changed);
         Map<Assignment, Short> numberAfter = numberOf(after);
         short[] all = translated(numbers, numbersIn(numberAfter, UNASSIGNED));
         unassigned.forEach(slot -> all[slot] = UNASSIGNED);
-        for (View.Share share : changed) {
+        for (View.AssignedSlots share : changed) {
             short number = numberAfter.getOrDefault(share.assignment(), UNASSIGNED);
             share.slots().forEach(slot -> all[slot] = number);
         }
         return new Assignments(after, all, numberAfter);
     }
 
-    private static BitSet union(List<View.Share> shares) {
+    private static BitSet union(List<View.AssignedSlots> shares) {
         BitSet union = new BitSet(SlotSet.SLOTS);
         int size = 0;
-        for (View.Share share : shares) {
+        for (View.AssignedSlots share : shares) {
             size += share.slots().size();
             share.slots().addTo(union);
         }
@@ -89,46 +89,46 @@ final class Assignments {
         return union;
     }
 
-    private static int firstDuplicate(List<View.Share> shares) {
+    private static int firstDuplicate(List<View.AssignedSlots> shares) {
         BitSet before = new BitSet(SlotSet.SLOTS);
         int duplicate = -1;
         for (int i = 0; duplicate < 0 && i < shares.size(); i++) {
-            duplicate = shares.get(i).slots().firstThat(before::get);
+            duplicate = shares.get(i).slots().firstMatching(before::get);
             shares.get(i).slots().addTo(before);
         }
         return duplicate;
     }
 
-    private List<View.Share> sharesAfter(SlotSet affected, List<View.Share> changed) {
+    private List<View.AssignedSlots> sharesAfter(SlotSet affected, List<View.AssignedSlots> changed) {
         boolean[] losesSlots = new boolean[shares.size()];
         affected.forEach(slot -> {
             if (numbers[slot] != UNASSIGNED) {
                 losesSlots[numbers[slot]] = true;
             }
         });
-        Map<Assignment, View.Share> after = new LinkedHashMap<>();
+        Map<Assignment, View.AssignedSlots> after = new LinkedHashMap<>();
         for (int i = 0; i < losesSlots.length; i++) {
-            View.Share share = shares.get(i);
+            View.AssignedSlots share = shares.get(i);
             after.put(share.assignment(), losesSlots[i] ? without(share, affected) : share);
         }
         changed.forEach(share -> after.merge(share.assignment(), share, Assignments::joined));
-        List<View.Share> sorted = new ArrayList<>(after.values());
+        List<View.AssignedSlots> sorted = new ArrayList<>(after.values());
         sorted.removeIf(share -> share.slots().isEmpty());
         sorted.sort(Comparator.comparingInt(share -> share.slots().first()));
         return List.copyOf(sorted);
     }
 
-    private static View.Share without(View.Share share, SlotSet affected) {
-        return new View.Share(share.assignment(), share.slots().without(affected));
+    private static View.AssignedSlots without(View.AssignedSlots share, SlotSet affected) {
+        return new View.AssignedSlots(share.assignment(), share.slots().without(affected));
     }
 
-    private static View.Share joined(View.Share one, View.Share other) {
-        return new View.Share(one.assignment(), one.slots().union(other.slots()));
+    private static View.AssignedSlots joined(View.AssignedSlots one, View.AssignedSlots other) {
+        return new View.AssignedSlots(one.assignment(), one.slots().union(other.slots()));
     }
 
-    private static Map<Assignment, Short> numberOf(List<View.Share> shares) {
+    private static Map<Assignment, Short> numberOf(List<View.AssignedSlots> shares) {
         Map<Assignment, Short> numberOf = new LinkedHashMap<>();
-        for (View.Share share : shares) {
+        for (View.AssignedSlots share : shares) {
             numberOf.put(share.assignment(), (short) numberOf.size());
         }
         return numberOf;
@@ -141,7 +141,7 @@ final class Assignments {
     }
 
     /** Returns each assignment once, with its non-empty set of slots, ordered by first slot. */
-    List<View.Share> shares() {
+    List<View.AssignedSlots> shares() {
         return shares;
     }
 

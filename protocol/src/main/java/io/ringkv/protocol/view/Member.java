@@ -9,7 +9,7 @@ package io.ringkv.protocol.view;
  * @param incarnation identifies one start of the process
  * @param lostEpoch the newest epoch in which this incarnation lost the primary role of a slot, or 0; it lets a peer
  *     decide on a read confirmation that does not list the slots (rule Q1)
- * @param doubtful whether its store may have lost its newest writes; the node is then in no quorum until it is in sync
+ * @param suspect whether its store may have lost its newest writes; the node is then in no quorum until it is in sync
  * @param clusterPort the port for Redis Cluster clients; 0 if unknown
  */
 public record Member(
@@ -22,7 +22,7 @@ public record Member(
         int weight,
         MemberState state,
         long lostEpoch,
-        boolean doubtful,
+        boolean suspect,
         int clusterPort) {
     private static final String LOST_DISK_PREFIX = "gone-";
 
@@ -36,8 +36,8 @@ public record Member(
             int weight,
             MemberState state,
             long lostEpoch,
-            boolean doubtful) {
-        this(id, dataId, incarnation, host, port, zone, weight, state, lostEpoch, doubtful, 0);
+            boolean suspect) {
+        this(id, dataId, incarnation, host, port, zone, weight, state, lostEpoch, suspect, 0);
     }
 
     public boolean isUp() {
@@ -64,7 +64,7 @@ public record Member(
                 weight,
                 newState,
                 lostEpoch,
-                doubtful,
+                suspect,
                 clusterPort);
     }
 
@@ -92,7 +92,7 @@ public record Member(
                 weight,
                 state,
                 lostEpoch,
-                doubtful,
+                suspect,
                 clusterPort);
     }
 
@@ -107,11 +107,11 @@ public record Member(
                 weight,
                 state,
                 epoch,
-                doubtful,
+                suspect,
                 clusterPort);
     }
 
-    public Member withDoubtful(boolean nowDoubtful) {
+    public Member withSuspect(boolean nowDoubtful) {
         return new Member(
                 id,
                 dataId,
@@ -137,7 +137,7 @@ public record Member(
                 weight,
                 state,
                 lostEpoch,
-                doubtful,
+                suspect,
                 newPort);
     }
 }

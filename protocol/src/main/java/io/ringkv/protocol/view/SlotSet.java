@@ -19,7 +19,7 @@ public final class SlotSet {
     public static final SlotSet ALL = parse("0-" + (SLOTS - 1));
 
     /** The 16,384 hash slots of database 0, which are the slots that Redis Cluster clients know. */
-    public static final SlotSet HASHED = parse("0-" + (Slots.COUNT - 1));
+    public static final SlotSet HASH_SLOTS = parse("0-" + (Slots.COUNT - 1));
 
     private final BitSet bits;
 
@@ -96,7 +96,7 @@ public final class SlotSet {
     }
 
     /** Returns the lowest slot for which the condition holds, or -1 if there is none. */
-    public int firstThat(IntPredicate condition) {
+    public int firstMatching(IntPredicate condition) {
         int slot = bits.nextSetBit(0);
         while (slot >= 0 && !condition.test(slot)) {
             slot = bits.nextSetBit(slot + 1);

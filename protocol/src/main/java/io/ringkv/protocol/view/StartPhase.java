@@ -20,7 +20,7 @@ public enum StartPhase {
                 view.members().stream().noneMatch(other -> other.state() == MemberState.DOWN);
         boolean isLagging = view.shares().stream()
                 .anyMatch(share ->
-                        share.assignment().counts(self) && share.slots().intersects(behind));
+                        share.assignment().countsInRecovery(self) && share.slots().intersects(behind));
         return canSync && isLagging ? SYNCING : SERVING;
     }
 }

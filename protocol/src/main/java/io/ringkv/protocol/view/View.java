@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class View {
     /** An assignment with the non-empty set of slots that have it. */
-    public record Share(Assignment assignment, SlotSet slots) {}
+    public record AssignedSlots(Assignment assignment, SlotSet slots) {}
 
     private final String clusterId;
     private final String clusterName;
@@ -37,7 +37,7 @@ public final class View {
             int replicas,
             int virtualNodes,
             List<Member> members,
-            List<Share> shares,
+            List<AssignedSlots> shares,
             EpochGaps gaps) {
         this(
                 clusterId,
@@ -64,7 +64,7 @@ public final class View {
             int replicas,
             int virtualNodes,
             List<Member> members,
-            List<Share> shares,
+            List<AssignedSlots> shares,
             EpochGaps gaps,
             List<Coordinator> coordinators) {
         this(
@@ -157,7 +157,7 @@ public final class View {
     }
 
     /** Whether the given epoch is not part of this view's history: it is newer, or lies in a gap. */
-    public boolean lacks(long seen) {
+    public boolean lacksEpoch(long seen) {
         return seen > epoch || gaps.contains(seen);
     }
 
@@ -203,7 +203,7 @@ public final class View {
     }
 
     /** Returns each assignment with its slots, ordered by first slot. There are far fewer assignments than slots. */
-    public List<Share> shares() {
+    public List<AssignedSlots> shares() {
         return assignments.shares();
     }
 

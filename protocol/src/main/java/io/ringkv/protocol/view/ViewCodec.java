@@ -59,7 +59,7 @@ public final class ViewCodec {
 
     private static void appendChangedSlots(StringBuilder text, View view, SlotSet changed) {
         SlotSet rest = changed;
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             if (share.slots().intersects(changed)) {
                 SlotSet changedInShare = share.slots().intersection(changed);
                 ViewLines.appendSlots(text, share.assignment(), changedInShare);

@@ -49,16 +49,16 @@ final class ViewLines {
                 .append(' ')
                 .append(m.state())
                 .append(' ');
-        text.append(m.lostEpoch()).append(' ').append(m.doubtful() ? "doubtful" : "whole");
+        text.append(m.lostEpoch()).append(' ').append(m.suspect() ? "doubtful" : "whole");
         text.append(m.clusterPort() == 0 ? "" : " " + m.clusterPort()).append('\n');
     }
 
     static void appendSlots(StringBuilder text, Assignment a, SlotSet slots) {
-        SlotSet hashed = slots.intersection(SlotSet.HASHED);
+        SlotSet hashed = slots.intersection(SlotSet.HASH_SLOTS);
         if (!hashed.isEmpty()) {
             appendSlots(text, "slots ", a, hashed);
         }
-        SlotSet databases = slots.without(SlotSet.HASHED);
+        SlotSet databases = slots.without(SlotSet.HASH_SLOTS);
         if (!databases.isEmpty()) {
             appendSlots(text, DATABASE_SLOTS_PREFIX, a, databases);
         }
@@ -78,7 +78,7 @@ final class ViewLines {
                 .append(formatVoters(a.voters()));
         text.append(' ').append(formatVoters(a.next()));
         text.append(' ').append(a.forced() ? "forced" : "sure");
-        for (TermList prior : a.priorLists()) {
+        for (TermReplicaSet prior : a.priorReplicaSets()) {
             text.append(' ').append(prior);
         }
         text.append('\n');
@@ -104,9 +104,9 @@ final class ViewLines {
     }
 
     static Assignment assignment(String[] f) {
-        List<TermList> prior = new ArrayList<>();
+        List<TermReplicaSet> prior = new ArrayList<>();
         for (int i = 8; i < f.length; i++) {
-            prior.add(TermList.parse(f[i]));
+            prior.add(TermReplicaSet.parse(f[i]));
         }
         return new Assignment(
                 Long.parseLong(f[2]),

@@ -41,7 +41,7 @@ public final class ViewReplies {
                     .with("comes", load.incoming)
                     .with("goes", load.outgoing)
                     .with("primaries", load.primaries)
-                    .with("store", m.doubtful() ? "doubtful" : "whole"));
+                    .with("store", m.suspect() ? "doubtful" : "whole"));
         }
         return reply.with("epoch", view.epoch()).with("nodes", view.members().size());
     }
@@ -53,7 +53,7 @@ public final class ViewReplies {
             int incoming = 0;
             int outgoing = 0;
             int primaries = 0;
-            for (View.Share share : view.shares()) {
+            for (View.AssignedSlots share : view.shares()) {
                 Assignment assigned = share.assignment();
                 int slotCount = share.slots().size();
                 boolean isVoter = assigned.voter(node) != null;

@@ -22,8 +22,8 @@ public final class ViewStatus {
         boolean reaches(Member member);
 
         /** Returns the slots of this share in which the member's store may lack its newest writes. */
-        default SlotSet doubted(Member member, View.Share share) {
-            return member.doubtful() ? share.slots() : SlotSet.NONE;
+        default SlotSet doubted(Member member, View.AssignedSlots share) {
+            return member.suspect() ? share.slots() : SlotSet.NONE;
         }
 
         /** False for a running primary that, as far as is known, reaches too few of the voters. */
@@ -45,7 +45,7 @@ public final class ViewStatus {
         int underReplicated = 0;
         int unavailable = local.blockedSlots();
         long wanted = Math.min(view.replicas(), nodes(view));
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             Assignment assignment = share.assignment();
             int voters = assignment.voters().size();
             underReplicated += slotsWithFewerVoters(Math.max(voters, wanted), view, share, local);
@@ -90,7 +90,7 @@ public final class ViewStatus {
 
     /** Returns how many of these slots have fewer than the needed number of live voters whose store is not suspect. */
     private static int slotsWithFewerVoters(
-            long needed, View view, View.Share share, LocalKnowledge local) {
+            long needed, View view, View.AssignedSlots share, LocalKnowledge local) {
         List<SlotSet> doubted = new ArrayList<>();
         for (Disk voter : share.assignment().voters()) {
             Member holder = view.holder(voter);
@@ -149,7 +149,7 @@ public final class ViewStatus {
             if (!member.isUp()) {
                 String why = localProblem == null ? "" : "; " + localProblem;
                 reasons.add(node(member, "is " + member.state() + " at " + member.address() + why));
-            } else if (member.doubtful()) {
+            } else if (member.suspect()) {
                 reasons.add(node(member, SUSPECT_STORE_REASON));
             } else if (localProblem != null) {
                 reasons.add(node(member, localProblem));

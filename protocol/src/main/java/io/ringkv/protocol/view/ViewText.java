@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class ViewText {
     private final List<Coordinator> coordinators = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
-    private final List<View.Share> shares = new ArrayList<>();
+    private final List<View.AssignedSlots> shares = new ArrayList<>();
     private final List<String> gone = new ArrayList<>();
     private SlotSet unassigned = SlotSet.NONE;
     private EpochGaps gaps = EpochGaps.NONE;
@@ -50,7 +50,7 @@ final class ViewText {
             case "gone" -> gone.add(ViewLines.fields(line, 2)[1]);
             case "slots" -> {
                 String[] fields = ViewLines.fields(line, 8);
-                shares.add(new View.Share(ViewLines.assignment(fields), SlotSet.parse(fields[1])));
+                shares.add(new View.AssignedSlots(ViewLines.assignment(fields), SlotSet.parse(fields[1])));
             }
             case "unassigned" -> unassigned = SlotSet.parse(ViewLines.fields(line, 2)[1]);
             default -> throw new IllegalArgumentException("not a line of a view: " + line);

@@ -28,9 +28,9 @@ class ViewChangeTest {
 
     private static View view(
             String cluster, long epoch, List<Member> members, Map<Assignment, String> slots) {
-        List<View.Share> shares = new ArrayList<>();
+        List<View.AssignedSlots> shares = new ArrayList<>();
         slots.forEach((assignment, ownSlots) ->
-                shares.add(new View.Share(assignment, SlotSet.parse(ownSlots))));
+                shares.add(new View.AssignedSlots(assignment, SlotSet.parse(ownSlots))));
         return new View(cluster, "", epoch, 1, 100, members, shares, EpochGaps.NONE);
     }
 
@@ -111,11 +111,11 @@ class ViewChangeTest {
 
     @Test
     void shares_with_equal_assignments_are_merged() {
-        List<View.Share> shares = List.of(
-                new View.Share(ON_N1, SlotSet.parse("0-3")),
-                new View.Share(on("n1", 1), SlotSet.parse("7-9")));
+        List<View.AssignedSlots> shares = List.of(
+                new View.AssignedSlots(ON_N1, SlotSet.parse("0-3")),
+                new View.AssignedSlots(on("n1", 1), SlotSet.parse("7-9")));
         View view = new View("c", "", 8, 1, 100, BEFORE.members(), shares, EpochGaps.NONE);
-        assertThat(view.shares()).containsExactly(new View.Share(ON_N1, SlotSet.parse("0-3,7-9")));
+        assertThat(view.shares()).containsExactly(new View.AssignedSlots(ON_N1, SlotSet.parse("0-3,7-9")));
         assertThat(view.changedSince(BEFORE)).isEqualTo(SlotSet.parse("4-6,10-19"));
     }
 

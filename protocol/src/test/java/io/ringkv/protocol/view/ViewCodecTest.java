@@ -24,15 +24,15 @@ public class ViewCodecTest {
                 List.of(N2),
                 List.of(N1),
                 true,
-                List.of(new TermList(3, List.of(N1)), new TermList(5, List.of(N1, N2))));
+                List.of(new TermReplicaSet(3, List.of(N1)), new TermReplicaSet(5, List.of(N1, N2))));
         BitSet evenSlots = new BitSet();
         BitSet oddSlots = new BitSet();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             (slot % 2 == 0 ? evenSlots : oddSlots).set(slot);
         }
-        List<View.Share> shares = List.of(
-                new View.Share(odd, SlotSet.of(oddSlots)),
-                new View.Share(even, SlotSet.of(evenSlots)));
+        List<View.AssignedSlots> shares = List.of(
+                new View.AssignedSlots(odd, SlotSet.of(oddSlots)),
+                new View.AssignedSlots(even, SlotSet.of(evenSlots)));
         Member n1 = new Member("n1", "d1", 42, "127.0.0.1", 5001, "a", 2, MemberState.UP, 3, false);
         Member n2 = new Member("n2", "d2", 43, "::1", 5002, "", 1, MemberState.DOWN, 0, true);
         return new View(
@@ -89,7 +89,7 @@ public class ViewCodecTest {
         for (String line : text.split("\n", -1)) {
             String[] words = line.split(" ", -1);
             if (words[0].equals("slots") || words[0].equals("unassigned")) {
-                assertThat(SlotSet.parse(words[1]).without(SlotSet.HASHED).isEmpty())
+                assertThat(SlotSet.parse(words[1]).without(SlotSet.HASH_SLOTS).isEmpty())
                         .isTrue();
             }
         }

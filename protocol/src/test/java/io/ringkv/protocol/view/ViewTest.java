@@ -13,11 +13,11 @@ class ViewTest {
                 term, "n1", 1, List.of(new Disk("n1", "d1")), List.of(), false, List.of());
     }
 
-    private static View.Share share(long term, String slots) {
-        return new View.Share(term(term), SlotSet.parse(slots));
+    private static View.AssignedSlots share(long term, String slots) {
+        return new View.AssignedSlots(term(term), SlotSet.parse(slots));
     }
 
-    private static View view(View.Share... shares) {
+    private static View view(View.AssignedSlots... shares) {
         return new View("c", "", 1, 1, 100, List.of(), List.of(shares), EpochGaps.NONE);
     }
 

@@ -89,10 +89,10 @@ record ClusterNodes(long epoch, List<Node> all) {
 
     private static Map<String, BitSet> slots(View view, Map<String, Member> listed, String self) {
         Map<String, BitSet> slots = new TreeMap<>();
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             String primary = share.assignment().primary();
             String server = listed.containsKey(primary) ? primary : self;
-            SlotSet known = share.slots().intersection(SlotSet.HASHED);
+            SlotSet known = share.slots().intersection(SlotSet.HASH_SLOTS);
             if (!known.isEmpty()) {
                 known.addTo(slots.computeIfAbsent(server, node -> new BitSet(Slots.COUNT)));
             }

@@ -25,7 +25,7 @@ final class AcknowledgedByMajority extends Invariant {
     private final Map<String, Version> newestTombstone = new HashMap<>();
 
     /** All replica sets so far, newest first, because a recent one has usually acknowledged the write. */
-    private final Deque<View.Share> replicaSets = new ArrayDeque<>();
+    private final Deque<View.AssignedSlots> replicaSets = new ArrayDeque<>();
 
     /** @param synced whether a row counts only once it is synced */
     AcknowledgedByMajority(boolean synced) {
@@ -50,7 +50,7 @@ final class AcknowledgedByMajority extends Invariant {
     }
 
     @Override
-    void assigned(View.Share share) {
+    void assigned(View.AssignedSlots share) {
         replicaSets.addFirst(share);
     }
 
@@ -73,7 +73,7 @@ final class AcknowledgedByMajority extends Invariant {
                 newestTombstone.getOrDefault(answered.key(), Version.NONE).compareTo(version) > 0;
         boolean fromAll = "all".equals(level) && !isDeletedSince;
         Map<Disk, Version> holders = held.getOrDefault(answered.key(), Map.of());
-        for (View.Share share : replicaSets) {
+        for (View.AssignedSlots share : replicaSets) {
             boolean mayHave = share.assignment().term() >= version.term()
                     && share.slots().contains(answered.slot());
             List<Disk> voters = share.assignment().voters();

@@ -98,10 +98,10 @@ public final class Invariants {
     public void viewChanged(View now) {
         SlotSet changed = now.changedSince(view);
         view = now;
-        for (View.Share share : now.shares()) {
+        for (View.AssignedSlots share : now.shares()) {
             SlotSet changedSlots = share.slots().intersection(changed);
             if (!changedSlots.isEmpty()) {
-                View.Share changedShare = new View.Share(share.assignment(), changedSlots);
+                View.AssignedSlots changedShare = new View.AssignedSlots(share.assignment(), changedSlots);
                 dispatch(invariant -> invariant.assigned(changedShare));
             }
         }

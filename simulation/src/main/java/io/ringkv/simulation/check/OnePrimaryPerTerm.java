@@ -15,15 +15,15 @@ import java.util.Map;
  * (E1, E2).
  */
 final class OnePrimaryPerTerm extends Invariant {
-    private final Map<Long, List<View.Share>> assigned = new HashMap<>();
+    private final Map<Long, List<View.AssignedSlots>> assigned = new HashMap<>();
     /** The slots of each term, by the node that serves them in it. */
     private final Map<Long, Map<String, SlotSet>> served = new HashMap<>();
 
     @Override
-    void assigned(View.Share share) {
+    void assigned(View.AssignedSlots share) {
         Assignment now = share.assignment();
-        List<View.Share> ofTerm = assigned.computeIfAbsent(now.term(), term -> new ArrayList<>());
-        for (View.Share before : ofTerm) {
+        List<View.AssignedSlots> ofTerm = assigned.computeIfAbsent(now.term(), term -> new ArrayList<>());
+        for (View.AssignedSlots before : ofTerm) {
             SlotSet both = before.slots().intersection(share.slots());
             if (!isSame(before.assignment(), now) && !both.isEmpty()) {
                 throw broken("slots " + both + " have two replica sets or primaries in one term: "
@@ -42,7 +42,7 @@ final class OnePrimaryPerTerm extends Invariant {
     @Override
     void activated(String node, List<SlotTerms.Entry> terms) {
         for (SlotTerms.Entry entry : terms) {
-            for (View.Share share : assigned.getOrDefault(entry.term(), List.of())) {
+            for (View.AssignedSlots share : assigned.getOrDefault(entry.term(), List.of())) {
                 SlotSet both = share.slots().intersection(entry.slots());
                 if (!share.assignment().primary().equals(node) && !both.isEmpty()) {
                     throw broken(node + " serves slots " + both + " in term " + entry.term()

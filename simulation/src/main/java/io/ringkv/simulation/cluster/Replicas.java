@@ -34,9 +34,9 @@ public final class Replicas {
             return lastUnequal;
         }
         lastUnequal = cluster.coordinators().slots().without(view.slots()).first();
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             if (lastUnequal < 0) {
-                lastUnequal = share.slots().firstThat(unequal(share.assignment()));
+                lastUnequal = share.slots().firstMatching(unequal(share.assignment()));
             }
         }
         return lastUnequal;
@@ -72,7 +72,7 @@ public final class Replicas {
      */
     public int differingSlot() {
         View view = cluster.view();
-        return cluster.coordinators().slots().firstThat(slot -> {
+        return cluster.coordinators().slots().firstMatching(slot -> {
             Assignment assignment = view.assignment(slot);
             return assignment != null && differ(slot, assignment);
         });

@@ -17,7 +17,7 @@ class AcknowledgedByMajorityTest {
     private static AcknowledgedByMajority ofThree(boolean synced) {
         AcknowledgedByMajority invariant = new AcknowledgedByMajority(synced);
         List<Disk> voters = List.of(Events.disk("n1"), Events.disk("n2"), Events.disk("n3"));
-        invariant.assigned(new View.Share(
+        invariant.assigned(new View.AssignedSlots(
                 new Assignment(Events.TERM, "n1", 1, voters, List.of(), false, List.of()),
                 SlotSet.ALL));
         return invariant;

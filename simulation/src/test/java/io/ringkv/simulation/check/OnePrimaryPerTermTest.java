@@ -23,7 +23,7 @@ class OnePrimaryPerTermTest {
     void only_the_assigned_primary_serves_a_slot_in_a_term() {
         List<Disk> voters = List.of(new Disk("n1", "d1"), new Disk("n2", "d2"));
         Assignment assignment = new Assignment(5, "n1", 1, voters, List.of(), false, List.of());
-        invariant.assigned(new View.Share(assignment, SlotSet.parse("0-9")));
+        invariant.assigned(new View.AssignedSlots(assignment, SlotSet.parse("0-9")));
         invariant.activated("n1", serves(5));
         assertThatThrownBy(() -> invariant.activated("n2", serves(5)))
                 .isInstanceOf(Invariant.Broken.class)

@@ -79,7 +79,7 @@ final class NodeInfo {
             tombstones += slot.counts().tombstones();
         }
         SlotSet held = laggingSlots.held(views.view());
-        int heldInDatabase0 = held.intersection(SlotSet.HASHED).size();
+        int heldInDatabase0 = held.intersection(SlotSet.HASH_SLOTS).size();
         Reply stats = Reply.ok()
                 .with("node", config.id())
                 .with(

@@ -6,7 +6,7 @@ import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayList;
@@ -31,8 +31,8 @@ public final class TestViews {
     }
 
     /** The replica set of an earlier term. */
-    public static TermList list(long term, String... ids) {
-        return new TermList(term, voters(ids));
+    public static TermReplicaSet list(long term, String... ids) {
+        return new TermReplicaSet(term, voters(ids));
     }
 
     /** Every slot with this primary, on n1, n2 and n3, its preferred primary named first. */
@@ -49,7 +49,7 @@ public final class TestViews {
     }
 
     public static View view(
-            long epoch, long term, String primary, List<Disk> voters, List<TermList> prior) {
+            long epoch, long term, String primary, List<Disk> voters, List<TermReplicaSet> prior) {
         int incarnation = Integer.parseInt(primary.substring(1));
         return view(epoch, term, primary, incarnation, voters, prior);
     }
@@ -68,8 +68,8 @@ public final class TestViews {
                 EpochGaps.NONE);
     }
 
-    private static View.Share share(View source, int slot) {
-        return new View.Share(source.shares().get(0).assignment(), SlotSet.parse("" + slot));
+    private static View.AssignedSlots share(View source, int slot) {
+        return new View.AssignedSlots(source.shares().get(0).assignment(), SlotSet.parse("" + slot));
     }
 
     private static View view(
@@ -78,7 +78,7 @@ public final class TestViews {
             String primary,
             long incarnation,
             List<Disk> voters,
-            List<TermList> prior) {
+            List<TermReplicaSet> prior) {
         Assignment assignment =
                 new Assignment(term, primary, incarnation, voters, List.of(), false, prior);
         return new View(
@@ -88,7 +88,7 @@ public final class TestViews {
                 3,
                 100,
                 List.of(member("n1"), member("n2"), member("n3")),
-                List.of(new View.Share(assignment, SlotSet.parse("" + ScriptedNode.SLOT))),
+                List.of(new View.AssignedSlots(assignment, SlotSet.parse("" + ScriptedNode.SLOT))),
                 EpochGaps.NONE);
     }
 }

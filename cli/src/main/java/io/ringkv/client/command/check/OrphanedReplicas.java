@@ -71,7 +71,7 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
 
     private static long assignedSlots(View view, Disk disk) {
         return view.shares().stream()
-                .filter(share -> share.assignment().holds(disk))
+                .filter(share -> share.assignment().isVoterOrLearner(disk))
                 .mapToLong(share -> share.slots().size())
                 .sum();
     }

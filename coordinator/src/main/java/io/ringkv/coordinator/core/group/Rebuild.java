@@ -113,7 +113,7 @@ public final class Rebuild {
         long bestSupport = 0;
         for (View view : views.values()) {
             long support = views.values().stream()
-                    .filter(other -> !view.lacks(other.epoch()))
+                    .filter(other -> !view.lacksEpoch(other.epoch()))
                     .count();
             boolean newer = newest == null || view.epoch() > newest.epoch();
             if (support > bestSupport || support == bestSupport && newer) {
@@ -138,7 +138,7 @@ public final class Rebuild {
 
     private SlotSet withoutMajority(View newest) {
         BitSet slots = new BitSet(SlotSet.SLOTS);
-        for (View.Share share : newest.shares()) {
+        for (View.AssignedSlots share : newest.shares()) {
             List<Disk> voters = share.assignment().voters();
             if (!Majority.of(voters, voter -> views.containsKey(voter.node()))) {
                 share.slots().addTo(slots);

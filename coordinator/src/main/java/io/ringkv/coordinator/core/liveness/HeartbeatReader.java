@@ -4,7 +4,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.StoreDoubt;
+import io.ringkv.protocol.view.SuspectScope;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ public final class HeartbeatReader {
     public static void read(Request heartbeat, NodeStates.Node node) {
         node.epoch = heartbeat.longOption(Option.EPOCH, 0);
         node.writes = heartbeat.longOption(Option.WRITES, 0);
-        node.storeState = StoreDoubt.of(heartbeat.option(Option.STORE));
+        node.storeState = SuspectScope.of(heartbeat.option(Option.STORE));
         node.unhealthyReason = heartbeat.option(Option.SICK);
         node.format = (int) heartbeat.longOption(Option.FORMAT, Formats.FIRST);
         node.clusterPort = (int) heartbeat.longOption(Option.CLUSTER_PORT, 0);

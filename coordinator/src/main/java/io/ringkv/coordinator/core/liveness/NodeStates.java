@@ -7,7 +7,7 @@ import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;
-import io.ringkv.protocol.view.StoreDoubt;
+import io.ringkv.protocol.view.SuspectScope;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ public final class NodeStates {
         /** The sizes of the slots of which the node is the primary. */
         public SlotSizes sizes = SlotSizes.NONE;
 
-        public StoreDoubt storeState = StoreDoubt.NONE;
+        public SuspectScope storeState = SuspectScope.NONE;
         /** The reason that the node itself reported why it should not be a primary; null for none. */
         public @Nullable String unhealthyReason;
 
@@ -125,15 +125,15 @@ public final class NodeStates {
     /** Whether the disk is present and its store is not suspect (it has lost no recent writes). */
     public boolean isPresentAndIntact(View view, Disk voter) {
         Member holder = view.holder(voter);
-        return holder != null && !holder.doubtful() && isPresent(view, voter);
+        return holder != null && !holder.suspect() && isPresent(view, voter);
     }
 
     /**
      * Returns the slots of a share in which this member's store may lack its newest writes. In a suspect store these
      * are all slots that it has not reported as in sync since it registered.
      */
-    public SlotSet suspectSlots(Member holder, View.Share share) {
-        if (!holder.doubtful()) {
+    public SlotSet suspectSlots(Member holder, View.AssignedSlots share) {
+        if (!holder.suspect()) {
             return SlotSet.NONE;
         }
         Node node = of(holder.id());

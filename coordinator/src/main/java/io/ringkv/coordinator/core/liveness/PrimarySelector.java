@@ -70,7 +70,7 @@ public final class PrimarySelector {
         return successors(view, servedBy(node), (assignment, id) -> id.equals(node), false);
     }
 
-    private static Function<View.Share, SlotSet> servedBy(String node) {
+    private static Function<View.AssignedSlots, SlotSet> servedBy(String node) {
         return share -> share.assignment().primary().equals(node) ? share.slots() : SlotSet.NONE;
     }
 
@@ -80,11 +80,11 @@ public final class PrimarySelector {
      */
     public List<MetadataRecord> successors(
             View view,
-            Function<View.Share, SlotSet> affectedSlots,
+            Function<View.AssignedSlots, SlotSet> affectedSlots,
             BiPredicate<Assignment, String> eligible,
             boolean forced) {
         Map<String, BitSet> bySuccessor = new TreeMap<>();
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             SlotSet affected = affectedSlots.apply(share);
             if (!affected.isEmpty()) {
                 Assignment assignment = share.assignment();
@@ -94,15 +94,15 @@ public final class PrimarySelector {
                         .map(view::holder)
                         .filter(PrimarySelector::isLive)
                         .filter(member -> eligible.test(assignment, member.id()))
-                        .sorted(Comparator.comparing(Member::doubtful))
+                        .sorted(Comparator.comparing(Member::suspect))
                         .toList();
                 List<String> intact = alive.stream()
-                        .filter(member -> forced || !member.doubtful())
+                        .filter(member -> forced || !member.suspect())
                         .map(Member::id)
                         .toList();
                 distribute(affected, intact, best(view, assignment, intact), bySuccessor);
                 if (intact.isEmpty()) {
-                    distributeInSync(new View.Share(assignment, affected), alive, bySuccessor);
+                    distributeInSync(new View.AssignedSlots(assignment, affected), alive, bySuccessor);
                 }
             }
         }
@@ -151,7 +151,7 @@ public final class PrimarySelector {
         return assignment != null
                 && holder != null
                 && holder.isUp()
-                && !holder.doubtful()
+                && !holder.suspect()
                 && nodeStates.canBePrimary(view, assignment.voters(), node);
     }
 
@@ -199,7 +199,7 @@ public final class PrimarySelector {
      * suspect in other slots may be complete here.
      */
     private void distributeInSync(
-            View.Share share, List<Member> suspectMembers, Map<String, BitSet> bySuccessor) {
+            View.AssignedSlots share, List<Member> suspectMembers, Map<String, BitSet> bySuccessor) {
         SlotSet rest = share.slots();
         for (Member member : suspectMembers) {
             SlotSet suspectSlots = nodeStates.suspectSlots(member, share);

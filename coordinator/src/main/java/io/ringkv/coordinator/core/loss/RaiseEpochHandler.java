@@ -36,7 +36,7 @@ public final class RaiseEpochHandler {
                             "some slots have no primary; nothing was changed. Try again once kv status says HEALTHY"));
         }
         Map<String, SlotSet> byPrimary = new TreeMap<>();
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             byPrimary.merge(share.assignment().primary(), share.slots(), SlotSet::union);
         }
         List<NewPrimary> newPrimaries = new ArrayList<>();

@@ -151,7 +151,7 @@ public final class LeaderMaintenance {
         if (!records.isEmpty()) {
             View view = metadata.view();
             view.shares().stream()
-                    .map(View.Share::assignment)
+                    .map(View.AssignedSlots::assignment)
                     .filter(assignment -> nodeStates.lacksMajority(view, assignment))
                     .map(Assignment::primary)
                     .distinct()
@@ -185,7 +185,7 @@ public final class LeaderMaintenance {
     private SlotSet slots() {
         return metadata.view().format() > Formats.FIRST
                 ? config.slots()
-                : config.slots().intersection(SlotSet.HASHED);
+                : config.slots().intersection(SlotSet.HASH_SLOTS);
     }
 
     private boolean mayFormAgain() {
@@ -198,7 +198,7 @@ public final class LeaderMaintenance {
         if (spareCheckedEpoch != view.epoch()) {
             spareCheckedEpoch = view.epoch();
             Set<String> holders = new TreeSet<>();
-            for (View.Share share : view.shares()) {
+            for (View.AssignedSlots share : view.shares()) {
                 share.assignment().voters().stream().map(Disk::node).forEach(holders::add);
             }
             spare = view.members().stream()
@@ -209,7 +209,7 @@ public final class LeaderMaintenance {
     }
 
     private boolean anySuspectStore() {
-        return metadata.view().members().stream().anyMatch(Member::doubtful);
+        return metadata.view().members().stream().anyMatch(Member::suspect);
     }
 
     private void acceptSuspectStoresIfDue(long now) {

@@ -18,7 +18,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.StoreDoubt;
+import io.ringkv.protocol.view.SuspectScope;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -69,13 +69,13 @@ public final class Membership {
         boolean sameDisk = known != null && known.dataId().equals(member.dataId());
         boolean oldDiskReturns = !sameDisk && isStillCounted(view, new Disk(id, member.dataId()));
         if (oldDiskReturns || sameDisk && isOldCopy(known, request)) {
-            member = member.withDoubtful(true);
+            member = member.withSuspect(true);
         }
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.MemberRegistered(member));
         if (known != null) {
             records.addAll(
-                    sameDisk && !member.doubtful()
+                    sameDisk && !member.suspect()
                             ? selector.renewTerms(view, id)
                             : selector.failOver(view, id));
         }
@@ -87,7 +87,7 @@ public final class Membership {
      * copy of the original.
      */
     private static boolean isStillCounted(View view, Disk disk) {
-        return view.shares().stream().anyMatch(share -> share.assignment().counts(disk));
+        return view.shares().stream().anyMatch(share -> share.assignment().countsInRecovery(disk));
     }
 
     /** Whether the disk lacks its last registration. It is then an old copy, even if it seems intact. */
@@ -97,7 +97,7 @@ public final class Membership {
 
     /** Adds the state of the store to the reply. Only the cluster can tell a node that its disk is an old copy. */
     private static Reply withStoreState(Reply reply, Member member) {
-        return reply.with("store", member.doubtful() ? "doubtful" : "whole");
+        return reply.with("store", member.suspect() ? "doubtful" : "whole");
     }
 
     private static @Nullable Reply refusal(
@@ -111,7 +111,7 @@ public final class Membership {
                             + "; start the node with the coordinator of its cluster. If that has lost its data"
                             + " directory, start it in an empty one with --rebuild");
         }
-        if (view.lacks(request.longOption(Option.EPOCH, 0))) {
+        if (view.lacksEpoch(request.longOption(Option.EPOCH, 0))) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
                     id + " has seen epoch " + request.option(Option.EPOCH)
@@ -151,7 +151,7 @@ public final class Membership {
     private static Member member(Request request, String id, @Nullable Member known) {
         String zone = request.option(Option.ZONE);
         String dataId = request.option(Option.DATA_ID);
-        boolean isSuspect = StoreDoubt.of(request.option(Option.STORE)) != StoreDoubt.NONE;
+        boolean isSuspect = SuspectScope.of(request.option(Option.STORE)) != SuspectScope.NONE;
         String host = request.argument(1);
         int port = Integer.parseInt(request.argument(2));
         boolean keepsState =
@@ -304,8 +304,8 @@ public final class Membership {
         }
         // An older report does not cover the node's newest slots.
         boolean current = node.epoch >= metadata.view().epoch();
-        if (member != null && current && member.doubtful() != suspectStoreCheck.isSuspect(member)) {
-            records.add(new MetadataRecord.SuspectStoreChanged(id, !member.doubtful()));
+        if (member != null && current && member.suspect() != suspectStoreCheck.isSuspect(member)) {
+            records.add(new MetadataRecord.SuspectStoreChanged(id, !member.suspect()));
         } else if (member != null && hasOtherClusterPort(member, node)) {
             records.add(
                     new MetadataRecord.MemberRegistered(member.withClusterPort(node.clusterPort)));
@@ -319,7 +319,7 @@ public final class Membership {
      */
     private boolean hasOtherClusterPort(Member member, NodeStates.Node node) {
         return metadata.view().format() > Formats.FIRST
-                && !member.doubtful()
+                && !member.suspect()
                 && member.clusterPort() != node.clusterPort;
     }
 }

@@ -17,7 +17,7 @@ import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSizes;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.StoreDoubt;
+import io.ringkv.protocol.view.SuspectScope;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -111,7 +111,7 @@ public final class Registration {
         node.failedPings = 0;
         node.turnAge = 0;
         node.unconnectedPeers.forget();
-        node.storeState = StoreDoubt.of(request.option(Option.STORE));
+        node.storeState = SuspectScope.of(request.option(Option.STORE));
         maintenance.registered(now.getAsLong());
         journal.accept(id + " registered from " + request.argument(1) + ":" + request.argument(2));
     }

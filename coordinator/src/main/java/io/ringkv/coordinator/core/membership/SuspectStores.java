@@ -53,7 +53,7 @@ public final class SuspectStores {
 
     private boolean isPresentAndIntact(View view, Disk voter) {
         Member holder = view.holder(voter);
-        return holder != null && !holder.doubtful() && nodeStates.isPresent(view, voter);
+        return holder != null && !holder.suspect() && nodeStates.isPresent(view, voter);
     }
 
     /**
@@ -93,8 +93,8 @@ public final class SuspectStores {
     boolean isSuspect(Member member) {
         return switch (nodeStates.of(member.id()).storeState) {
             case NONE -> false;
-            case IN_EARLIER_LISTS -> countsInEarlierReplicaSets(member.disk());
-            case IN_PRESENT_LISTS -> true;
+            case PRIOR_REPLICA_SETS -> countsInEarlierReplicaSets(member.disk());
+            case CURRENT_REPLICA_SETS -> true;
         };
     }
 

@@ -126,9 +126,9 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     private void publish() {
-        List<View.Share> shares = new ArrayList<>();
+        List<View.AssignedSlots> shares = new ArrayList<>();
         slots.groups(SlotState::assignment)
-                .forEach((assignment, slotSet) -> shares.add(new View.Share(assignment, slotSet)));
+                .forEach((assignment, slotSet) -> shares.add(new View.AssignedSlots(assignment, slotSet)));
         view = new View(
                         clusterId,
                         clusterName,
@@ -156,7 +156,7 @@ public final class Metadata implements MetadataRecord.Handler {
         View rebuiltView = record.decoded();
         long newEpoch = Math.max(epoch, rebuiltView.epoch());
         loadFrom(rebuiltView);
-        for (View.Share share : rebuiltView.shares()) {
+        for (View.AssignedSlots share : rebuiltView.shares()) {
             SlotHistory history = SlotHistory.impliedBy(share.assignment());
             slots.put(share.slots(), new SlotState(share.assignment(), history));
         }
@@ -169,7 +169,7 @@ public final class Metadata implements MetadataRecord.Handler {
     public void registered(MetadataRecord.MemberRegistered record) {
         Member member = record.member();
         members.put(member.id(), member);
-        if (member.doubtful()) {
+        if (member.suspect()) {
             clearForced(member.disk());
         }
     }
@@ -181,7 +181,7 @@ public final class Metadata implements MetadataRecord.Handler {
     private void clearForced(Disk voter) {
         slots.replace(slots.slots(), state -> {
             Assignment current = state.assignment();
-            boolean isAccepted = current.forced() && current.counts(voter);
+            boolean isAccepted = current.forced() && current.countsInRecovery(voter);
             return isAccepted ? state.with(current.withForced(false)) : state;
         });
     }
@@ -194,7 +194,7 @@ public final class Metadata implements MetadataRecord.Handler {
     @Override
     public void doubt(MetadataRecord.SuspectStoreChanged record) {
         members.computeIfPresent(
-                record.id(), (id, member) -> member.withDoubtful(record.suspect()));
+                record.id(), (id, member) -> member.withSuspect(record.suspect()));
     }
 
     @Override
@@ -345,7 +345,7 @@ public final class Metadata implements MetadataRecord.Handler {
         loss = snapshot.loss();
         target = snapshot.target();
         users = snapshot.users();
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             slots.put(share.slots(), new SlotState(share.assignment(), SlotHistory.NONE));
         }
         snapshot.histories()

@@ -2,7 +2,7 @@ package io.ringkv.coordinator.core.metadata;
 
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
@@ -98,9 +98,9 @@ record MetadataSnapshot(
         }
         SlotSet slots = SlotSet.parse(line.word());
         long active = line.longNumber();
-        List<TermList> lists = new ArrayList<>();
+        List<TermReplicaSet> lists = new ArrayList<>();
         while (line.hasMore()) {
-            lists.add(TermList.parse(line.word()));
+            lists.add(TermReplicaSet.parse(line.word()));
         }
         SlotHistory history = new SlotHistory(active, lists);
         histories.merge(history, slots, SlotSet::union);

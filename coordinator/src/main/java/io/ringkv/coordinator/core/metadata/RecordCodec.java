@@ -211,7 +211,7 @@ final class RecordCodec {
                     m.host(),
                     m.port(),
                     ZONE_PREFIX + m.zone());
-            words(m.weight(), m.state(), m.lostEpoch(), m.doubtful());
+            words(m.weight(), m.state(), m.lostEpoch(), m.suspect());
             if (m.clusterPort() != 0) {
                 words(m.clusterPort());
             }

@@ -2,7 +2,7 @@ package io.ringkv.coordinator.core.metadata;
 
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.List;
  *
  * @param active the newest term that was reported active; 0 for none
  */
-public record SlotHistory(long active, List<TermList> replicaSets) {
+public record SlotHistory(long active, List<TermReplicaSet> replicaSets) {
     static final SlotHistory NONE = new SlotHistory(0, List.of());
 
     public SlotHistory {
@@ -23,8 +23,8 @@ public record SlotHistory(long active, List<TermList> replicaSets) {
 
     /** Returns the history that a view implies. A view does not say which terms are active. */
     static SlotHistory impliedBy(Assignment assignment) {
-        List<TermList> replicaSets = new ArrayList<>(assignment.priorLists());
-        replicaSets.add(new TermList(assignment.term(), assignment.voters()));
+        List<TermReplicaSet> replicaSets = new ArrayList<>(assignment.priorReplicaSets());
+        replicaSets.add(new TermReplicaSet(assignment.term(), assignment.voters()));
         return new SlotHistory(0, replicaSets);
     }
 
@@ -35,7 +35,7 @@ public record SlotHistory(long active, List<TermList> replicaSets) {
     static SlotHistory requiringEach(long term, List<Disk> stores) {
         return new SlotHistory(
                 0,
-                stores.stream().map(store -> new TermList(term, List.of(store))).toList());
+                stores.stream().map(store -> new TermReplicaSet(term, List.of(store))).toList());
     }
 
     /**
@@ -43,7 +43,7 @@ public record SlotHistory(long active, List<TermList> replicaSets) {
      * any number of them.
      */
     SlotHistory with(long term, List<Disk> voters) {
-        List<TermList> longer = new ArrayList<>(replicaSets);
+        List<TermReplicaSet> longer = new ArrayList<>(replicaSets);
         int last = replicaSets.size() - 1;
         boolean isRepeated = last > 0
                 && replicaSets.get(last).voters().equals(voters)
@@ -51,7 +51,7 @@ public record SlotHistory(long active, List<TermList> replicaSets) {
         if (isRepeated) {
             longer.remove(last);
         }
-        longer.add(new TermList(term, voters));
+        longer.add(new TermReplicaSet(term, voters));
         return new SlotHistory(active, longer);
     }
 
@@ -79,16 +79,16 @@ public record SlotHistory(long active, List<TermList> replicaSets) {
     @Override
     public int hashCode() {
         int hash = Long.hashCode(active);
-        for (TermList replicaSet : replicaSets) {
+        for (TermReplicaSet replicaSet : replicaSets) {
             hash = hash * 31 + Long.hashCode(replicaSet.term());
         }
         return hash;
     }
 
     /** Returns every other replica set since the base, each once, with the newest term that had it. */
-    public List<TermList> othersThan(List<Disk> voters) {
-        List<TermList> others = new ArrayList<>();
-        for (TermList replicaSet : replicaSets) {
+    public List<TermReplicaSet> othersThan(List<Disk> voters) {
+        List<TermReplicaSet> others = new ArrayList<>();
+        for (TermReplicaSet replicaSet : replicaSets) {
             if (!replicaSet.voters().equals(voters)) {
                 others.removeIf(older -> older.voters().equals(replicaSet.voters()));
                 others.add(replicaSet);

@@ -128,7 +128,7 @@ public final class MoveLimiter {
 
     private static boolean hasNewNode(View view, PlacedSlots placed) {
         Map<String, Integer> currentSlots = new LinkedHashMap<>();
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             share.assignment().voters().stream()
                     .filter(view::isUp)
                     .forEach(voter ->

@@ -73,7 +73,7 @@ public final class Moves {
         BitSet withTransfer = new BitSet(SlotSet.SLOTS);
         BitSet others = new BitSet(SlotSet.SLOTS);
         Map<SetWithPrimary, BitSet> cancelled = new LinkedHashMap<>();
-        for (View.Share share : metadata.view().shares()) {
+        for (View.AssignedSlots share : metadata.view().shares()) {
             Assignment now = share.assignment();
             Map<List<Disk>, SlotSet> wantedSets = slotsNeedingOtherSet(share);
             SetWithPrimary kept = wantedSets.isEmpty() || now.next().isEmpty()
@@ -118,7 +118,7 @@ public final class Moves {
      * Returns the slots of a share that need another replica set than their current or pending one, grouped by that
      * set.
      */
-    private Map<List<Disk>, SlotSet> slotsNeedingOtherSet(View.Share share) {
+    private Map<List<Disk>, SlotSet> slotsNeedingOtherSet(View.AssignedSlots share) {
         Assignment now = share.assignment();
         List<Disk> upcoming = now.next().isEmpty() ? now.voters() : now.next();
         Map<List<Disk>, SlotSet> others = new LinkedHashMap<>();
@@ -259,7 +259,7 @@ public final class Moves {
     }
 
     private static boolean isUpAndIntact(@Nullable Member holder) {
-        return holder != null && holder.isUp() && !holder.doubtful();
+        return holder != null && holder.isUp() && !holder.suspect();
     }
 
     /** Returns the assignment if the slot is in this term and the term is active; otherwise null. */
@@ -279,7 +279,7 @@ public final class Moves {
         for (SlotTerms.Entry entry : terms) {
             entry.slots().forEach(slot -> {
                 Assignment now = active(slot, entry.term());
-                if (now != null && !now.holds(disk)) {
+                if (now != null && !now.isVoterOrLearner(disk)) {
                     free.add(slot, entry.term());
                 }
             });
@@ -306,7 +306,7 @@ public final class Moves {
     public SlotSet remaining() {
         BitSet remaining = new BitSet(SlotSet.SLOTS);
         View view = metadata.view();
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             List<Disk> voters = share.assignment().voters();
             boolean replaced = voters.stream().anyMatch(voter -> isReplaced(view, voter));
             placed().of(share.slots(), Disk.nodes(voters)).forEach((ids, slots) -> {

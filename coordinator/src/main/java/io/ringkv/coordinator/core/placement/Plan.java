@@ -36,7 +36,7 @@ public final class Plan {
     public Plan(View view, PlacedSlots placed, long bytesPerSecond, long[] slotBytes) {
         this.bytesPerSecond = bytesPerSecond;
         view.members().forEach(member -> shareOf(member.id()));
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             Assignment now = share.assignment();
             placed.of(share.slots(), Disk.nodes(now.voters())).forEach((planned, group) -> {
                 int newReplicas = add(view, now, planned, group.size());

@@ -6,7 +6,7 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
 
 import java.util.LinkedHashSet;
@@ -44,7 +44,7 @@ public record BlockedRecoveries(int slots, Set<String> nodes) {
     private static Set<Disk> missing(View view, SlotHistory history, List<Disk> voters) {
         Set<Disk> missing = new LinkedHashSet<>();
         if (Majority.of(voters, view::isUp)) {
-            for (TermList replicaSet : history.othersThan(voters)) {
+            for (TermReplicaSet replicaSet : history.othersThan(voters)) {
                 if (!Majority.of(replicaSet.voters(), view::isUp)) {
                     replicaSet.voters().stream()
                             .filter(voter -> !view.isUp(voter))

@@ -90,7 +90,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     }
 
     @Override
-    public SlotSet doubted(Member member, View.Share share) {
+    public SlotSet doubted(Member member, View.AssignedSlots share) {
         return nodeStates.suspectSlots(member, share);
     }
 

@@ -15,7 +15,7 @@ import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
@@ -148,7 +148,7 @@ class RebuildTest {
             View result = rebuild.result();
             assertThat(result.epoch()).isGreaterThan(Math.max(copyEpoch, 2_000));
             assertThat(result.clusterName()).isEqualTo("whole");
-            assertThat(result.lacks(copyEpoch))
+            assertThat(result.lacksEpoch(copyEpoch))
                     .as("whoever followed it may come back")
                     .isFalse();
         }
@@ -184,14 +184,14 @@ class RebuildTest {
         lost.apply(List.of(new MetadataRecord.SlotsAssigned(
                 List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
                         replaced, "n2", SlotSet.parse("" + slot))))));
-        List<TermList> prior = lost.assignment(slot).priorLists();
+        List<TermReplicaSet> prior = lost.assignment(slot).priorReplicaSets();
         assertThat(prior).isNotEmpty();
 
         Cluster again = new Cluster();
         again.apply(List.of(MetadataRecord.ClusterRebuilt.of(
                 rebuildFrom(lost.view(), "n1", "n2", "n3", "n4").result())));
         again.apply(again.membership.down(again.assignment(slot).primary()));
-        assertThat(again.assignment(slot).priorLists()).containsAll(prior);
+        assertThat(again.assignment(slot).priorReplicaSets()).containsAll(prior);
     }
 
     // ---- the whole coordinator

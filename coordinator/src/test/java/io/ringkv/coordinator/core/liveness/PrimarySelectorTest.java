@@ -81,7 +81,7 @@ class PrimarySelectorTest {
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n2");
     }
 
-    private SlotSet slotsIfContainingTestSlot(View.Share share) {
+    private SlotSet slotsIfContainingTestSlot(View.AssignedSlots share) {
         return share.slots().contains(slot) ? share.slots() : SlotSet.NONE;
     }
 

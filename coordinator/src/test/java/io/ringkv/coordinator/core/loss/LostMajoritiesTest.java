@@ -13,7 +13,7 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 
 import org.junit.jupiter.api.Test;
 
@@ -78,7 +78,7 @@ class LostMajoritiesTest {
         assertThat(fresh.primary()).isEqualTo("n3");
         assertThat(fresh.voters())
                 .containsExactlyInAnyOrder(new Disk("n1", "e1"), new Disk("n2", "e2"), N3);
-        assertThat(fresh.priorLists()).extracting(TermList::voters).containsExactly(List.of(N3));
+        assertThat(fresh.priorReplicaSets()).extracting(TermReplicaSet::voters).containsExactly(List.of(N3));
         assertThat(fresh.forced()).isTrue();
         assertThat(cluster.metadata.loss().slots().size()).isEqualTo(SlotSet.SLOTS);
         assertThat(lost.slots().isEmpty()).isTrue();
@@ -86,8 +86,8 @@ class LostMajoritiesTest {
         assertThat(BlockedRecoveries.of(cluster.metadata))
                 .isEqualTo(new BlockedRecoveries(SlotSet.SLOTS, Set.of("n3")));
         assertThat(cluster.assignment(7).primary()).isNotEqualTo("n3");
-        assertThat(cluster.assignment(7).priorLists())
-                .extracting(TermList::voters)
+        assertThat(cluster.assignment(7).priorReplicaSets())
+                .extracting(TermReplicaSet::voters)
                 .contains(List.of(N3));
     }
 
@@ -101,8 +101,8 @@ class LostMajoritiesTest {
         cluster.connect("n1");
         cluster.apply(cluster.membership.up("n1"));
         assertThat(accept().isOk()).isTrue();
-        assertThat(cluster.assignment(7).priorLists())
-                .extracting(TermList::voters)
+        assertThat(cluster.assignment(7).priorReplicaSets())
+                .extracting(TermReplicaSet::voters)
                 .containsExactly(List.of(N1));
     }
 
@@ -151,8 +151,8 @@ class LostMajoritiesTest {
                 .isEqualTo(new BlockedRecoveries(SlotSet.SLOTS, Set.of()));
         assertThat(lost.slots().size()).isEqualTo(SlotSet.SLOTS);
         assertThat(accept().isOk()).isTrue();
-        assertThat(cluster.assignment(7).priorLists())
-                .extracting(TermList::voters)
+        assertThat(cluster.assignment(7).priorReplicaSets())
+                .extracting(TermReplicaSet::voters)
                 .doesNotContain(List.of(N3))
                 .containsExactlyInAnyOrder(
                         List.of(new Disk("n1", "e1")), List.of(new Disk("n2", "e2")));

@@ -77,7 +77,7 @@ class LeaderMaintenanceTest {
         createCluster();
         join(1, "n1", "n2", "n3");
         cluster.apply(tick(1));
-        assertThat(cluster.view().slots()).isEqualTo(SlotSet.HASHED);
+        assertThat(cluster.view().slots()).isEqualTo(SlotSet.HASH_SLOTS);
         cluster.apply(List.of(new MetadataRecord.WritesSeen()));
         assertThat(tick(2)).isEmpty();
 
@@ -88,7 +88,7 @@ class LeaderMaintenanceTest {
         assertThat(cluster.view().slots()).isEqualTo(SlotSet.ALL);
         assertThat(before).isEqualTo(SlotSet.NONE);
         assertThat(cluster.slotsWhere(one -> one.term() == cluster.view().epoch()))
-                .isEqualTo(SlotSet.ALL.without(SlotSet.HASHED));
+                .isEqualTo(SlotSet.ALL.without(SlotSet.HASH_SLOTS));
         assertThat(tick(4)).isEmpty();
     }
 
@@ -265,7 +265,7 @@ class LeaderMaintenanceTest {
         cluster.apply(tick(79.9));
         assertThat(cluster.slotsWhere(Assignment::forced).isEmpty()).isTrue();
         cluster.apply(tick(80));
-        assertThat(cluster.slotsWhere(Assignment::forced).size()).isEqualTo(SlotSet.HASHED.size());
+        assertThat(cluster.slotsWhere(Assignment::forced).size()).isEqualTo(SlotSet.HASH_SLOTS.size());
     }
 
     @Test
@@ -344,7 +344,7 @@ class LeaderMaintenanceTest {
         cluster.apply(tick(10));
         List<MetadataRecord> accepted = tick(70);
         cluster.apply(accepted.isEmpty() ? tick(71) : accepted);
-        assertThat(cluster.slotsWhere(Assignment::forced).size()).isEqualTo(SlotSet.HASHED.size());
+        assertThat(cluster.slotsWhere(Assignment::forced).size()).isEqualTo(SlotSet.HASH_SLOTS.size());
         assertThat(cluster.primariesOf("n1").isEmpty()).isTrue();
     }
 

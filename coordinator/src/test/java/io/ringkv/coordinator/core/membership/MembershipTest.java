@@ -11,7 +11,7 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.StoreDoubt;
+import io.ringkv.protocol.view.SuspectScope;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;
@@ -58,11 +58,11 @@ class MembershipTest {
     @Test
     void a_disk_that_returns_after_it_was_replaced_is_suspect() {
         cluster.register(Cluster.registration("n1", 12, "e1").build(), false);
-        assertThat(cluster.member("n1").doubtful()).isFalse();
+        assertThat(cluster.member("n1").suspect()).isFalse();
         Reply reply = cluster.register(
                 Cluster.registration("n1", 13, "d1").option(Option.PREVIOUS, 12).build(), false);
         assertThat(reply.field("store")).isEqualTo("doubtful");
-        assertThat(cluster.member("n1").doubtful()).isTrue();
+        assertThat(cluster.member("n1").suspect()).isTrue();
     }
 
     @Test
@@ -71,7 +71,7 @@ class MembershipTest {
         Reply reply = cluster.register(
                 Cluster.registration("n1", 12, "d1").option(Option.PREVIOUS, 1).build(), false);
         assertThat(reply.field("store")).isEqualTo("doubtful");
-        assertThat(cluster.member("n1").doubtful()).isTrue();
+        assertThat(cluster.member("n1").suspect()).isTrue();
         Reply again = cluster.register(
                 Cluster.registration("n1", 12, "d1").option(Option.PREVIOUS, 1).build(), false);
         assertThat(again.field("store")).as("the first answer may be lost").isEqualTo("doubtful");
@@ -173,7 +173,7 @@ class MembershipTest {
                         .option(Option.STORE, "doubtful")
                         .build(),
                 false);
-        assertThat(cluster.member("n1").doubtful()).isTrue();
+        assertThat(cluster.member("n1").suspect()).isTrue();
         assertThat(cluster.primariesOf("n1").isEmpty()).isTrue();
     }
 
@@ -225,11 +225,11 @@ class MembershipTest {
     @Test
     void a_store_that_was_brought_in_sync_is_no_longer_suspect() {
         cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
-        cluster.nodeStates.of("n1").storeState = StoreDoubt.IN_PRESENT_LISTS;
+        cluster.nodeStates.of("n1").storeState = SuspectScope.CURRENT_REPLICA_SETS;
         assertThat(membership.onHeartbeat("n1")).isEmpty();
-        cluster.nodeStates.of("n1").storeState = StoreDoubt.NONE;
+        cluster.nodeStates.of("n1").storeState = SuspectScope.NONE;
         cluster.apply(membership.onHeartbeat("n1"));
-        assertThat(cluster.member("n1").doubtful()).isFalse();
+        assertThat(cluster.member("n1").suspect()).isFalse();
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.StoreDoubt;
+import io.ringkv.protocol.view.SuspectScope;
 
 import org.junit.jupiter.api.Test;
 
@@ -144,7 +144,7 @@ class SuspectStoresTest {
     void a_store_that_is_suspect_only_in_prior_replica_sets_stays_so_until_a_term_is_active() {
         int slot = slotThatMoves();
         markSuspect("n2");
-        cluster.nodeStates.of("n2").storeState = StoreDoubt.IN_EARLIER_LISTS;
+        cluster.nodeStates.of("n2").storeState = SuspectScope.PRIOR_REPLICA_SETS;
         assertThat(suspectStores.isSuspect(cluster.member("n2"))).isTrue();
         activateTerm(slot);
         assertThat(suspectStores.isSuspect(cluster.member("n2"))).isFalse();

@@ -42,11 +42,11 @@ class EpochJumpTest {
     void a_node_that_has_seen_a_skipped_epoch_has_another_history() {
         long last = cluster.view().epoch();
         cluster.apply(leap.addTo(DOWN));
-        assertThat(cluster.view().lacks(last)).isFalse();
-        assertThat(cluster.view().lacks(last + 1)).isTrue();
-        assertThat(cluster.view().lacks(last + 5_000)).isTrue();
-        assertThat(cluster.view().lacks(last + 5_001)).isFalse();
-        assertThat(cluster.view().lacks(last + 5_002)).isTrue();
+        assertThat(cluster.view().lacksEpoch(last)).isFalse();
+        assertThat(cluster.view().lacksEpoch(last + 1)).isTrue();
+        assertThat(cluster.view().lacksEpoch(last + 5_000)).isTrue();
+        assertThat(cluster.view().lacksEpoch(last + 5_001)).isFalse();
+        assertThat(cluster.view().lacksEpoch(last + 5_002)).isTrue();
         Reply refused = cluster.register(
                 Cluster.registration("n2", 12, "d2")
                         .option(Option.EPOCH, last + 3)

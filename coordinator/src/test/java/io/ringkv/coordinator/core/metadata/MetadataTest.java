@@ -12,7 +12,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -143,12 +143,12 @@ class MetadataTest {
         SlotHistory history =
                 SlotHistory.NONE.with(3, List.of(a)).with(5, List.of(a, b)).with(7, List.of(b));
         assertThat(history.othersThan(List.of(b)))
-                .containsExactly(new TermList(3, List.of(a)), new TermList(5, List.of(a, b)));
+                .containsExactly(new TermReplicaSet(3, List.of(a)), new TermReplicaSet(5, List.of(a, b)));
         assertThat(history.with(8, List.of(a)).othersThan(List.of(b)))
                 .as("the newest term that had it")
-                .containsExactly(new TermList(5, List.of(a, b)), new TermList(8, List.of(a)));
+                .containsExactly(new TermReplicaSet(5, List.of(a, b)), new TermReplicaSet(8, List.of(a)));
         SlotHistory late = history.activated(5);
-        assertThat(late.othersThan(List.of(b))).containsExactly(new TermList(5, List.of(a, b)));
+        assertThat(late.othersThan(List.of(b))).containsExactly(new TermReplicaSet(5, List.of(a, b)));
         assertThat(late.activated(3)).isEqualTo(late);
         assertThat(late.activated(6)).isEqualTo(late);
     }

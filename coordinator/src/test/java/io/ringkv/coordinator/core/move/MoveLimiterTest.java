@@ -31,7 +31,7 @@ class MoveLimiterTest {
     }
 
     private void promoteAll() {
-        for (View.Share share : cluster.view().shares()) {
+        for (View.AssignedSlots share : cluster.view().shares()) {
             Assignment now = share.assignment();
             if (!now.next().isEmpty()) {
                 var entry = new SlotTerms.Entry(now.term(), share.slots());

@@ -11,7 +11,7 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,8 +98,8 @@ class MovesTest {
         Assignment after = cluster.assignment(slot);
         assertThat(after.voters()).isEqualTo(before.next());
         assertThat(after.next()).isEmpty();
-        assertThat(after.priorLists())
-                .extracting(TermList::voters)
+        assertThat(after.priorReplicaSets())
+                .extracting(TermReplicaSet::voters)
                 .containsExactly(before.voters());
         Decision late = moves.promote(
                 before.primary(),

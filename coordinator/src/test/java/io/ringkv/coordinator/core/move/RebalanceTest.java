@@ -57,8 +57,8 @@ class RebalanceTest {
     @Test
     void the_bytes_are_those_of_the_slots_that_move() {
         View view = cluster.view();
-        int moves = SlotSet.ALL.firstThat(slot -> has(view, slot, "n4"));
-        int stays = SlotSet.ALL.firstThat(slot -> !has(view, slot, "n4"));
+        int moves = SlotSet.ALL.firstMatching(slot -> has(view, slot, "n4"));
+        int stays = SlotSet.ALL.firstMatching(slot -> !has(view, slot, "n4"));
         long[] sizes = new long[SlotSet.SLOTS];
         sizes[moves] = 3_000_000_000L;
         sizes[stays] = 100;

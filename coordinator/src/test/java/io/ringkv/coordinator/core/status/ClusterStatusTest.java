@@ -178,7 +178,7 @@ class ClusterStatusTest {
                 m.weight(),
                 m.state(),
                 m.lostEpoch(),
-                m.doubtful());
+                m.suspect());
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.StoreDoubt;
+import io.ringkv.protocol.view.SuspectScope;
 
 import java.util.EnumMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** Collects what this node reports in its heartbeats. {@link CoordinatorLink} decides when they are sent. */
 public final class HeartbeatContent {
     /** The state of this node in a heartbeat. */
-    public record Health(long writes, StoreDoubt doubt, boolean diskFull, byte[] laggingSlots) {}
+    public record Health(long writes, SuspectScope doubt, boolean diskFull, byte[] laggingSlots) {}
 
     private final NodeConfig config;
     private final ViewKeeper views;

@@ -10,7 +10,7 @@ record Scope(int database, byte[] prefix) {
     /** Returns the slots that can have such keys. */
     SlotSet slots() {
         if (database == 0 && !Slots.hasTag(prefix)) {
-            return SlotSet.HASHED;
+            return SlotSet.HASH_SLOTS;
         }
         return SlotSet.parse(Integer.toString(Slots.of(database, prefix)));
     }

@@ -88,14 +88,14 @@ public final class MovedSlotCleanup {
 
     private SlotTerms remaining() {
         SlotTerms remaining = new SlotTerms();
-        for (View.Share share : views.view().shares()) {
+        for (View.AssignedSlots share : views.view().shares()) {
             Assignment assignment = share.assignment();
-            if (!assignment.holds(self)) {
+            if (!assignment.isVoterOrLearner(self)) {
                 share.slots().forEach(number -> {
                     Slot slot = slots.get(number);
                     // A suspect slot may be empty because it lost its rows. That matters as long as
                     // the earlier replica set still counts for recovery.
-                    boolean isSuspect = slot.suspect() && assignment.counts(self);
+                    boolean isSuspect = slot.suspect() && assignment.countsInRecovery(self);
                     if (!slot.isEmpty() || isSuspect) {
                         remaining.add(number, assignment.term());
                     }
@@ -110,7 +110,7 @@ public final class MovedSlotCleanup {
      */
     private @Nullable Assignment assignmentOfOthers(Slot slot) {
         Assignment assignment = views.view().assignment(slot.number());
-        return assignment == null || assignment.holds(self) ? null : assignment;
+        return assignment == null || assignment.isVoterOrLearner(self) ? null : assignment;
     }
 
     private void onReply(long now, Reply reply) {

@@ -166,7 +166,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
      */
     private boolean preferredIsBack() {
         View view = views.view();
-        for (View.Share share : view.shares()) {
+        for (View.AssignedSlots share : view.shares()) {
             Assignment assignment = share.assignment();
             String preferred = assignment.voters().get(0).node();
             boolean prefersOtherNode =
@@ -179,7 +179,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
     }
 
     static boolean isHealthy(@Nullable Member member) {
-        return member != null && member.isUp() && !member.doubtful();
+        return member != null && member.isUp() && !member.suspect();
     }
 
     /**

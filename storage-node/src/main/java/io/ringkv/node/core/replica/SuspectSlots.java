@@ -13,7 +13,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.StoreDoubt;
+import io.ringkv.protocol.view.SuspectScope;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -82,9 +82,9 @@ public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
         if (allCleared || !views.accepting()) {
             return;
         }
-        for (View.Share share : views.view().shares()) {
+        for (View.AssignedSlots share : views.view().shares()) {
             Assignment assignment = share.assignment();
-            if (assignment.forced() && assignment.counts(self)) {
+            if (assignment.forced() && assignment.countsInRecovery(self)) {
                 share.slots().forEach(number -> slots.get(number).acceptSuspect());
             }
         }
@@ -117,7 +117,7 @@ public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
         }
         return views.accepting()
                 ? views.view().shares().stream()
-                        .filter(share -> share.assignment().counts(self))
+                        .filter(share -> share.assignment().countsInRecovery(self))
                         .mapToInt(share -> suspect(share.slots()))
                         .sum()
                 : suspect(SlotSet.ALL);
@@ -127,11 +127,11 @@ public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
         return slotSet.count(number -> slots.get(number).suspect());
     }
 
-    public StoreDoubt storeState() {
+    public SuspectScope storeState() {
         if (!views.accepting() || any()) {
-            return slots() > 0 ? StoreDoubt.IN_PRESENT_LISTS : StoreDoubt.NONE;
+            return slots() > 0 ? SuspectScope.CURRENT_REPLICA_SETS : SuspectScope.NONE;
         }
-        return slots() > 0 ? StoreDoubt.IN_EARLIER_LISTS : StoreDoubt.NONE;
+        return slots() > 0 ? SuspectScope.PRIOR_REPLICA_SETS : SuspectScope.NONE;
     }
 
     /**

@@ -27,8 +27,8 @@ public final class LaggingSlots {
         checkedView = view;
         changed.removeFrom(lagging);
         changed.forEach(number -> held.set(number, slots.get(number).syncedTerm() > 0));
-        for (View.Share share : view.shares()) {
-            if (share.assignment().holds(self) && share.slots().intersects(changed)) {
+        for (View.AssignedSlots share : view.shares()) {
+            if (share.assignment().isVoterOrLearner(self) && share.slots().intersects(changed)) {
                 long term = share.assignment().term();
                 share.slots()
                         .intersection(changed)

@@ -25,7 +25,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.TermList;
+import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayList;
@@ -165,7 +165,7 @@ public final class TermRecovery implements StatsSource {
             return true;
         }
         return hasAllThatAreUp(role, view, role.assignment().voters())
-                && role.assignment().priorLists().stream()
+                && role.assignment().priorReplicaSets().stream()
                         .allMatch(replicaSet -> hasAllThatAreUp(role, view, replicaSet.voters()));
     }
 
@@ -180,10 +180,10 @@ public final class TermRecovery implements StatsSource {
      * of them.
      */
     private static boolean hasMajorityOfEveryReplicaSet(PrimaryRole role) {
-        List<TermList> priorSets = role.assignment().priorLists();
+        List<TermReplicaSet> priorSets = role.assignment().priorReplicaSets();
         boolean enough = role.promises().hasMajorityOf(role.assignment().voters());
         for (int i = 0; enough && i < priorSets.size(); i++) {
-            TermList prior = priorSets.get(i);
+            TermReplicaSet prior = priorSets.get(i);
             enough = prior.term() < role.promises().newestSyncedTerm()
                     || role.promises().hasMajorityOf(prior.voters());
         }
@@ -333,7 +333,7 @@ public final class TermRecovery implements StatsSource {
         for (PrimaryRole role : recovering) {
             boolean missing = role.phase() == PrimaryRole.Phase.PROMISES
                     && !role.promises().has(voter);
-            if (missing && role.assignment().counts(voter)) {
+            if (missing && role.assignment().countsInRecovery(voter)) {
                 slotTerms.add(role.slot().number(), role.term());
             }
         }

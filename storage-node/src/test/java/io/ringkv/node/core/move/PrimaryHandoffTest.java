@@ -176,7 +176,7 @@ class PrimaryHandoffTest {
         return view(term, term, primary, "n2").shares().get(0).assignment();
     }
 
-    private static View many(long epoch, View.Share... shares) {
+    private static View many(long epoch, View.AssignedSlots... shares) {
         List<Member> members = view(epoch, 5, "n1", "n1").members();
         return new View("c", "", epoch, 3, 100, members, List.of(shares), EpochGaps.NONE);
     }
@@ -187,7 +187,7 @@ class PrimaryHandoffTest {
 
     private static ScriptedNode primaryPreferring(String preferred, SlotSet slots) {
         Assignment assignment = view(5, 5, "n1", preferred).shares().get(0).assignment();
-        ScriptedNode node = ScriptedNode.in(many(5, new View.Share(assignment, slots)));
+        ScriptedNode node = ScriptedNode.in(many(5, new View.AssignedSlots(assignment, slots)));
         List<SlotReport> nothing = new ArrayList<>();
         slots.forEach(slot -> nothing.add(new SlotReport(slot, 0, 0, false, false, 0)));
         node.promiseFrom("n2", nothing.toArray(SlotReport[]::new));
@@ -280,8 +280,8 @@ class PrimaryHandoffTest {
         SlotSet stays = SlotSet.parse("" + SLOT);
         node.push(many(
                 6,
-                new View.Share(assignment(6, "n2"), MANY.without(stays)),
-                new View.Share(assignment(5, "n1"), stays)));
+                new View.AssignedSlots(assignment(6, "n2"), MANY.without(stays)),
+                new View.AssignedSlots(assignment(5, "n1"), stays)));
         node.seconds(0.02);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).hasSize(1);
     }

@@ -38,7 +38,7 @@ class PromotionTest {
 
     private static View moving(List<Disk> now, List<Disk> next) {
         View view = view(5, 5, "n1", now, List.of());
-        View.Share share = view.shares().get(0);
+        View.AssignedSlots share = view.shares().get(0);
         return new View(
                 "c",
                 "",
@@ -46,7 +46,7 @@ class PromotionTest {
                 3,
                 100,
                 view.members(),
-                List.of(new View.Share(share.assignment().withNext(next), share.slots())),
+                List.of(new View.AssignedSlots(share.assignment().withNext(next), share.slots())),
                 EpochGaps.NONE);
     }
 

@@ -6,18 +6,18 @@ import org.jspecify.annotations.Nullable;
  * Whether a node reports its store as suspect. A store is in no quorum for slots in which it may have lost acknowledged
  * writes.
  */
-public enum StoreDoubt {
+public enum SuspectScope {
     NONE("whole"),
     /**
      * Only slots whose earlier replica sets include the node are suspect. The coordinator knows whether those sets
      * still count.
      */
-    IN_EARLIER_LISTS("doubtful-before"),
-    IN_PRESENT_LISTS("doubtful");
+    PRIOR_REPLICA_SETS("doubtful-before"),
+    CURRENT_REPLICA_SETS("doubtful");
 
     private final String word;
 
-    StoreDoubt(String word) {
+    SuspectScope(String word) {
         this.word = word;
     }
 
@@ -30,8 +30,8 @@ public enum StoreDoubt {
      * Returns NONE for any other word. A store that reports nothing, or that it is empty, has lost no write that it
      * acknowledged.
      */
-    public static StoreDoubt of(@Nullable String word) {
-        for (StoreDoubt doubt : values()) {
+    public static SuspectScope of(@Nullable String word) {
+        for (SuspectScope doubt : values()) {
             if (doubt.word.equals(word)) {
                 return doubt;
             }

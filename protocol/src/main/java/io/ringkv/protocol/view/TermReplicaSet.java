@@ -8,13 +8,13 @@ import java.util.List;
  *
  * @param term the newest term, if several terms had the same replica set
  */
-public record TermList(long term, List<Disk> voters) {
-    public TermList {
+public record TermReplicaSet(long term, List<Disk> voters) {
+    public TermReplicaSet {
         voters = List.copyOf(voters);
     }
 
     /** Throws IllegalArgumentException for any other text. */
-    public static TermList parse(String text) {
+    public static TermReplicaSet parse(String text) {
         int equals = text.indexOf('=');
         if (equals <= 0) {
             throw new IllegalArgumentException("not a term and its list: " + text);
@@ -23,7 +23,7 @@ public record TermList(long term, List<Disk> voters) {
         for (String voter : text.substring(equals + 1).split(",", -1)) {
             voters.add(Disk.parse(voter));
         }
-        return new TermList(Long.parseLong(text.substring(0, equals)), voters);
+        return new TermReplicaSet(Long.parseLong(text.substring(0, equals)), voters);
     }
 
     @Override
