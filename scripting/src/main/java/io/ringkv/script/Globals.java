@@ -8,7 +8,7 @@ import io.ringkv.script.library.JsonOptions;
 import io.ringkv.script.library.Library;
 import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.library.MathLibrary;
-import io.ringkv.script.library.PackLibrary;
+import io.ringkv.script.library.MessagePackLibrary;
 import io.ringkv.script.library.StringLibrary;
 import io.ringkv.script.library.StructLibrary;
 import io.ringkv.script.library.TableLibrary;
@@ -36,7 +36,7 @@ final class Globals {
                 .set("bit", BitLibrary.make(new Library(memory)))
                 .set("struct", StructLibrary.make(new Library(memory)))
                 .set("cjson", JsonLibrary.make(new Library(memory), json))
-                .set("cmsgpack", PackLibrary.make(new Library(memory)))
+                .set("cmsgpack", MessagePackLibrary.make(new Library(memory)))
                 .set("redis", redis.make(new Library(memory)))
                 .set("KEYS", new Table(memory))
                 .set("ARGV", new Table(memory))

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code cmsgpack} library. */
-public final class PackLibrary {
-    private PackLibrary() {}
+public final class MessagePackLibrary {
+    private MessagePackLibrary() {}
 
     public static Table make(Library library) {
-        return library.add("pack", PackLibrary::pack)
+        return library.add("pack", MessagePackLibrary::pack)
                 .add("unpack", call -> unpack(call, 0, 0))
                 .add("unpack_one", call -> unpack(call, 1, call.integer(2, 0)))
                 .add("unpack_limit", call -> unpack(call, call.integer(2), call.integer(3, 0)))
@@ -29,7 +29,7 @@ public final class PackLibrary {
             throw call.argumentError(0, "MessagePack pack needs input.");
         }
         Bytes packed = new Bytes(call.machine());
-        PackEncoder encoder = new PackEncoder(call, packed);
+        MessagePackEncoder encoder = new MessagePackEncoder(call, packed);
         for (Object value : call.arguments()) {
             encoder.add(value, 0);
         }
@@ -51,7 +51,7 @@ public final class PackLibrary {
                     "Start offset " + offset + " greater than input length " + text.length() + ".");
         }
         boolean all = limit == 0 && offset == 0;
-        PackDecoder decoder = new PackDecoder(call, text, offset);
+        MessagePackDecoder decoder = new MessagePackDecoder(call, text, offset);
         List<Object> values = new ArrayList<>();
         while (decoder.hasMore() && (all || values.size() < limit)) {
             decoder.checkCount(values.size());

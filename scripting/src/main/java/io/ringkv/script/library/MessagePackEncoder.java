@@ -7,13 +7,13 @@ import io.ringkv.script.lua.Table;
 import io.ringkv.script.lua.Text;
 
 /** Writes values as MessagePack. A table whose keys are 1 to n is an array. */
-final class PackEncoder {
+final class MessagePackEncoder {
     private static final int DEPTH_MAX = 16;
 
     private final Call call;
     private final Bytes packed;
 
-    PackEncoder(Call call, Bytes packed) {
+    MessagePackEncoder(Call call, Bytes packed) {
         this.call = call;
         this.packed = packed;
     }

@@ -9,7 +9,7 @@ import io.ringkv.script.lua.Text;
 import java.util.Arrays;
 
 /** Reads MessagePack. */
-final class PackDecoder {
+final class MessagePackDecoder {
     private static final int COUNT_MAX = 7_900;
     private static final int DEPTH_MAX = 1_000;
 
@@ -18,7 +18,7 @@ final class PackDecoder {
     private int at;
     private int depth;
 
-    PackDecoder(Call call, Text text, int offset) {
+    MessagePackDecoder(Call call, Text text, int offset) {
         this.call = call;
         this.text = text;
         at = offset;
