@@ -26,7 +26,7 @@ final class BackupSchedules {
      * One primary has taken its snapshot, and the request reaches another primary much later. Meanwhile a client writes
      * to the first, and then to the second.
      */
-    static void aPrimaryTakesItsSnapshotLate(Stage stage) {
+    static void aPrimaryTakesItsSnapshotLate(RuleFixture stage) {
         Script script = stage.script;
         String late = script.keyOf(stage.third);
         for (int i = 0; i < TRIES; i++) {
@@ -46,7 +46,7 @@ final class BackupSchedules {
             Reply backup = pendingBackup.get();
             if (backup != null && !backup.isError()) {
                 Map<String, String> values = read(script, backup);
-                if (value.equals(values.get(late)) && !value.equals(values.get(Stage.KEY))) {
+                if (value.equals(values.get(late)) && !value.equals(values.get(RuleFixture.KEY))) {
                     script.violated("a backup has the second write without the first: " + values);
                 }
             }

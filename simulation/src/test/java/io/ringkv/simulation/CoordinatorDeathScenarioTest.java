@@ -56,9 +56,9 @@ class CoordinatorDeathScenarioTest {
                     cluster.startNode(node, StoreHealth.EMPTY);
                 },
                 view -> isOn("n1", view)),
-        ONE_COPY_MORE_IS_KEPT(
+        REPLICAS_ARE_INCREASED(
                 operatorRequest(Verb.SET_REPLICAS, "4"), view -> hasReplicaCount(view, 4)),
-        ONE_COPY_LESS_IS_KEPT(
+        REPLICAS_ARE_DECREASED(
                 operatorRequest(Verb.SET_REPLICAS, "2"), view -> hasReplicaCount(view, 2));
 
         private final Consumer<SimCluster> begin;

@@ -15,7 +15,7 @@ final class FollowSchedules {
      * A client writes to the primary of a key, which no longer reaches the replicas. Another client is subscribed at
      * that primary.
      */
-    static void aSubscriberIsAtAPartitionedPrimary(Stage stage) {
+    static void aSubscriberIsAtAPartitionedPrimary(RuleFixture stage) {
         Script script = stage.script;
         Script.Connection subscriber = script.connect(stage.primary);
         subscriber.send(Request.of(Verb.FOLLOW));
@@ -23,7 +23,7 @@ final class FollowSchedules {
         stage.put(stage.primary, "first");
         script.waitFor("the change", () -> values(subscriber).contains("first"));
         stage.cutOff(stage.primary);
-        script.putAndForget(stage.primary, Stage.KEY, "second");
+        script.putAndForget(stage.primary, RuleFixture.KEY, "second");
         script.seconds(0.1);
         stage.readAfterFailover(stage.primary);
         if (values(subscriber).contains("second")) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** The schedules of {@link RuleScheduleTest} for multi-key operations. */
 final class MultiKeySchedules {
-    private static final String KEY = Stage.KEY;
+    private static final String KEY = RuleFixture.KEY;
     /** Another key of the same slot. */
     private static final String SAME_SLOT_KEY = "{" + KEY + "}:beside";
 
@@ -27,7 +27,7 @@ final class MultiKeySchedules {
     private MultiKeySchedules() {}
 
     /** A key is renamed. The replica that becomes primary has disk space only for the delete. */
-    static void aReplicaHasNoSpaceForHalfOfAnOperation(Stage stage) {
+    static void aReplicaHasNoSpaceForHalfOfAnOperation(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         script.cut(stage.primary, stage.third);
@@ -52,7 +52,7 @@ final class MultiKeySchedules {
      * The successor has missed an operation and receives it in chunks. The primary dies between two chunks, and the
      * third replica is further behind.
      */
-    static void thePrimaryDiesDuringASlotTransfer(Stage stage) {
+    static void thePrimaryDiesDuringASlotTransfer(RuleFixture stage) {
         Script script = stage.script;
         String long1 = "1".repeat(10_000);
         String long2 = "2".repeat(10_000);
@@ -85,7 +85,7 @@ final class MultiKeySchedules {
     }
 
     /** The replicas confirm the primary's term, but have no disk space for its last write. */
-    static void aKeyIsReadTogetherWithAnUncommittedOne(Stage stage) {
+    static void aKeyIsReadTogetherWithAnUncommittedOne(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         List<SimHost> replicas = List.of(stage.successor, stage.third);
@@ -117,7 +117,7 @@ final class MultiKeySchedules {
     }
 
     /** The condition of the second of two puts fails. */
-    static void anOperationIsRefusedInItsMiddle(Stage stage) {
+    static void anOperationIsRefusedInItsMiddle(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         Request both =
@@ -130,7 +130,7 @@ final class MultiKeySchedules {
     }
 
     /** The client has not received the reply, and retries at the next primary. */
-    static void anOperationIsRetried(Stage stage) {
+    static void anOperationIsRetried(RuleFixture stage) {
         Script script = stage.script;
         Request once = Request.builder(Verb.BATCH)
                 .parts(List.of(
@@ -148,7 +148,7 @@ final class MultiKeySchedules {
     }
 
     /** Another client acquires an expired lock. Then a node whose clock is behind becomes primary. */
-    static void aLockExpiresAndIsGivenToAnother(Stage stage) {
+    static void aLockExpiresAndIsGivenToAnother(RuleFixture stage) {
         Script script = stage.script;
         script.call(stage.primary, put(KEY, "first").option(Option.TTL, "1s").build());
         script.seconds(1.1);
@@ -165,7 +165,7 @@ final class MultiKeySchedules {
     }
 
     /** Two clients have read the same number, and each adds one to it. */
-    static void aWatchedKeyChanges(Stage stage) {
+    static void aWatchedKeyChanges(RuleFixture stage) {
         Script script = stage.script;
         Request watch = Request.builder(Verb.WATCH).argument(KEY).build();
         String place = script.call(stage.primary, watch).field("place");

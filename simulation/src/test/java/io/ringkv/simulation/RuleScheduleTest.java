@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * rule, all checks pass; without it, the same steps lose or invent data, and the checks detect that.
  */
 class RuleScheduleTest {
-    private static final String KEY = Stage.KEY;
+    private static final String KEY = RuleFixture.KEY;
     /** Another key of the same slot. */
     private static final String SAME_SLOT_KEY = "{" + KEY + "}:beside";
 
@@ -50,7 +50,7 @@ class RuleScheduleTest {
     }
 
     private static void runSchedule(Rule rule, boolean enabled) {
-        Stage stage = new Stage(settings(rule, enabled ? Rules.ALL : Rules.without(rule)));
+        RuleFixture stage = new RuleFixture(settings(rule, enabled ? Rules.ALL : Rules.without(rule)));
         switch (rule) {
             case E2 -> aPrimaryRestartsAndReusesLogPositions(stage);
             case E3 -> aReplicaForgetsWhatItPromised(stage);
@@ -110,7 +110,7 @@ class RuleScheduleTest {
     }
 
     /** The restarted primary reuses log positions, so a replica that was down appears to have every write. */
-    private static void aPrimaryRestartsAndReusesLogPositions(Stage stage) {
+    private static void aPrimaryRestartsAndReusesLogPositions(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.put(stage.primary, "second");
@@ -128,7 +128,7 @@ class RuleScheduleTest {
     }
 
     /** The old primary still serves reads under its lease after the new one has written. Only clients can reach it. */
-    private static void aPrimaryReadsByALeaseAndIsCutOff(Stage stage) {
+    private static void aPrimaryReadsByALeaseAndIsCutOff(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         script.get(stage.primary, KEY);
@@ -139,7 +139,7 @@ class RuleScheduleTest {
     }
 
     /** One of the two replicas that promised the next term restarts, and only the old primary can reach it. */
-    private static void aReplicaForgetsWhatItPromised(Stage stage) {
+    private static void aReplicaForgetsWhatItPromised(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.writeAtNewPrimaryUnseenByOld();
@@ -152,7 +152,7 @@ class RuleScheduleTest {
     }
 
     /** Like {@link #theOldPrimaryWritesToAReplicaInANewerTerm}, but for a read: the replica knows of the next term. */
-    private static void aStalePrimaryConfirmsAReadAtAReplica(Stage stage) {
+    private static void aStalePrimaryConfirmsAReadAtAReplica(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.writeAtNewPrimaryUnseenByOld();
@@ -162,7 +162,7 @@ class RuleScheduleTest {
     /**
      * A read starts at the old primary, which then learns of the next term and repeats the confirmation in that term.
      */
-    private static void aReadWaitsWhileItsTermEnds(Stage stage) {
+    private static void aReadWaitsWhileItsTermEnds(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.writeAtNewPrimaryUnseenByOld();
@@ -172,7 +172,7 @@ class RuleScheduleTest {
         pending.get();
     }
 
-    private static void theOldPrimaryWritesToAReplicaInANewerTerm(Stage stage) {
+    private static void theOldPrimaryWritesToAReplicaInANewerTerm(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cutOffFromAllButTheThird();
@@ -182,7 +182,7 @@ class RuleScheduleTest {
         script.get(stage.successor, KEY);
     }
 
-    private static void aNewPrimaryMissedAWrite(Stage stage) {
+    private static void aNewPrimaryMissedAWrite(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         script.seconds(0.2);
@@ -196,7 +196,7 @@ class RuleScheduleTest {
     }
 
     /** The old primary has many writes that no other node has. Then the new primary dies, and the old one is back. */
-    private static void aLongerTailOfAnOlderTermComesBack(Stage stage) {
+    private static void aLongerTailOfAnOlderTermComesBack(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cutOff(stage.primary);
@@ -212,7 +212,7 @@ class RuleScheduleTest {
     }
 
     /** The slot is moving to a fourth node, and the old primary reaches only that learner. */
-    private static void aLearnerAloneHasAWrite(Stage stage) {
+    private static void aLearnerAloneHasAWrite(RuleFixture stage) {
         Script script = stage.script;
         SimCluster cluster = stage.cluster();
         // A cluster without any data would simply form again, without learners.
@@ -230,7 +230,7 @@ class RuleScheduleTest {
         stage.readAfterFailover(stage.primary);
     }
 
-    private static void aWriteThatNoRecoveryFoundIsLeftOnADisk(Stage stage) {
+    private static void aWriteThatNoRecoveryFoundIsLeftOnADisk(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cutOff(stage.primary);
@@ -245,7 +245,7 @@ class RuleScheduleTest {
     }
 
     /** The replica misses one write, receives the next one, and then becomes primary. */
-    private static void aReplicaIsWrittenToBeforeItIsInSync(Stage stage) {
+    private static void aReplicaIsWrittenToBeforeItIsInSync(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cluster().kill(stage.successor);
@@ -263,7 +263,7 @@ class RuleScheduleTest {
                 "an answer", () -> !script.get(stage.successor, SAME_SLOT_KEY).isError());
     }
 
-    private static void aPrimaryIsAloneWithAWrite(Stage stage) {
+    private static void aPrimaryIsAloneWithAWrite(RuleFixture stage) {
         stage.put(stage.primary, "first");
         stage.cutOffFromNodes(stage.primary);
         stage.script.put(stage.primary, KEY, "second");
@@ -272,7 +272,7 @@ class RuleScheduleTest {
     }
 
     /** Without a coordinator there is no failover. */
-    private static void aWriteTimesOutAndArrivesLater(Stage stage) {
+    private static void aWriteTimesOutAndArrivesLater(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cluster().coordinators().kill();
@@ -282,7 +282,7 @@ class RuleScheduleTest {
         script.waitFor("an answer", () -> !script.get(stage.primary, KEY).isError());
     }
 
-    private static void aPartitionedPrimaryGetsARead(Stage stage) {
+    private static void aPartitionedPrimaryGetsARead(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cutOff(stage.primary);
@@ -291,7 +291,7 @@ class RuleScheduleTest {
         script.get(stage.primary, KEY);
     }
 
-    private static void aRequestIsRetriedAtTheNextPrimary(Stage stage) {
+    private static void aRequestIsRetriedAtTheNextPrimary(RuleFixture stage) {
         Script script = stage.script;
         Request first = Request.builder(Verb.PUT)
                 .option(Option.REQUEST_ID, script.session() + "-a-1")
@@ -308,7 +308,7 @@ class RuleScheduleTest {
         script.get(script.primaryOf(KEY), KEY);
     }
 
-    private static void aConditionIsDecidedOnAWriteThatIsLost(Stage stage) {
+    private static void aConditionIsDecidedOnAWriteThatIsLost(RuleFixture stage) {
         stage.cutOffFromNodes(stage.primary);
         stage.script.putAndForget(stage.primary, KEY, "first");
         stage.script.seconds(0.1);
@@ -321,7 +321,7 @@ class RuleScheduleTest {
     }
 
     /** A replica that missed the delete is brought in sync without the tombstone, and acknowledges the delete. */
-    private static void aTombstoneIsPurgedBeforeAllHaveIt(Stage stage) {
+    private static void aTombstoneIsPurgedBeforeAllHaveIt(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         script.put(stage.primary, SAME_SLOT_KEY, "second");
@@ -340,7 +340,7 @@ class RuleScheduleTest {
         script.waitFor("all to have acknowledged it", () -> pending.get() != null);
     }
 
-    private static void aTombstoneIsPurged(Stage stage) {
+    private static void aTombstoneIsPurged(RuleFixture stage) {
         stage.put(stage.primary, "first");
         Request delete = Request.builder(Verb.DELETE).argument(SAME_SLOT_KEY).build();
         stage.script.put(stage.primary, SAME_SLOT_KEY, "second");
@@ -351,7 +351,7 @@ class RuleScheduleTest {
     /**
      * The replica reports its state from before the second write, and the primary receives that report after the write.
      */
-    private static void aReplicaIsComparedWhileItIsWrittenTo(Stage stage) {
+    private static void aReplicaIsComparedWhileItIsWrittenTo(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         script.seconds(0.1);
@@ -367,7 +367,7 @@ class RuleScheduleTest {
         script.seconds(1);
     }
 
-    private static void aDiskLosesItsTailWithThePower(Stage stage) {
+    private static void aDiskLosesItsTailWithThePower(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
         stage.cluster().disks().of(stage.successor).syncAll();

@@ -13,7 +13,7 @@ import java.util.List;
  * The fixture of the rule schedules: the three replicas of one key, in a cluster with all rules or with one disabled,
  * and common failure steps.
  */
-final class Stage {
+final class RuleFixture {
     static final String KEY = "user:alice";
 
     final Script script;
@@ -22,7 +22,7 @@ final class Stage {
     /** The last node of the replica set. With two replicas it is the successor too. */
     final SimHost third;
 
-    Stage(SimSettings settings) {
+    RuleFixture(SimSettings settings) {
         script = new Script(settings);
         List<SimHost> replicas = script.replicasOf(KEY);
         primary = replicas.get(0);

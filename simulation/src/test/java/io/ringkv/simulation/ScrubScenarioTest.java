@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Disks that silently lose or corrupt rows: a scrub detects that, and repairs them from an intact replica. */
-class SweepScenarioTest extends Scenario {
+class ScrubScenarioTest extends Scenario {
     private static final int SLOT = Slots.of(KEY.getBytes(UTF_8));
 
     private Reply repair(SimHost node, String word) {

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A node hands off its primary roles and gets them back, and no request fails. */
-class HandOverScenarioTest extends Scenario {
+class HandoffScenarioTest extends Scenario {
     /** An interval so short that each put starts before the previous one has its reply. */
     private static final double OVERLAPPING_INTERVAL = 0.0005;
 

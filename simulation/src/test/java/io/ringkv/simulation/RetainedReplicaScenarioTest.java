@@ -30,12 +30,12 @@ import java.util.stream.IntStream;
  * One replica was down while an operation wrote eight keys, which are too large for one chunk, and only the primary has
  * them. Whichever node dies during the slot transfer, all keys have their old values or all have their new ones.
  */
-class KeptCopyScenarioTest {
-    private static final String KEY = Stage.KEY;
+class RetainedReplicaScenarioTest {
+    private static final String KEY = RuleFixture.KEY;
     private static final int SLOT = Slots.of(KEY.getBytes(StandardCharsets.UTF_8));
     private static final int KEYS = 8;
 
-    private final Stage stage = new Stage(withSmallChunks());
+    private final RuleFixture stage = new RuleFixture(withSmallChunks());
     private final Script script = stage.script;
 
     private static SimSettings withSmallChunks() {

@@ -8,7 +8,7 @@ import io.ringkv.simulation.world.SimHost;
 import org.junit.jupiter.api.Test;
 
 /** A network partition between nodes, all of which still reach the coordinator. */
-class ApartScenarioTest extends Scenario {
+class NodeLinkCutScenarioTest extends Scenario {
     private final SimHost isolated = replicas.get(0);
 
     private void cutOffFromTheOtherNodes() {

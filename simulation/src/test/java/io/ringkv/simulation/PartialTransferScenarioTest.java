@@ -24,8 +24,8 @@ import java.util.function.BooleanSupplier;
  * slot that is too large for one chunk can get into that state, so rule G3, which makes smaller transfers atomic, is
  * disabled.
  */
-class HalfCopyScenarioTest extends Scenario {
-    HalfCopyScenarioTest() {
+class PartialTransferScenarioTest extends Scenario {
+    PartialTransferScenarioTest() {
         super(Rules.without(Rule.G3));
     }
 
