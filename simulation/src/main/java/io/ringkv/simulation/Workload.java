@@ -8,7 +8,7 @@ import io.ringkv.simulation.client.Addition;
 import io.ringkv.simulation.client.LibrarySender;
 import io.ringkv.simulation.client.RandomNodeSender;
 import io.ringkv.simulation.client.RequestSender;
-import io.ringkv.simulation.client.RespAsker;
+import io.ringkv.simulation.client.RespRequestSender;
 import io.ringkv.simulation.client.SimBackup;
 import io.ringkv.simulation.client.SimClient;
 import io.ringkv.simulation.client.SimCounterPair;
@@ -129,7 +129,7 @@ final class Workload {
                 case 1 ->
                     new RandomNodeSender(
                             host, network, cluster, workload.duplicatePercent(), random);
-                default -> new RespAsker(host, network, cluster.nodes(), random);
+                default -> new RespRequestSender(host, network, cluster.nodes(), random);
             };
             transferClients.add(new SimTransferClient(
                     FIRST_TRANSFER_CLIENT_ID + i,

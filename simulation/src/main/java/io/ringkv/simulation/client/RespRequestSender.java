@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * {@code WATCH} and {@code MGET}, one that writes becomes {@code MULTI} and {@code EXEC} on the same connection, and a script
  * becomes {@code EVAL}. Like a Redis client, it never retries.
  */
-public final class RespAsker implements RequestSender {
+public final class RespRequestSender implements RequestSender {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
 
     private final SimHost host;
@@ -44,7 +44,7 @@ public final class RespAsker implements RequestSender {
     private @Nullable Request request;
     private @Nullable Outcome outcome;
 
-    public RespAsker(
+    public RespRequestSender(
             SimHost host, SimNetwork network, List<SimHost> nodes, SplittableRandom random) {
         this.host = host;
         this.network = network;
