@@ -9,26 +9,26 @@ enum Effort {
      * Keeps a few configurations after each return, and uses unknown accesses only as a last resort. A remaining
      * configuration proves linearizability.
      */
-    A_FEW(Counting.EACH, 100, 2_000, 1),
+    BEAM(Counting.EACH, 100, 2_000, 1),
     /** Keeps the few configurations after each return that used the fewest unknown accesses. */
-    A_FEW_HELPED(Counting.EACH, 8, 20, 1),
+    NARROW_BEAM_BY_UNKNOWNS(Counting.EACH, 8, 20, 1),
     /** Does the same with more configurations. */
-    MORE_HELPED(Counting.EACH, 40, 200, 1),
+    WIDE_BEAM_BY_UNKNOWNS(Counting.EACH, 40, 200, 1),
     /**
      * Keeps all configurations, and lets unknown accesses take effect any number of times. If even this relaxed search
      * fails, the history is not linearizable.
      */
-    TOO_MUCH(Counting.NONE, Integer.MAX_VALUE, Integer.MAX_VALUE, 1),
+    RELAXED_UNLIMITED(Counting.NONE, Integer.MAX_VALUE, Integer.MAX_VALUE, 1),
     /**
      * Keeps all configurations, and limits unknown accesses by their total weight. If this relaxed search fails, the
      * history is not linearizable. A final configuration that used only accesses that were called proves
      * linearizability.
      */
-    BY_WEIGHT(Counting.WEIGHED, Integer.MAX_VALUE, Integer.MAX_VALUE, 1),
+    RELAXED_BY_WEIGHT(Counting.WEIGHED, Integer.MAX_VALUE, Integer.MAX_VALUE, 1),
     /** Keeps the paths of lowest weight to each state. A remaining configuration proves linearizability. */
-    LIGHTEST(Counting.EACH, Integer.MAX_VALUE, Integer.MAX_VALUE, 2),
+    LOWEST_WEIGHT(Counting.EACH, Integer.MAX_VALUE, Integer.MAX_VALUE, 2),
     /** Keeps every path that no other path dominates. */
-    ALL(Counting.EACH, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    EXHAUSTIVE(Counting.EACH, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     final Counting counting;
     final int heldMax;

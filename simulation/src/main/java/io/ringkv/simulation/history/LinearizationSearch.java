@@ -57,13 +57,13 @@ final class LinearizationSearch {
      */
     static @Nullable RegisterAccess findViolation(KeyHistory history, Budget budget) {
         boolean known = history.allKnown();
-        if (findsLinearization(history, Effort.A_FEW)
-                || !known && findsLinearization(history, Effort.A_FEW_HELPED)
-                || !known && findsLinearization(history, Effort.MORE_HELPED)) {
+        if (findsLinearization(history, Effort.BEAM)
+                || !known && findsLinearization(history, Effort.NARROW_BEAM_BY_UNKNOWNS)
+                || !known && findsLinearization(history, Effort.WIDE_BEAM_BY_UNKNOWNS)) {
             return null;
         }
         RegisterAccess offending =
-                new LinearizationSearch(history, Effort.TOO_MUCH, budget).findViolation();
+                new LinearizationSearch(history, Effort.RELAXED_UNLIMITED, budget).findViolation();
         return offending != null || known ? offending : findViolationByWeight(history, budget);
     }
 
@@ -84,21 +84,21 @@ final class LinearizationSearch {
         Weights weights = new Weights();
         for (int i = 0; i < WEIGHT_ROUNDS_MAX; i++) {
             LinearizationSearch weighed =
-                    new LinearizationSearch(history, Effort.BY_WEIGHT, weights, budget);
+                    new LinearizationSearch(history, Effort.RELAXED_BY_WEIGHT, weights, budget);
             RegisterAccess offending = weighed.findViolation();
             if (offending != null) {
                 return offending;
             }
             UnknownUsage lightest = weighed.lightest();
             if (lightest.missesNone()
-                    || new LinearizationSearch(history, Effort.LIGHTEST, weights, budget)
+                    || new LinearizationSearch(history, Effort.LOWEST_WEIGHT, weights, budget)
                                     .findViolation()
                             == null) {
                 return null;
             }
             weights.raise(lightest, weighed.unknowns.classes());
         }
-        return new LinearizationSearch(history, Effort.ALL, budget).findViolation();
+        return new LinearizationSearch(history, Effort.EXHAUSTIVE, budget).findViolation();
     }
 
     private UnknownUsage lightest() {
@@ -170,7 +170,7 @@ final class LinearizationSearch {
 
     private void returned(RegisterAccess access) {
         int slot = transitions.slotOf(access);
-        Frontier after = returned(access, slot, effort != Effort.A_FEW, effort.stepsMax);
+        Frontier after = returned(access, slot, effort != Effort.BEAM, effort.stepsMax);
         for (int steps = effort.stepsMax; after.isEmpty() && steps < STEPS_MAX; steps *= 4) {
             after = returned(access, slot, true, steps);
         }

@@ -42,7 +42,7 @@ class RandomHistoriesTest {
             assertThat(LinearizationSearch.findViolation(key, Budget.standard()) == null)
                     .as(() -> drawn.toString())
                     .isEqualTo(linearizable);
-            assertThat(new LinearizationSearch(key, Effort.ALL, Budget.standard()).findViolation()
+            assertThat(new LinearizationSearch(key, Effort.EXHAUSTIVE, Budget.standard()).findViolation()
                             == null)
                     .as(() -> "all of " + drawn)
                     .isEqualTo(linearizable);
@@ -74,21 +74,21 @@ class RandomHistoriesTest {
                             == null)
                     .as(history::toString)
                     .isEqualTo(linearizable);
-            assertThat(findsLinearization(history, Effort.ALL))
+            assertThat(findsLinearization(history, Effort.EXHAUSTIVE))
                     .as(() -> "all of " + history)
                     .isEqualTo(linearizable);
             if (linearizable) {
-                assertThat(findsLinearization(history, Effort.TOO_MUCH))
+                assertThat(findsLinearization(history, Effort.RELAXED_UNLIMITED))
                         .as(history::toString)
                         .isTrue();
-                assertThat(findsLinearization(history, Effort.BY_WEIGHT))
+                assertThat(findsLinearization(history, Effort.RELAXED_BY_WEIGHT))
                         .as(history::toString)
                         .isTrue();
             } else {
-                assertThat(findsLinearization(history, Effort.MORE_HELPED))
+                assertThat(findsLinearization(history, Effort.WIDE_BEAM_BY_UNKNOWNS))
                         .as(history::toString)
                         .isFalse();
-                assertThat(findsLinearization(history, Effort.LIGHTEST))
+                assertThat(findsLinearization(history, Effort.LOWEST_WEIGHT))
                         .as(history::toString)
                         .isFalse();
             }
@@ -212,7 +212,7 @@ class RandomHistoriesTest {
         Random random = new Random(3);
         List<Operation> history = new RandomHistories(20, 2, 10, 90).draw(random, "k", 500);
         assertThatThrownBy(() -> new LinearizationSearch(
-                                KeyHistory.of(history), Effort.ALL, new Budget(1_000, 500))
+                                KeyHistory.of(history), Effort.EXHAUSTIVE, new Budget(1_000, 500))
                         .findViolation())
                 .isInstanceOf(GaveUpException.class);
     }
