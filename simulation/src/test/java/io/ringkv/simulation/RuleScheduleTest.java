@@ -11,7 +11,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.cluster.SimCluster;
-import io.ringkv.simulation.settings.Hunt;
+import io.ringkv.simulation.settings.MutationSettings;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
@@ -99,10 +99,10 @@ class RuleScheduleTest {
     private static SimSettings settings(Rule rule, Rules rules) {
         SimSettings quiet = Script.fewSlots(rules);
         if (rule == Rule.E6) {
-            return quiet.cluster(quiet.cluster().withLeases(Hunt.LONG_LEASE));
+            return quiet.cluster(quiet.cluster().withLeases(MutationSettings.LONG_LEASE));
         }
         if (rule == Rule.G6) {
-            return quiet.cluster(Hunt.withOneClockBehind(quiet.cluster()));
+            return quiet.cluster(MutationSettings.withOneClockBehind(quiet.cluster()));
         }
         return rule == Rule.D1 || rule == Rule.D2
                 ? quiet.cluster(quiet.cluster().withSessionLife(4 * PURGE_NANOS))

@@ -48,7 +48,7 @@ public record SimSettings(
                         .faults(faults.withRare(separateStream(seed, 3), cluster.replicas()))
                         .coordinators(COORDINATOR_COUNTS[
                                 coordinatorStream(seed).nextInt(COORDINATOR_COUNTS.length)])
-                : new Hunt(drawn, random.split()).without(leftOut);
+                : new MutationSettings(drawn, random.split()).without(leftOut);
     }
 
     /** In one run of six, the store limit is too small for all keys. */

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
  *
  * @param drawn the settings that the seed produces without a hunt
  */
-public record Hunt(SimSettings drawn, SplittableRandom random) {
+public record MutationSettings(SimSettings drawn, SplittableRandom random) {
     public static final long LONG_LEASE = 8_000_000_000L;
     private static final long CLOCK_BEHIND_MS = 10_000;
 

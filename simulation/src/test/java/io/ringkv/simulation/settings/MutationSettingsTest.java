@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
  * The settings of hunts, which are runs with one safety rule disabled. {@code SeedsTest} checks that they find
  * violations.
  */
-class HuntTest {
+class MutationSettingsTest {
     @ParameterizedTest
     @EnumSource
     void hunt_settings_vary_between_seeds_and_are_deterministic_for_a_seed(Rule rule) {
