@@ -3,7 +3,7 @@ package io.ringkv.simulation.fault;
 import static io.ringkv.simulation.fault.NodeFaults.randomDuration;
 
 import io.ringkv.simulation.cluster.SimCluster;
-import io.ringkv.simulation.world.Cuts;
+import io.ringkv.simulation.world.Partitions;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
@@ -24,7 +24,7 @@ final class NetworkFaults {
 
     private final World world;
     private final SimNetwork network;
-    private final Cuts cuts;
+    private final Partitions cuts;
     private final SimCluster cluster;
     private final FaultState faultState;
     private final NodeFaults nodes;

@@ -40,18 +40,18 @@ public final class SimNetwork {
     /** The user list that each running process enforces, by host name. */
     private final Map<String, Users> users = new TreeMap<>();
 
-    private final Cuts cuts;
+    private final Partitions cuts;
     private long nextEndpointId = 1;
 
     public SimNetwork(World world, SimSettings settings, Invariants invariants) {
         this.invariants = invariants;
         this.world = world;
         this.settings = settings;
-        this.cuts = new Cuts(action ->
+        this.cuts = new Partitions(action ->
                 world.after(world.network().nextLong(settings.network().delayNanosMax()), action));
     }
 
-    public Cuts cuts() {
+    public Partitions cuts() {
         return cuts;
     }
 

@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-class CutsTest {
+class PartitionsTest {
     private final World world = new World(1);
     private final SimHost one = new SimHost(world, "n1", 1, 0);
     private final SimHost other = new SimHost(world, "n2", 1, 0);
     private final SimHost third = new SimHost(world, "n3", 1, 0);
     private final List<String> passed = new ArrayList<>();
-    private final Cuts cuts = new Cuts(Runnable::run);
+    private final Partitions cuts = new Partitions(Runnable::run);
 
     @Test
     void a_cut_blocks_one_direction() {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * The network partitions, as directed links that are cut, and the messages that wait for them to heal. No message is
  * lost; it only arrives late.
  */
-public final class Cuts {
+public final class Partitions {
     private record Held(String link, Runnable action) {}
 
     private final Consumer<Runnable> scheduler;
@@ -19,7 +19,7 @@ public final class Cuts {
     private final List<Held> held = new ArrayList<>();
 
     /** @param scheduler schedules a held action shortly after its link was healed */
-    Cuts(Consumer<Runnable> scheduler) {
+    Partitions(Consumer<Runnable> scheduler) {
         this.scheduler = scheduler;
     }
 
