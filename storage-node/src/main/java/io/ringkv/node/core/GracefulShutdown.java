@@ -20,10 +20,10 @@ final class GracefulShutdown {
     private static final long REGISTRATION_TIMEOUT_NANOS = 5_000_000_000L;
 
     private enum Step {
-        HANDING_OVER,
-        FINISHING,
-        SIGNING_OFF,
-        GONE
+        HANDOFF,
+        DRAINING_REQUESTS,
+        UNREGISTERING,
+        STOPPED
     }
 
     private final PrimaryHandoff handoff;
@@ -32,7 +32,7 @@ final class GracefulShutdown {
     private final Subscriptions subscriptions;
     private final CoordinatorLink coordinator;
     private @Nullable Runnable onFinished;
-    private Step step = Step.HANDING_OVER;
+    private Step step = Step.HANDOFF;
     private long stepStartedAt;
 
     GracefulShutdown(
@@ -64,13 +64,13 @@ final class GracefulShutdown {
         }
         long waited = now - stepStartedAt;
         switch (step) {
-            case HANDING_OVER -> {
+            case HANDOFF -> {
                 if (handoff.termSwitch().done() || waited > HANDOFF_TIMEOUT_NANOS) {
                     data.stopAdmitting();
-                    advance(now, Step.FINISHING);
+                    advance(now, Step.DRAINING_REQUESTS);
                 }
             }
-            case FINISHING -> {
+            case DRAINING_REQUESTS -> {
                 boolean registrationResolved =
                         !coordinator.registrationInFlight() || waited > REGISTRATION_TIMEOUT_NANOS;
                 if (registrationResolved
@@ -78,18 +78,18 @@ final class GracefulShutdown {
                     unregister(now);
                 }
             }
-            case SIGNING_OFF -> {
+            case UNREGISTERING -> {
                 if (!coordinator.registered() || waited > UNREGISTER_TIMEOUT_NANOS) {
                     finished(now);
                 }
             }
-            case GONE -> {}
+            case STOPPED -> {}
         }
     }
 
     private void unregister(long now) {
         subscriptions.shutDown();
-        advance(now, Step.SIGNING_OFF);
+        advance(now, Step.UNREGISTERING);
         if (coordinator.registered()) {
             coordinator.unregister((answeredAt, reply) -> finished(answeredAt));
         } else {
@@ -98,8 +98,8 @@ final class GracefulShutdown {
     }
 
     private void finished(long now) {
-        if (step != Step.GONE && onFinished != null) {
-            advance(now, Step.GONE);
+        if (step != Step.STOPPED && onFinished != null) {
+            advance(now, Step.STOPPED);
             onFinished.run();
         }
     }
