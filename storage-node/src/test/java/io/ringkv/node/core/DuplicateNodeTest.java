@@ -10,7 +10,7 @@ import io.ringkv.protocol.Reply;
 import org.junit.jupiter.api.Test;
 
 /** A copy of n2's data directory was started elsewhere, and identifies itself as n2. */
-class StrayCopyTest {
+class DuplicateNodeTest {
     private static final long STRAY = 900;
 
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));

@@ -22,7 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** n1 is the primary in term 5 and in the next term too, and requests are in flight when the next term starts. */
-class TermGoesOnTest {
+class TermContinuationTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
     @BeforeEach
