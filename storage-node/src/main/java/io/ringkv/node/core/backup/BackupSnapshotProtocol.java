@@ -39,9 +39,9 @@ final class BackupSnapshotProtocol {
         /** The next step can start. */
         READY,
         /** A step is in flight. */
-        ASKS,
+        IN_FLIGHT,
         /** The snapshot has failed, and END has yet to be sent to the nodes. */
-        FAILS,
+        FAILING,
         ENDED
     }
 
@@ -74,7 +74,7 @@ final class BackupSnapshotProtocol {
     }
 
     boolean isReady() {
-        return state == State.READY || state == State.FAILS;
+        return state == State.READY || state == State.FAILING;
     }
 
     void tick(long now) {
@@ -85,13 +85,13 @@ final class BackupSnapshotProtocol {
 
     /** Starts the next step. */
     void advance(long now) {
-        if (state == State.FAILS) {
+        if (state == State.FAILING) {
             state = State.ENDED;
             broadcast(now, END);
         } else if (nodes.isEmpty()) {
             fail("this node has no view of the cluster yet");
         } else {
-            state = State.ASKS;
+            state = State.IN_FLIGHT;
             broadcast(now, STEPS.get(step));
         }
     }
@@ -112,7 +112,7 @@ final class BackupSnapshotProtocol {
     }
 
     private void onReply(int sentStep, String node, Reply reply) {
-        if (state != State.ASKS || step != sentStep) {
+        if (state != State.IN_FLIGHT || step != sentStep) {
             return;
         }
         if (reply.isError()) {
@@ -134,8 +134,8 @@ final class BackupSnapshotProtocol {
     }
 
     private void fail(String reason) {
-        if (state != State.ENDED && state != State.FAILS) {
-            state = State.FAILS;
+        if (state != State.ENDED && state != State.FAILING) {
+            state = State.FAILING;
             result = Reply.error(
                     ErrorCode.UNAVAILABLE,
                     "could not take a consistent snapshot on all nodes: " + reason
