@@ -3,7 +3,7 @@ package io.ringkv.node.core;
 import io.ringkv.hashing.Ring;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.RingSettings;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.coordinator.HeartbeatContent;
@@ -38,7 +38,7 @@ final class NodeInfo {
     private final SlotTable slots;
     private final RoleTable roles;
     private final Rows rows;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final DataRequests data;
     private final SuspectSlots suspectSlots;
     private final LaggingSlots laggingSlots;
@@ -51,7 +51,7 @@ final class NodeInfo {
             SlotTable slots,
             RoleTable roles,
             Rows rows,
-            ViewKeeper views,
+            DurableView views,
             DataRequests data,
             SuspectSlots suspectSlots,
             NodeDisk disk,

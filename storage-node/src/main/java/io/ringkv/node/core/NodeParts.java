@@ -1,13 +1,13 @@
 package io.ringkv.node.core;
 
 import io.ringkv.node.core.backup.Backups;
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.Probes;
 import io.ringkv.node.core.cluster.ViewFetch;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
@@ -66,7 +66,7 @@ final class NodeParts {
     final Network network;
     final Rows rows;
     final NodeConfig config;
-    final ViewKeeper views;
+    final DurableView views;
     final Peers peers;
     final Handshakes handshakes;
     final Probes probes;
@@ -114,7 +114,7 @@ final class NodeParts {
         slots = table;
         config = nodeConfig;
         network = ports.network();
-        views = new ViewKeeper(
+        views = new DurableView(
                 ports.disk(), config.clusterId(), config.savedEpoch(), config.rules());
         rows = new Rows(ports.store(), config.bounds().rowCacheBytes());
         if (ports.store().keepsSlotStates()) {
@@ -125,7 +125,7 @@ final class NodeParts {
         frameSender = new FrameSender(peers);
         frameReceiver = new FrameReceiver(network);
         replies = new OperationReplies(network, frameReceiver, new Traces(ports.journal()));
-        AgreedClock clock = new AgreedClock(ports.clock());
+        ClusterClock clock = new ClusterClock(ports.clock());
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
         StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());

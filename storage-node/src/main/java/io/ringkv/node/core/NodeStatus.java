@@ -2,7 +2,7 @@ package io.ringkv.node.core;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.protocol.Item;
@@ -23,11 +23,11 @@ import java.util.stream.Collectors;
  */
 final class NodeStatus implements ViewStatus.LocalKnowledge {
     private final NodeConfig config;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Peers peers;
     private final CoordinatorLink coordinator;
 
-    NodeStatus(NodeConfig config, ViewKeeper views, Peers peers, CoordinatorLink coordinator) {
+    NodeStatus(NodeConfig config, DurableView views, Peers peers, CoordinatorLink coordinator) {
         this.config = config;
         this.views = views;
         this.peers = peers;

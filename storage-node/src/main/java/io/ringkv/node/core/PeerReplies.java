@@ -55,7 +55,7 @@ final class PeerReplies {
             roleKeeper.refused(
                     now, peer, (int) item.longField("slot", -1), item.longField("pos", -1));
         }
-        peer.excess().update(reply);
+        peer.storeOverLimit().update(reply);
         peer.acknowledge(reply.longField("pos", 0));
         recovery.changed();
         reads.changed();
@@ -66,7 +66,7 @@ final class PeerReplies {
             long round = reply.longField("round", 0);
             peer.confirmed(round);
             peer.roundTrip().confirmed(now, round);
-            peer.excess().update(reply);
+            peer.storeOverLimit().update(reply);
             long leaseEpoch = reply.longField("lease", 0);
             if (leaseEpoch > 0) {
                 peer.acceptLease(new Peer.Lease(round, leaseEpoch));

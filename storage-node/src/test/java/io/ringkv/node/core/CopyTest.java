@@ -5,7 +5,7 @@ import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.copy.SyncedRange;
@@ -116,7 +116,7 @@ class CopyTest {
 
         @Nullable
         StoredRequestId remembered(RequestId id) {
-            return new RequestIds(rows, new AgreedClock(() -> 0)).find(slot, KEY, null, id);
+            return new RequestIds(rows, new ClusterClock(() -> 0)).find(slot, KEY, null, id);
         }
 
         private static Row row(long sequence, @Nullable RequestId id) {

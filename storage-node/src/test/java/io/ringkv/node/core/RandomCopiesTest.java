@@ -4,7 +4,7 @@ import static io.ringkv.node.core.ScriptedNode.SLOT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.copy.ChunkReader;
 import io.ringkv.node.core.copy.SyncedRange;
@@ -62,7 +62,7 @@ class RandomCopiesTest {
         KeyState state(Key key, Set<RequestId> requests) {
             Row row = rows.find(SLOT, key);
             Map<String, StoredRequestId> results = new TreeMap<>();
-            RequestIds ids = new RequestIds(rows, new AgreedClock(() -> 0));
+            RequestIds ids = new RequestIds(rows, new ClusterClock(() -> 0));
             for (RequestId request : requests) {
                 StoredRequestId result = ids.find(slot, key, row, request);
                 if (result != null) {

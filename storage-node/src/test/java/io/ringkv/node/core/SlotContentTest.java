@@ -6,7 +6,7 @@ import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -104,7 +104,7 @@ class SlotContentTest {
         apply(requestIdRecord(2, 3000));
         apply(floor(3, 2000));
         rows.flush();
-        RequestIds ids = new RequestIds(rows, new AgreedClock(() -> 0));
+        RequestIds ids = new RequestIds(rows, new ClusterClock(() -> 0));
         assertThat(ids.find(slot, KEY, null, new RequestId(1000, 1, 1))).isNull();
         assertThat(ids.find(slot, KEY, null, new RequestId(3000, 1, 2))).isNotNull();
         assertThat(slot.sessions().oldestMs()).isEqualTo(3000);

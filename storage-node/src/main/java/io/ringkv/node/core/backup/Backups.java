@@ -1,8 +1,8 @@
 package io.ringkv.node.core.backup;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.RoleTable;
@@ -35,9 +35,9 @@ public final class Backups implements StatsSource {
     private record PendingBackup(long connection, long sequence, BackupSnapshotProtocol snapshot) {}
 
     private final Network network;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final DataRequests data;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final RandomGenerator random;
     private final Supplier<Users> users;
     private final MultiSlotReadBarrier unconfirmed;
@@ -51,13 +51,13 @@ public final class Backups implements StatsSource {
     public Backups(
             NodeConfig config,
             Network network,
-            ViewKeeper views,
+            DurableView views,
             Peers peers,
             RoleKeeper roles,
             RoleTable roleTable,
             Rows rows,
             DataRequests data,
-            AgreedClock clock,
+            ClusterClock clock,
             RandomGenerator random,
             Supplier<Users> users) {
         this.network = network;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.backup;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.rows.Rows;
@@ -28,7 +28,7 @@ final class SnapshotParticipant {
     private static final String NONE = "";
 
     private final Rules rules;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final RoleKeeper roles;
     private final Rows rows;
     private final DataRequests data;
@@ -41,7 +41,7 @@ final class SnapshotParticipant {
 
     SnapshotParticipant(
             Rules rules,
-            ViewKeeper views,
+            DurableView views,
             RoleKeeper roles,
             Rows rows,
             DataRequests data,

@@ -25,22 +25,22 @@ import java.util.Set;
 public final class Handshakes {
     private final NodeConfig config;
     private final NodePorts ports;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Peers peers;
     private final Network network;
     private final Map<Long, InboundPeer> inboundByConnection = new LinkedHashMap<>();
     private final Map<String, InboundPeer> newestByNode = new LinkedHashMap<>();
     private final Set<Long> loopback = new LinkedHashSet<>();
     private final Set<Long> coordinators = new LinkedHashSet<>();
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final CoordinatorRedirect redirect;
 
     public Handshakes(
             NodeConfig config,
             NodePorts ports,
-            ViewKeeper views,
+            DurableView views,
             Peers peers,
-            AgreedClock clock,
+            ClusterClock clock,
             CoordinatorRedirect redirect) {
         this.peers = peers;
         this.clock = clock;

@@ -84,7 +84,7 @@ public final class Peer {
     private boolean isConfirming;
     private Lease lease = Lease.NONE;
     private final PeerSyncs syncs = new PeerSyncs(this);
-    private final PeerExcess excess = new PeerExcess();
+    private final StoreOverLimit storeOverLimit = new StoreOverLimit();
     private final RoundTrip roundTrip = new RoundTrip();
 
     /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
@@ -121,7 +121,7 @@ public final class Peer {
     void closed() {
         connection = -1;
         ready = false;
-        excess.forget();
+        storeOverLimit.forget();
         inFlight.clear();
         firstInFlight = 0;
         inFlightBytes = 0;
@@ -195,8 +195,8 @@ public final class Peer {
         return syncs;
     }
 
-    public PeerExcess excess() {
-        return excess;
+    public StoreOverLimit storeOverLimit() {
+        return storeOverLimit;
     }
 
     /** Sends a request and registers a handler for its reply. */

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * Keeps one connection open to every other node of the view. It connects, sends HELLO, checks the reply, and closes
  * connections that are silent or too slow. {@link Peer} handles the traffic of a connection.
  */
-public final class Peers implements ViewKeeper.Listener, StatsSource {
+public final class Peers implements DurableView.Listener, StatsSource {
     /** Is notified when connections open and close. */
     public interface Listener {
         void opened(long now, Peer peer);
@@ -39,7 +39,7 @@ public final class Peers implements ViewKeeper.Listener, StatsSource {
 
     private final NodeConfig config;
     private final Network network;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Map<Long, Peer> byConnection = new LinkedHashMap<>();
     private final Map<String, Long> retryAt = new TreeMap<>();
@@ -47,7 +47,7 @@ public final class Peers implements ViewKeeper.Listener, StatsSource {
     private final Journal journal;
     private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
 
-    public Peers(NodeConfig config, Network network, ViewKeeper views, Journal journal) {
+    public Peers(NodeConfig config, Network network, DurableView views, Journal journal) {
         this.journal = journal;
         this.config = config;
         this.network = network;

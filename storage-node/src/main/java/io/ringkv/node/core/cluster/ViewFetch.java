@@ -9,13 +9,13 @@ import io.ringkv.protocol.view.ViewCodec;
 
 /**
  * Fetches newer views from other nodes, so that views spread even without a coordinator. The view is requested from a
- * node that reports a newer epoch. {@link ViewKeeper} decides whether to adopt it.
+ * node that reports a newer epoch. {@link DurableView} decides whether to adopt it.
  */
 public final class ViewFetch {
-    private final ViewKeeper views;
+    private final DurableView views;
     private long fetched;
 
-    public ViewFetch(ViewKeeper views) {
+    public ViewFetch(DurableView views) {
         this.views = views;
     }
 

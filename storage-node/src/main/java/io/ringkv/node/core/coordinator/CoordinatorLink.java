@@ -1,9 +1,9 @@
 package io.ringkv.node.core.coordinator;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.RefusedByCluster;
 import io.ringkv.node.core.copy.MoveThrottle;
@@ -40,9 +40,9 @@ public final class CoordinatorLink {
 
     private final NodeConfig config;
     private final Network network;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final HeartbeatContent content;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final MoveThrottle throttle;
     private final Journal journal;
     private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
@@ -67,9 +67,9 @@ public final class CoordinatorLink {
     public CoordinatorLink(
             NodeConfig config,
             Network network,
-            ViewKeeper views,
+            DurableView views,
             HeartbeatContent content,
-            AgreedClock clock,
+            ClusterClock clock,
             MoveThrottle throttle,
             Journal journal) {
         this.config = config;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.coordinator;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -20,7 +20,7 @@ public final class HeartbeatContent {
     public record Health(long writes, SuspectScope doubt, boolean diskFull, byte[] laggingSlots) {}
 
     private final NodeConfig config;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Supplier<Health> health;
     private final Map<Option, Supplier<String>> unreachableNodes = new EnumMap<>(Option.class);
     private LongSupplier writes = () -> 0;
@@ -29,7 +29,7 @@ public final class HeartbeatContent {
     private boolean leaving;
     private boolean coordinatorSupportsFormats;
 
-    public HeartbeatContent(NodeConfig config, ViewKeeper views, Supplier<Health> health) {
+    public HeartbeatContent(NodeConfig config, DurableView views, Supplier<Health> health) {
         this.config = config;
         this.views = views;
         this.health = health;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.coordinator;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * delta is never applied to a view from another source, because that view may have another history.
  */
 final class ViewFeed {
-    private final ViewKeeper views;
+    private final DurableView views;
     private View newest = View.none();
 
-    ViewFeed(ViewKeeper views) {
+    ViewFeed(DurableView views) {
         this.views = views;
     }
 

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.follow;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
@@ -45,7 +45,7 @@ final class PrimaryFeeds implements AppendListener {
     private static final long IDLE_TIMEOUT_NANOS = 10_000_000_000L;
 
     private final NodeConfig config;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final RoleKeeper roles;
     private final RoleTable table;
     private final Rows rows;
@@ -60,7 +60,7 @@ final class PrimaryFeeds implements AppendListener {
 
     PrimaryFeeds(
             NodeConfig config,
-            ViewKeeper views,
+            DurableView views,
             RoleKeeper roles,
             RoleTable table,
             Rows rows,

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.follow;
 
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
@@ -60,7 +60,7 @@ public final class Subscriptions {
     }
 
     private final Network network;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final DataRequests data;
     private final RandomGenerator random;
     private final PrimaryFeeds primaryFeeds;
@@ -70,7 +70,7 @@ public final class Subscriptions {
     public Subscriptions(
             NodeConfig config,
             Network network,
-            ViewKeeper views,
+            DurableView views,
             Peers peers,
             RoleKeeper roles,
             RoleTable roleTable,

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.gossip;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.view.View;
@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * Exchanges liveness and epochs between nodes, which also works while no coordinator responds (SWIM: Das, Gupta,
  * Motivala 2002). In every round a node sends one bounded message to a few peers, in random order, and each sends one
  * back. If a peer does not reply, other nodes probe it. It becomes suspect only if they fail too. A suspicion has no
- * further effect here: the coordinator declares nodes DOWN, and {@link ViewKeeper} decides which view applies.
+ * further effect here: the coordinator declares nodes DOWN, and {@link DurableView} decides which view applies.
  */
 public final class Gossip {
     /** Sends the messages. Results arrive through the callbacks of {@link Gossip}. */

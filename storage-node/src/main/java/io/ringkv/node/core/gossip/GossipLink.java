@@ -1,10 +1,10 @@
 package io.ringkv.node.core.gossip;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewFetch;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.protocol.ErrorCode;
@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * Runs {@link Gossip} over the connections between nodes. {@code GOSSIP} with a block is a gossip message; without a
  * block it queries the table.
  */
-public final class GossipLink implements Gossip.Transport, ViewKeeper.Listener, StatsSource {
+public final class GossipLink implements Gossip.Transport, DurableView.Listener, StatsSource {
     /** The limit for one heartbeat. If more nodes are unreachable, this many suffice to show the problem. */
     private static final int SUSPECTS_MAX = 8;
 
@@ -31,9 +31,9 @@ public final class GossipLink implements Gossip.Transport, ViewKeeper.Listener, 
 
     private final NodeConfig config;
     private final Peers peers;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final ViewFetch fetch;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final Gossip gossip;
     private long now;
 
@@ -41,9 +41,9 @@ public final class GossipLink implements Gossip.Transport, ViewKeeper.Listener, 
             NodeConfig config,
             RandomGenerator random,
             Peers peers,
-            ViewKeeper views,
+            DurableView views,
             ViewFetch fetch,
-            AgreedClock clock) {
+            ClusterClock clock) {
         this.config = config;
         this.peers = peers;
         this.views = views;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.Eviction;
@@ -40,7 +40,7 @@ public final class Evictions implements StatsSource {
     private final Peers peers;
     private final Writes writes;
     private final Purges purges;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final EvictionCandidates candidates;
     private long ledBytes;
     private long ledBytesValidUntil;
@@ -57,7 +57,7 @@ public final class Evictions implements StatsSource {
             Peers peers,
             Writes writes,
             Purges purges,
-            AgreedClock clock) {
+            ClusterClock clock) {
         this.limit = config.storeLimit();
         this.capacity = capacity;
         this.slots = slots;
@@ -88,7 +88,7 @@ public final class Evictions implements StatsSource {
         }
         long excess = capacity.excess();
         for (Peer peer : peers.all()) {
-            excess = Math.max(excess, peer.excess().take());
+            excess = Math.max(excess, peer.storeOverLimit().take());
         }
         if (excess > 0 && now >= nothingEvictableUntil) {
             free(now, 1 + (long) ((double) ledBytes(now) * excess / MILLION));
@@ -139,7 +139,7 @@ public final class Evictions implements StatsSource {
     /** Whether a follower of the slot is over its limit. */
     private static boolean hasFullFollower(PrimaryRole role) {
         return role.followers().stream()
-                .anyMatch(follower -> follower.peer().excess().reported() > 0);
+                .anyMatch(follower -> follower.peer().storeOverLimit().reported() > 0);
     }
 
     private boolean evictNext(long now, long nowMs) {

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -39,7 +39,7 @@ public final class Expiries implements StatsSource {
     private long quickRowsLeft;
     private final Rows rows;
     private final Writes writes;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final long backlogBytesMax;
     private final Set<PrimaryRole> due = new LinkedHashSet<>();
     private byte @Nullable [] lastScannedKey;
@@ -48,7 +48,7 @@ public final class Expiries implements StatsSource {
     private boolean paused;
 
     public Expiries(
-            RoleKeeper roleKeeper, Rows rows, Writes writes, AgreedClock clock, NodeConfig config) {
+            RoleKeeper roleKeeper, Rows rows, Writes writes, ClusterClock clock, NodeConfig config) {
         this.passes =
                 new RolePasses(roleKeeper, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roleKeeper);

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.takeover.RoleKeeper;
@@ -16,11 +16,11 @@ public final class SessionFloors {
 
     private final RolePasses passes;
     private final Writes writes;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final long lifetimeMs;
 
     public SessionFloors(
-            RoleKeeper roleKeeper, Writes writes, AgreedClock clock, NodeTiming timing) {
+            RoleKeeper roleKeeper, Writes writes, ClusterClock clock, NodeTiming timing) {
         this.passes = new RolePasses(
                 roleKeeper, timing.housekeeping().sessionLifeNanos() / PASSES_PER_LIFETIME);
         this.writes = writes;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.move;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
@@ -43,7 +43,7 @@ public final class MovedSlotCleanup {
     private final SlotTable slots;
     private final RoleTable roles;
     private final Rows rows;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final MoveThrottle throttle;
     private final CoordinatorLink coordinator;
     private final Deque<ReleasedSlot> released = new ArrayDeque<>();
@@ -55,7 +55,7 @@ public final class MovedSlotCleanup {
             SlotTable slots,
             RoleTable roles,
             Rows rows,
-            ViewKeeper views,
+            DurableView views,
             MoveThrottle throttle,
             CoordinatorLink coordinator) {
         this.self = config.disk();

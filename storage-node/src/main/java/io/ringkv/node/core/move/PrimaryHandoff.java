@@ -1,6 +1,6 @@
 package io.ringkv.node.core.move;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.copy.MoveThrottle;
@@ -34,7 +34,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
 
     private final NodeConfig config;
     private final RoleKeeper roleKeeper;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final MoveThrottle throttle;
     private final BooleanSupplier diskFull;
     private final CoordinatorLink coordinator;
@@ -44,7 +44,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
     public PrimaryHandoff(
             NodeConfig config,
             RoleKeeper roleKeeper,
-            ViewKeeper views,
+            DurableView views,
             MoveThrottle throttle,
             BooleanSupplier diskFull,
             CoordinatorLink coordinator) {

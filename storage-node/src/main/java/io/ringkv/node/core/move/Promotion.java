@@ -1,6 +1,6 @@
 package io.ringkv.node.core.move;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.copy.MoveThrottle;
@@ -37,7 +37,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
     private final NodeConfig config;
     private final RoleKeeper roleKeeper;
     private final MoveThrottle throttle;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final CoordinatorLink coordinator;
     private final PlannedTermSwitch termSwitch;
     private int batchSize = FIRST_BATCH_SLOTS;
@@ -45,7 +45,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
     public Promotion(
             NodeConfig config,
             RoleKeeper roleKeeper,
-            ViewKeeper views,
+            DurableView views,
             MoveThrottle throttle,
             CoordinatorLink coordinator) {
         this.config = config;

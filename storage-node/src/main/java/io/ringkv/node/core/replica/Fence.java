@@ -1,7 +1,7 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.view.Assignment;
@@ -13,10 +13,10 @@ import io.ringkv.protocol.view.Member;
  * lower terms.
  */
 public final class Fence {
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Rules rules;
 
-    public Fence(ViewKeeper views, Rules rules) {
+    public Fence(DurableView views, Rules rules) {
         this.views = views;
         this.rules = rules;
     }

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.protocol.view.Member;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * has no effect until this node reports it to the next primary. A restarted node does not know its earlier leases, so
  * it first waits for one lease duration.
  */
-public final class GrantedLeases implements ViewKeeper.Listener {
+public final class GrantedLeases implements DurableView.Listener {
     /** The mode of {@code CONFIRM} that requests a lease. */
     public static final String MODE = "lease";
 

@@ -2,7 +2,7 @@ package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.cluster.PeerSyncs;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotTable;
@@ -26,7 +26,7 @@ public final class ReplicaReports {
     private final SlotTable slots;
     private final Fence fence;
     private final GrantedLeases leases;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final RowDigests rowDigests;
     private final DurableEffects durableEffects;
     private final StoreCapacity capacity;
@@ -37,7 +37,7 @@ public final class ReplicaReports {
             SlotTable slots,
             Fence fence,
             GrantedLeases leases,
-            ViewKeeper views,
+            DurableView views,
             RowDigests rowDigests,
             DurableEffects durableEffects,
             StoreCapacity capacity,

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotScan;
@@ -37,12 +37,12 @@ public final class RowDigests {
     private final SlotTable slots;
     private final Rows rows;
     private final Fence fence;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Network network;
     private final Deque<PendingDigest> pending = new ArrayDeque<>();
     private int stepBudget = STEPS_PER_TICK;
 
-    public RowDigests(SlotTable slots, Rows rows, Fence fence, ViewKeeper views, Network network) {
+    public RowDigests(SlotTable slots, Rows rows, Fence fence, DurableView views, Network network) {
         this.slots = slots;
         this.rows = rows;
         this.fence = fence;

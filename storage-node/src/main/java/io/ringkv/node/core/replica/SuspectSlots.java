@@ -1,6 +1,6 @@
 package io.ringkv.node.core.replica;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
@@ -25,11 +25,11 @@ import java.util.Arrays;
  * counts again when its primary has brought it in sync, or when a forced term accepts it as it is. Views from before
  * this incarnation are ignored, because they may have accepted an earlier loss.
  */
-public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
+public final class SuspectSlots implements DurableView.Listener, StatsSource {
     private final NodeConfig config;
     private final Disk self;
     private final SlotTable slots;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final NodeDisk disk;
     private final Journal journal;
     private boolean admitted;
@@ -38,7 +38,7 @@ public final class SuspectSlots implements ViewKeeper.Listener, StatsSource {
     private int firstSuspectCandidate;
 
     public SuspectSlots(
-            NodeConfig config, SlotTable slots, ViewKeeper views, NodeDisk disk, Journal journal) {
+            NodeConfig config, SlotTable slots, DurableView views, NodeDisk disk, Journal journal) {
         this.config = config;
         this.self = config.disk();
         this.slots = slots;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.request;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
@@ -43,10 +43,10 @@ public final class RequestIds {
                     + " nothing was written";
 
     private final Rows rows;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final AcknowledgedRequests settled = new AcknowledgedRequests();
 
-    public RequestIds(Rows rows, AgreedClock clock) {
+    public RequestIds(Rows rows, ClusterClock clock) {
         this.rows = rows;
         this.clock = clock;
     }

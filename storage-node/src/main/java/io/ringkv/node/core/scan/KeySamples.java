@@ -1,7 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -27,11 +27,11 @@ final class KeySamples {
     private static final int ROWS_MAX = 2_000;
 
     private final Rows rows;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final RandomGenerator random;
     private int rowsLeft;
 
-    KeySamples(Rows rows, AgreedClock clock, RandomGenerator random) {
+    KeySamples(Rows rows, ClusterClock clock, RandomGenerator random) {
         this.rows = rows;
         this.clock = clock;
         this.random = random;

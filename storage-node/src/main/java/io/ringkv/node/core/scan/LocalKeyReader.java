@@ -1,6 +1,6 @@
 package io.ringkv.node.core.scan;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
@@ -40,9 +40,9 @@ final class LocalKeyReader {
     private final RoleTable roles;
     private final Rows rows;
     private final Writes writes;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
 
-    LocalKeyReader(RoleTable roles, Rows rows, Writes writes, AgreedClock clock) {
+    LocalKeyReader(RoleTable roles, Rows rows, Writes writes, ClusterClock clock) {
         this.roles = roles;
         this.rows = rows;
         this.writes = writes;

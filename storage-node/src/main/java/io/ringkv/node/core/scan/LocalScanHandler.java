@@ -1,7 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.takeover.RoleKeeper;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 final class LocalScanHandler {
     static final long LIMIT_MAX = 1_000;
 
-    private final ViewKeeper views;
+    private final DurableView views;
     private final RoleKeeper roles;
     private final RoleTable roleTable;
     private final LocalKeyReader keys;
@@ -35,7 +35,7 @@ final class LocalScanHandler {
     private final BooleanSupplier writesPaused;
 
     LocalScanHandler(
-            ViewKeeper views,
+            DurableView views,
             RoleKeeper roles,
             RoleTable roleTable,
             LocalKeyReader keys,

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.scan;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.read.ReadConfirmation;
@@ -47,7 +47,7 @@ public final class MultiSlotReadBarrier {
             Reply.error(ErrorCode.STALE_EPOCH, "slots are changing their primaries; try again");
 
     private final String self;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final RoleKeeper roles;
     private final ReadConfirmation reads;
     private final RoleTable table;
@@ -63,7 +63,7 @@ public final class MultiSlotReadBarrier {
     /** @param self the id of this node */
     public MultiSlotReadBarrier(
             String self,
-            ViewKeeper views,
+            DurableView views,
             RoleKeeper roles,
             RoleTable table,
             ReadConfirmation reads) {

@@ -2,7 +2,7 @@ package io.ringkv.node.core.scan;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -29,13 +29,13 @@ public final class Primaries {
             "the primary of some keys cannot be reached; see the nodes with: kv status");
 
     private final NodeConfig config;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Peers peers;
     private final LocalHandler local;
     private List<String> all = List.of();
     private long epoch = -1;
 
-    public Primaries(NodeConfig config, ViewKeeper views, Peers peers, LocalHandler local) {
+    public Primaries(NodeConfig config, DurableView views, Peers peers, LocalHandler local) {
         this.config = config;
         this.views = views;
         this.peers = peers;

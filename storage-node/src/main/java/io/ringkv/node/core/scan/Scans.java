@@ -1,8 +1,8 @@
 package io.ringkv.node.core.scan;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
@@ -43,13 +43,13 @@ public final class Scans {
     public Scans(
             NodeConfig config,
             Network network,
-            ViewKeeper views,
+            DurableView views,
             Peers peers,
             RoleKeeper roles,
             RoleTable roleTable,
             Rows rows,
             DataRequests data,
-            AgreedClock clock,
+            ClusterClock clock,
             RandomGenerator random) {
         this.config = config;
         this.data = data;

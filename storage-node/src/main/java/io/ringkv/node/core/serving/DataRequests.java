@@ -1,9 +1,9 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.forward.FrameSender;
@@ -47,7 +47,7 @@ public final class DataRequests implements StatsSource {
     private final SlotTable slots;
     private final RoleTable roles;
     private final AccessTimes accessTimes;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Peers peers;
     private final Forwarding forwarding;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
@@ -76,11 +76,11 @@ public final class DataRequests implements StatsSource {
             Rows rows,
             StoreCapacity capacity,
             AccessTimes accessTimes,
-            ViewKeeper views,
+            DurableView views,
             Peers peers,
             FrameSender frames,
             OperationReplies replies,
-            AgreedClock clock,
+            ClusterClock clock,
             ReadRepairQueue readRepairQueue) {
         this.config = config;
         this.slots = slots;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.group.ReadReply;
 import io.ringkv.node.core.group.WatchPosition;
@@ -27,7 +27,7 @@ final class LocalReads {
     private final OperationReplies replies;
     private final RequestAdmission admission;
     private final ReadRepairQueue readRepairQueue;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private long count;
 
     LocalReads(
@@ -38,7 +38,7 @@ final class LocalReads {
             OperationReplies replies,
             RequestAdmission admission,
             ReadRepairQueue readRepairQueue,
-            AgreedClock clock) {
+            ClusterClock clock) {
         this.config = config;
         this.rows = rows;
         this.writes = writes;

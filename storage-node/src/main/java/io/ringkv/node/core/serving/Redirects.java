@@ -1,6 +1,6 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
@@ -12,10 +12,10 @@ import io.ringkv.protocol.view.Member;
 /** Redirects clients and nodes to the node that serves a key. */
 final class Redirects {
     private final NodeConfig config;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final OperationReplies answers;
 
-    Redirects(NodeConfig config, ViewKeeper views, OperationReplies answers) {
+    Redirects(NodeConfig config, DurableView views, OperationReplies answers) {
         this.config = config;
         this.views = views;
         this.answers = answers;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
@@ -42,7 +42,7 @@ final class RequestAdmission {
                     + " upgraded");
 
     private final NodeConfig config;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final OperationReplies replies;
     private final ScriptTable scriptTable;
     private final Redirects redirects;
@@ -50,7 +50,7 @@ final class RequestAdmission {
 
     RequestAdmission(
             NodeConfig config,
-            ViewKeeper views,
+            DurableView views,
             OperationReplies replies,
             ScriptTable scriptTable,
             Redirects redirects) {

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.Operation;
@@ -10,13 +10,13 @@ import io.ringkv.protocol.view.Assignment;
 
 /** Fails requests that timed out while waiting for their slot, with an error that explains the cause. */
 final class WaitTimeouts {
-    private final ViewKeeper views;
+    private final DurableView views;
     private final RoleTable roles;
     private final LongOperations longOperations;
     private final OperationReplies answers;
 
     WaitTimeouts(
-            ViewKeeper views,
+            DurableView views,
             RoleTable roles,
             LongOperations longOperations,
             OperationReplies answers) {

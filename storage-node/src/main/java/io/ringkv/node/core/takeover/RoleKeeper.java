@@ -2,7 +2,7 @@ package io.ringkv.node.core.takeover;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * Keeps this node's primary roles. It starts and ends roles when views arrive, and updates followers when their
  * connections change.
  */
-public final class RoleKeeper implements ViewKeeper.Listener, Peers.Listener, StatsSource {
+public final class RoleKeeper implements DurableView.Listener, Peers.Listener, StatsSource {
     private static final long EXPIRE_INTERVAL_NANOS = 50_000_000L;
 
     private final NodeConfig config;

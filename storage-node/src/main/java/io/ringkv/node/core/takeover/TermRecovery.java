@@ -2,7 +2,7 @@ package io.ringkv.node.core.takeover;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
@@ -48,7 +48,7 @@ public final class TermRecovery implements StatsSource {
     private final NodeConfig config;
     private final Disk self;
     private final RoleTable roles;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Peers peers;
     private final GrantedLeases leases;
     private final Rows rows;
@@ -72,7 +72,7 @@ public final class TermRecovery implements StatsSource {
     public TermRecovery(
             NodeConfig config,
             RoleTable roles,
-            ViewKeeper views,
+            DurableView views,
             Peers peers,
             GrantedLeases leases,
             Rows rows,

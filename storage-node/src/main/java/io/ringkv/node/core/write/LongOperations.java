@@ -1,6 +1,6 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.group.NewestRows;
 import io.ringkv.node.core.group.OperationRows;
@@ -59,7 +59,7 @@ public final class LongOperations {
     private final Background background;
     private final NodeBounds bounds;
     private final Rows rows;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final OperationReplies answers;
     private final Listener listener;
     /** The locked slots, in the order in which they were locked. */
@@ -77,7 +77,7 @@ public final class LongOperations {
             Background background,
             NodeBounds bounds,
             Rows rows,
-            ViewKeeper views,
+            DurableView views,
             OperationReplies answers,
             Listener listener) {
         this.background = background;

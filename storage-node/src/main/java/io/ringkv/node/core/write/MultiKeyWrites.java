@@ -1,6 +1,6 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.node.core.cluster.AgreedClock;
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -53,7 +53,7 @@ public final class MultiKeyWrites {
     private final WriteAdmission refusals;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final NodeBounds bounds;
     private final Scripts scripts;
     private final LongOperations longOperations;
@@ -66,7 +66,7 @@ public final class MultiKeyWrites {
             SlotLog slotLog,
             ReadConfirmation reads,
             OperationReplies replies,
-            AgreedClock clock,
+            ClusterClock clock,
             NodeBounds bounds,
             Scripts scripts,
             LongOperations longOperations,

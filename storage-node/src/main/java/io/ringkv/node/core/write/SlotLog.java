@@ -1,7 +1,7 @@
 package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.RequestIds;
@@ -49,12 +49,12 @@ final class SlotLog {
     }
 
     private final Rows rows;
-    private final ViewKeeper views;
+    private final DurableView views;
     private final Predicate<StoredRequestId> isAcknowledged;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
 
-    SlotLog(Rows rows, ViewKeeper views, RequestIds requestIds) {
+    SlotLog(Rows rows, DurableView views, RequestIds requestIds) {
         this.rows = rows;
         this.views = views;
         this.isAcknowledged = requestIds::isAcknowledged;

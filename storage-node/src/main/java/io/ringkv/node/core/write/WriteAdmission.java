@@ -106,7 +106,7 @@ public final class WriteAdmission {
     private boolean isOverLimit(PrimaryRole role) {
         boolean over = capacity.rejectsPutsAt(capacity.excess());
         for (Follower follower : role.followers()) {
-            over |= capacity.rejectsPutsAt(follower.peer().excess().reported());
+            over |= capacity.rejectsPutsAt(follower.peer().storeOverLimit().reported());
         }
         return over;
     }

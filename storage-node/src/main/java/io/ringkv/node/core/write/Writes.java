@@ -1,7 +1,7 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.node.core.cluster.AgreedClock;
-import io.ringkv.node.core.cluster.ViewKeeper;
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
@@ -45,7 +45,7 @@ public final class Writes {
     private final Rows rows;
     private final RequestIds requestIds;
     private final OperationReplies replies;
-    private final AgreedClock clock;
+    private final ClusterClock clock;
     private final SlotLog slotLog;
     private final NodeBounds bounds;
     private final WriteAdmission admission;
@@ -59,8 +59,8 @@ public final class Writes {
             Rows rows,
             ReadConfirmation reads,
             OperationReplies replies,
-            ViewKeeper views,
-            AgreedClock clock,
+            DurableView views,
+            ClusterClock clock,
             StoreCapacity capacity,
             NodeBounds bounds,
             Scripts scripts,

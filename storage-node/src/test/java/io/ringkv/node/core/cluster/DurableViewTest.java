@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-class ViewKeeperTest {
+class DurableViewTest {
     private final List<Long> saving = new ArrayList<>();
     private final List<Long> adopted = new ArrayList<>();
 
-    private ViewKeeper keeper(long savedEpoch) {
+    private DurableView keeper(long savedEpoch) {
         NodeDisk disk = new NodeDisk() {
             @Override
             public void registered(long incarnation, boolean doubtful) {
@@ -47,18 +47,18 @@ class ViewKeeperTest {
                 throw new AssertionError("a view is saved, not synced");
             }
         };
-        ViewKeeper keeper = new ViewKeeper(disk, "", savedEpoch, Rules.ALL);
+        DurableView keeper = new DurableView(disk, "", savedEpoch, Rules.ALL);
         keeper.listen((now, before, view) -> adopted.add(view.epoch()));
         return keeper;
     }
 
-    private static void offer(ViewKeeper keeper, View view) {
+    private static void offer(DurableView keeper, View view) {
         keeper.offer(view);
     }
 
     @Test
     void a_view_is_adopted_only_once_it_is_on_the_disk() {
-        ViewKeeper keeper = keeper(0);
+        DurableView keeper = keeper(0);
         offer(keeper, view(5, 5, "n1", "n1"));
         assertThat(keeper.epoch()).isZero();
         assertThat(saving).containsExactly(5L);
@@ -69,7 +69,7 @@ class ViewKeeperTest {
 
     @Test
     void older_views_and_the_same_again_are_ignored() {
-        ViewKeeper keeper = keeper(0);
+        DurableView keeper = keeper(0);
         offer(keeper, view(5, 5, "n1", "n1"));
         offer(keeper, view(5, 5, "n1", "n1"));
         offer(keeper, view(4, 4, "n1", "n1"));
@@ -93,7 +93,7 @@ class ViewKeeperTest {
     @Test
     void a_view_whose_history_lacks_an_epoch_seen_here_is_refused_however_new() {
         View outdated = withGap(view(900, 900, "n1", "n1"), 5, 899);
-        ViewKeeper keeper = keeper(0);
+        DurableView keeper = keeper(0);
         offer(keeper, view(6, 6, "n1", "n1"));
         assertThat(keeper.isOutdated(outdated)).isTrue();
         offer(keeper, outdated);
@@ -106,7 +106,7 @@ class ViewKeeperTest {
 
     @Test
     void views_are_adopted_one_after_the_other() {
-        ViewKeeper keeper = keeper(0);
+        DurableView keeper = keeper(0);
         offer(keeper, view(5, 5, "n1", "n1"));
         offer(keeper, view(6, 6, "n1", "n1"));
         keeper.saved(0, 6);
@@ -115,7 +115,7 @@ class ViewKeeperTest {
 
     @Test
     void requests_are_accepted_only_after_registration_and_with_the_promised_epoch() {
-        ViewKeeper keeper = keeper(6);
+        DurableView keeper = keeper(6);
         offer(keeper, view(5, 5, "n1", "n1"));
         keeper.saved(0, 5);
         assertThat(keeper.accepting()).as("not registered").isFalse();
@@ -130,7 +130,7 @@ class ViewKeeperTest {
 
     @Test
     void the_epoch_of_the_registration_must_be_held_too() {
-        ViewKeeper keeper = keeper(0);
+        DurableView keeper = keeper(0);
         keeper.registered(7);
         offer(keeper, view(6, 6, "n1", "n1"));
         keeper.saved(0, 6);

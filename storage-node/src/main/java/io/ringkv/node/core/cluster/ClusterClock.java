@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * fewer than three nodes it is the earlier of this node's clock and the coordinator's. Stored and read data do not
  * depend on it. It only decides whether the request ids of a session are still remembered.
  */
-public final class AgreedClock {
+public final class ClusterClock {
     /** A day. Clocks that an operator maintains never differ that much. */
     private static final long MAX_SKEW_MILLIS = 86_400_000L;
 
@@ -25,7 +25,7 @@ public final class AgreedClock {
     private long coordinatorSampleMillis;
     private long coordinatorSampledAt;
 
-    public AgreedClock(WallClock localClock) {
+    public ClusterClock(WallClock localClock) {
         this.localClock = localClock;
     }
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /** The correct time is noon; the monotonic clock started an hour before. */
-class AgreedClockTest {
+class ClusterClockTest {
     private static final long HOUR = 3_600_000;
     private static final long NOON = 1_700_000_000_000L;
     private static final long NOW = 3_600_000_000_000L;
 
     private long localMs = NOON;
-    private final AgreedClock clock = new AgreedClock(() -> localMs);
+    private final ClusterClock clock = new ClusterClock(() -> localMs);
 
     private void peerClocks(long second, long third) {
         clock.onNodeClock(NOW, "n2", second);

@@ -13,7 +13,7 @@ import java.util.List;
  * terms, for every slot at once, and the promise survives a crash (rules E3 and E4). After a restart, the node first
  * has to register and to hold a view at least as new as any that it adopted before.
  */
-public final class ViewKeeper {
+public final class DurableView {
     /** Is notified of each adopted view, in the order of registration. */
     public interface Listener {
         void adopted(long now, View before, View view);
@@ -34,7 +34,7 @@ public final class ViewKeeper {
      * @param savedCluster the cluster that the disk belonged to when the process started; empty for none
      * @param savedEpoch the epoch of the newest view on the disk at that time
      */
-    public ViewKeeper(NodeDisk disk, String savedCluster, long savedEpoch, Rules rules) {
+    public DurableView(NodeDisk disk, String savedCluster, long savedEpoch, Rules rules) {
         this.disk = disk;
         this.savedCluster = savedCluster;
         this.neededEpoch = savedEpoch;
