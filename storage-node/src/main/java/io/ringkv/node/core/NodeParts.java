@@ -12,7 +12,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.coordinator.HeartbeatContent;
-import io.ringkv.node.core.coordinator.UserKeeper;
+import io.ringkv.node.core.coordinator.UserSync;
 import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.copy.StagedTransfers;
 import io.ringkv.node.core.copy.TransferInstaller;
@@ -73,7 +73,7 @@ final class NodeParts {
     final ViewFetch viewFetch;
     final GossipLink gossip;
     final CoordinatorLink coordinator;
-    final UserKeeper users;
+    final UserSync users;
     final DurableEffects durableEffects;
     final RoleKeeper roleKeeper;
     final CatchUp catchUp;
@@ -257,7 +257,7 @@ final class NodeParts {
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());
         heartbeat.countWrites(data.writes()::count);
-        users = new UserKeeper(network, ports.disk(), coordinator);
+        users = new UserSync(network, ports.disk(), coordinator);
         backups = new Backups(
                 config,
                 network,

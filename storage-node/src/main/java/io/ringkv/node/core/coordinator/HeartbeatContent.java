@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** Collects what this node reports in its heartbeats. {@link CoordinatorLink} decides when they are sent. */
 public final class HeartbeatContent {
     /** The state of this node in a heartbeat. */
-    public record Health(long writes, SuspectScope doubt, boolean diskFull, byte[] laggingSlots) {}
+    public record Health(long writes, SuspectScope suspectScope, boolean diskFull, byte[] laggingSlots) {}
 
     private final NodeConfig config;
     private final DurableView views;
@@ -78,7 +78,7 @@ public final class HeartbeatContent {
                 .option(Option.INCARNATION, config.incarnation())
                 .option(Option.EPOCH, views.epoch())
                 .option(Option.WRITES, state.writes)
-                .option(Option.STORE, state.doubt.word());
+                .option(Option.STORE, state.suspectScope.word());
         if (coordinatorSupportsFormats) {
             // A coordinator of version 0.1.0 would refuse the options.
             heartbeat.option(Option.FORMAT, Formats.NEWEST);

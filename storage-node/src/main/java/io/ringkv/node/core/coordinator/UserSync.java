@@ -16,7 +16,7 @@ import java.util.Map;
  * before enforcing them, so that a restart without a coordinator enforces the same users. Changes that clients send
  * here are forwarded to the coordinator.
  */
-public final class UserKeeper {
+public final class UserSync {
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
     private static final int PENDING_MAX = 100;
 
@@ -30,7 +30,7 @@ public final class UserKeeper {
     private long fetchedVersion;
     private long lastChangeId;
 
-    public UserKeeper(Network network, NodeDisk disk, CoordinatorLink coordinator) {
+    public UserSync(Network network, NodeDisk disk, CoordinatorLink coordinator) {
         this.network = network;
         this.disk = disk;
         this.coordinator = coordinator;
