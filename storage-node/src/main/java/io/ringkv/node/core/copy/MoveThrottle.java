@@ -30,7 +30,7 @@ public final class MoveThrottle {
     private static final int BUSY_PAUSE_SECONDS = 3;
 
     private final RandomGenerator random;
-    private final Headroom headroom = new Headroom();
+    private final TransferRateEstimator headroom = new TransferRateEstimator();
     private boolean paused;
     private long configuredRate;
     private boolean busy;

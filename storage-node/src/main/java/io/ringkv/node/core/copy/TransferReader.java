@@ -12,7 +12,7 @@ public final class TransferReader {
     /**
      * The mode of {@code FETCH_SLOT} in which the reply has the whole slot in one chunk, unless the slot is very large.
      */
-    public static final String WHOLE = "whole";
+    public static final String SINGLE_CHUNK = "whole";
 
     private final Rows rows;
     private final int chunkBytes;
@@ -35,7 +35,7 @@ public final class TransferReader {
     }
 
     /** Starts reading a chunk with the whole slot, unless the slot is very large (rule G3). */
-    public ChunkReader beginWhole(Slot slot, @Nullable SyncedRange synced) {
+    public ChunkReader beginSingleChunk(Slot slot, @Nullable SyncedRange synced) {
         return begin(slot, null, synced, wholeBytes);
     }
 

@@ -127,7 +127,7 @@ final class SlotFetch {
                     .option(Option.TERM, role.term())
                     .value(after);
             if (atomic) {
-                request.option(Option.MODE, TransferReader.WHOLE);
+                request.option(Option.MODE, TransferReader.SINGLE_CHUNK);
             }
             if (newerThan != null) {
                 request.option(Option.VERSION, newerThan.toString());

@@ -8,7 +8,7 @@ import io.ringkv.protocol.actor.Actor;
  * grows additively, as the congestion window of TCP does (Jacobson, Congestion Avoidance and Control, 1988). The
  * baseline lag is measured while no slots move, because client load alone also delays ticks.
  */
-final class Headroom {
+final class TransferRateEstimator {
     /** The minimum rate lets every move finish, whatever the load. */
     static final long BYTES_PER_SECOND_MIN = 2L << 20;
 

@@ -6,10 +6,10 @@ import io.ringkv.protocol.actor.Actor;
 
 import org.junit.jupiter.api.Test;
 
-class HeadroomTest {
+class TransferRateEstimatorTest {
     private static final long MS = 1_000_000L;
 
-    private final Headroom headroom = new Headroom();
+    private final TransferRateEstimator headroom = new TransferRateEstimator();
     private long now;
 
     /** Ticks for ten seconds, with every tenth tick delayed by this much. */
@@ -26,29 +26,29 @@ class HeadroomTest {
     @Test
     void the_rate_grows_to_its_maximum_while_ticks_are_on_time() {
         tickWithDelay(MS, true);
-        assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MAX);
+        assertThat(headroom.bytesPerSecond()).isEqualTo(TransferRateEstimator.BYTES_PER_SECOND_MAX);
     }
 
     @Test
     void ticks_delayed_by_moves_reduce_the_rate_to_its_minimum() {
         tickWithDelay(MS, false);
         tickWithDelay(8 * MS, true);
-        assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MIN);
+        assertThat(headroom.bytesPerSecond()).isEqualTo(TransferRateEstimator.BYTES_PER_SECOND_MIN);
     }
 
     @Test
     void a_delay_without_moves_is_the_baseline_and_does_not_throttle_them() {
         tickWithDelay(12 * MS, false);
         tickWithDelay(13 * MS, true);
-        assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MAX);
+        assertThat(headroom.bytesPerSecond()).isEqualTo(TransferRateEstimator.BYTES_PER_SECOND_MAX);
         tickWithDelay(16 * MS, true);
-        assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MIN);
+        assertThat(headroom.bytesPerSecond()).isEqualTo(TransferRateEstimator.BYTES_PER_SECOND_MIN);
     }
 
     @Test
     void a_delay_that_clients_would_notice_is_never_the_baseline() {
         tickWithDelay(60 * MS, false);
         tickWithDelay(40 * MS, true);
-        assertThat(headroom.bytesPerSecond()).isEqualTo(Headroom.BYTES_PER_SECOND_MIN);
+        assertThat(headroom.bytesPerSecond()).isEqualTo(TransferRateEstimator.BYTES_PER_SECOND_MIN);
     }
 }
