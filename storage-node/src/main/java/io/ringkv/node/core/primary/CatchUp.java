@@ -144,7 +144,7 @@ public final class CatchUp implements StatsSource {
         List<Follower> notified = new ArrayList<>(followers.size());
         for (Follower follower : followers) {
             PrimaryRole role = follower.role();
-            if (follower.state() == Follower.State.ASKED && !role.hasEnded()) {
+            if (follower.state() == Follower.State.REPORT_REQUESTED && !role.hasEnded()) {
                 Slot slot = role.slot();
                 bumped.add(new SlotReport(
                         slot.number(),
@@ -235,7 +235,7 @@ public final class CatchUp implements StatsSource {
             for (Follower follower : followers) {
                 Slot slot = slots.get(follower.role().slot().number());
                 SlotReport report = reports.get(slot.number());
-                if (follower.role().hasEnded() || follower.state() != Follower.State.ASKED) {
+                if (follower.role().hasEnded() || follower.state() != Follower.State.REPORT_REQUESTED) {
                     continue;
                 }
                 if (report == null) {

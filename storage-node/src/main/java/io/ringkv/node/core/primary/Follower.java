@@ -17,9 +17,9 @@ import java.util.List;
 public final class Follower {
     public enum State {
         /** Out of sync: the replica is not known to have anything of this term, and nothing is sent to it. */
-        OUT,
+        OUT_OF_SYNC,
         /** The primary has requested the replica's report. */
-        ASKED,
+        REPORT_REQUESTED,
         /** A slot transfer is in progress. New records follow it on the same stream. */
         COPYING,
         /** The replica has a prefix of the slot's log and applies records as they arrive. */
@@ -34,7 +34,7 @@ public final class Follower {
     private final Peer peer;
     private final List<Follower> outOfSync;
     private boolean inOutOfSyncList;
-    private State state = State.OUT;
+    private State state = State.OUT_OF_SYNC;
     private long validFrom = Long.MAX_VALUE;
     private long sentFrom = Long.MAX_VALUE;
     private long matchSequence = -1;
@@ -72,7 +72,7 @@ public final class Follower {
      * the list adds itself when it is OUT again.
      */
     boolean keepListedIfOut() {
-        inOutOfSyncList = state == State.OUT && !role.hasEnded();
+        inOutOfSyncList = state == State.OUT_OF_SYNC && !role.hasEnded();
         return inOutOfSyncList;
     }
 
@@ -115,7 +115,7 @@ public final class Follower {
     }
 
     void markQueried() {
-        state = State.ASKED;
+        state = State.REPORT_REQUESTED;
     }
 
     /** Starts a slot transfer. Refusals from this stream position on concern that transfer. */
@@ -179,7 +179,7 @@ public final class Follower {
 
     /** Stops sending to the replica, and queries it again at the given time. */
     public void outOfSync(long retryAtNanos) {
-        state = State.OUT;
+        state = State.OUT_OF_SYNC;
         addToOutOfSyncList();
         validFrom = Long.MAX_VALUE;
         sentFrom = Long.MAX_VALUE;

@@ -41,7 +41,7 @@ public final class PrimaryRole extends WriteQuorum {
     /** Immutable, because {@code List.of} holds two followers without an array, which saves each write a cache miss. */
     private List<Follower> followers = List.of();
 
-    private @Nullable StoredRequestIds keptIds;
+    private @Nullable StoredRequestIds storedIds;
     private Phase phase = Phase.PROMISES;
     private @Nullable SlotReport recovered;
     private boolean isOnDisk;
@@ -158,13 +158,13 @@ public final class PrimaryRole extends WriteQuorum {
         followers = List.copyOf(all);
     }
 
-    public StoredRequestIds keptIds() {
-        keptIds = keptIds == null ? new StoredRequestIds() : keptIds;
-        return keptIds;
+    public StoredRequestIds storedIds() {
+        storedIds = storedIds == null ? new StoredRequestIds() : storedIds;
+        return storedIds;
     }
 
-    public boolean hasKeptIds() {
-        return keptIds != null;
+    public boolean hasStoredIds() {
+        return storedIds != null;
     }
 
     public Promises promises() {

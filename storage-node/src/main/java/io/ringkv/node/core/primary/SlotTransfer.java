@@ -57,7 +57,7 @@ final class SlotTransfer {
      */
     boolean isObsolete() {
         boolean needsWholeSlot = follower.diverged() && synced != null;
-        boolean waiting = !started && follower.state() == Follower.State.ASKED;
+        boolean waiting = !started && follower.state() == Follower.State.REPORT_REQUESTED;
         boolean sending = follower.state() == Follower.State.COPYING && follower.transfer() == this;
         return follower.role().hasEnded() || needsWholeSlot || !(waiting || sending);
     }

@@ -210,8 +210,8 @@ public final class MultiKeyWrites {
      * its id for the life of the session, so each new id adds an empty record for one such key.
      */
     private void releaseAcknowledgedIds(PrimaryRole role, List<ReplicatedRecord> records) {
-        Key key = role.hasKeptIds()
-                ? role.keptIds().nextAcknowledgedKey(requestIds::isAcknowledged)
+        Key key = role.hasStoredIds()
+                ? role.storedIds().nextAcknowledgedKey(requestIds::isAcknowledged)
                 : null;
         if (key != null
                 && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {

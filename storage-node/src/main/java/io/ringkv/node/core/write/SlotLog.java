@@ -124,11 +124,11 @@ final class SlotLog {
     private ReplicatedRecord withAcknowledgedIdsDropped(
             PrimaryRole role, Key key, ReplicatedRecord record) {
         List<StoredRequestId> acknowledgedIds =
-                !role.hasKeptIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
+                !role.hasStoredIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
                         ? List.of()
-                        : role.keptIds().takeAcknowledged(key, isAcknowledged);
+                        : role.storedIds().takeAcknowledged(key, isAcknowledged);
         if (record.storedId() != null) {
-            role.keptIds().add(key, record.storedId());
+            role.storedIds().add(key, record.storedId());
         }
         return acknowledgedIds.isEmpty() ? record : record.forgetting(acknowledgedIds);
     }

@@ -282,7 +282,7 @@ public final class Writes {
     public void raiseWatermark(PrimaryRole role, SlotWatermarks marks) {
         int slot = role.slot().number();
         boolean isFloor = marks.floorMs() != role.slot().marks().floorMs();
-        role.keptIds().dropBelow(marks.floorMs());
+        role.storedIds().dropBelow(marks.floorMs());
         if (!isFloor && !role.rules().isEnabled(Rule.D2)) {
             WatermarkCleanup.raise(rows, role.slot(), marks);
             return;
