@@ -141,7 +141,7 @@ public final class RequestIds {
             case DELETED -> ok.with("v", version).with("existed", "1");
             case NOTHING_TO_DELETE -> ok.with("existed", "0");
             case CONFLICT -> refused(operation, conflictingVersion(operation, original, newest));
-            case REPLIED -> RememberedReply.decode(original);
+            case REPLIED -> StoredReply.decode(original);
         };
     }
 

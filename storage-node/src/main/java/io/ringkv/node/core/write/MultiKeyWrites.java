@@ -11,7 +11,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.request.RememberedReply;
+import io.ringkv.node.core.request.StoredReply;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Key;
@@ -42,7 +42,7 @@ import java.util.Map;
 public final class MultiKeyWrites {
     private static final Reply REPLY_TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
-            "the reply is longer than the " + (RememberedReply.BYTES_MAX >> 10)
+            "the reply is longer than the " + (StoredReply.BYTES_MAX >> 10)
                     + " KiB that are kept under a request id; nothing was written. Read less, or leave out"
                     + " --request-id");
 
@@ -183,8 +183,8 @@ public final class MultiKeyWrites {
             reads.add(operation, role, role.rules().isEnabled(Rule.G4) ? waitSequence : 0, reply);
             return;
         }
-        byte[] storedReply = id == null ? null : RememberedReply.encode(reply);
-        if (storedReply != null && storedReply.length > RememberedReply.BYTES_MAX) {
+        byte[] storedReply = id == null ? null : StoredReply.encode(reply);
+        if (storedReply != null && storedReply.length > StoredReply.BYTES_MAX) {
             replies.complete(operation, REPLY_TOO_LONG);
             return;
         }

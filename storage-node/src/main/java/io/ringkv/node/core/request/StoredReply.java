@@ -12,11 +12,11 @@ import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.record.StoredRequestId;
 
 /** The reply of a multi-key operation, stored under its request id, since the rows cannot reproduce it (rule G5). */
-public final class RememberedReply {
+public final class StoredReply {
     /** Limited, because a slot keeps such replies until their sessions expire. */
     public static final int BYTES_MAX = 64 << 10;
 
-    private RememberedReply() {}
+    private StoredReply() {}
 
     public static byte[] encode(Reply reply) {
         ByteBuf bytes = Unpooled.buffer();
