@@ -34,7 +34,7 @@ public final class StoredStates {
         try (StoreBatch batch = store.newBatch();
                 RowCursor rows = store.scanAll(RowSpace.SLOT)) {
             while (rows.next()) {
-                if (!Rows.isLabel(rows.key())) {
+                if (!Rows.isSlotMetadata(rows.key())) {
                     batch.delete(RowSpace.SLOT, rows.slot(), rows.key());
                 }
             }

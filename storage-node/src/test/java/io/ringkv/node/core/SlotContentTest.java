@@ -69,7 +69,7 @@ class SlotContentTest {
 
     private void inSyncInTerm5() {
         slot.markSynced(5, 0);
-        rows.putLabel(slot.number(), slot.encodeLabel());
+        rows.putSlotMetadata(slot.number(), slot.encodeLabel());
     }
 
     private static ReplicatedRecord requestIdRecord(long sequence, long sessionMs) {
@@ -206,7 +206,7 @@ class SlotContentTest {
         inSyncInTerm5();
         apply(record(5, 1, "a"));
         slot.startTransfer(7);
-        rows.putLabel(slot.number(), slot.encodeLabel());
+        rows.putSlotMetadata(slot.number(), slot.encodeLabel());
         apply(record(7, 1, "b"));
         assertThat(slot.position()).isEqualTo(1);
         assertThat(slot.syncedTerm()).isEqualTo(5);

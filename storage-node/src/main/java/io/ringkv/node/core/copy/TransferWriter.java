@@ -59,7 +59,7 @@ public final class TransferWriter {
         }
         if (chunk.first()) {
             slot.startTransfer(term);
-            rows.putLabel(slot.number(), slot.encodeLabel());
+            rows.putSlotMetadata(slot.number(), slot.encodeLabel());
         }
         raiseFloor(slot, chunk.marks().floorMs());
         if (replaces) {
@@ -216,7 +216,7 @@ public final class TransferWriter {
             }
         }
         for (byte[] row : incomingKey.ids()) {
-            rows.putRemembered(slot.number(), key, StoredRequestId.decode(row));
+            rows.putRequestId(slot.number(), key, StoredRequestId.decode(row));
         }
         TransferAccounting.added(slot, key, incomingKey);
     }

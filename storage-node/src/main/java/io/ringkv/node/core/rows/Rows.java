@@ -182,7 +182,7 @@ public final class Rows {
     }
 
     /** Keeps the request id of an overwritten record (rule I1). */
-    public void putRemembered(int slot, Key key, StoredRequestId remembered) {
+    public void putRequestId(int slot, Key key, StoredRequestId remembered) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), remembered.id());
         batch.put(RowSpace.REQUEST, slot, rowKey, remembered.encode());
         rememberedThisTurn.put(new Key(slot, rowKey), remembered);
@@ -206,7 +206,7 @@ public final class Rows {
     }
 
     /** Whether a key of {@code RowSpace.SLOT} is the key of a label. */
-    public static boolean isLabel(byte[] key) {
+    public static boolean isSlotMetadata(byte[] key) {
         return Arrays.equals(key, LABEL_KEY);
     }
 
@@ -220,7 +220,7 @@ public final class Rows {
     }
 
     /** Adds a slot's label to this turn's batch. */
-    public void putLabel(int slot, byte[] label) {
+    public void putSlotMetadata(int slot, byte[] label) {
         batch.put(RowSpace.SLOT, slot, LABEL_KEY, label);
     }
 

@@ -38,7 +38,7 @@ public final class AppliedRecord {
         }
         StoredRequestId remembered = record.storedId();
         if (remembered != null) {
-            rows.putRemembered(slot.number(), key, remembered);
+            rows.putRequestId(slot.number(), key, remembered);
             slot.sessions().add(remembered.id());
             slot.changeDigest(0, SlotDigest.of(key, remembered));
         }

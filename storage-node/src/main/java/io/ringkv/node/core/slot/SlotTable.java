@@ -50,7 +50,7 @@ public final class SlotTable {
     private void readAll(KeyValueStore store) {
         try (RowCursor labels = store.scanAll(RowSpace.SLOT)) {
             while (labels.next()) {
-                if (Rows.isLabel(labels.key())) {
+                if (Rows.isSlotMetadata(labels.key())) {
                     slots[labels.slot()].restoreLabel(labels.row());
                 }
             }

@@ -32,7 +32,7 @@ public final class WatermarkCleanup {
     /** Drops the tombstones between the previous purge watermark and the current one. */
     private static void purge(Rows rows, Slot slot, Version before) {
         try (RowCursor tombstones = TombstoneIndex.after(rows, slot.number(), before)) {
-            rows.putLabel(slot.number(), slot.encodeLabel());
+            rows.putSlotMetadata(slot.number(), slot.encodeLabel());
             dropTombstones(rows, slot, tombstones, before);
         }
     }
@@ -51,7 +51,7 @@ public final class WatermarkCleanup {
         try (RowCursor ids = rows.scan(RowSpace.REQUEST, slot.number(), null);
                 RowCursor tombstones =
                         anyPurged ? rows.scan(RowSpace.TOMBSTONE, slot.number(), null) : null) {
-            rows.putLabel(slot.number(), slot.encodeLabel());
+            rows.putSlotMetadata(slot.number(), slot.encodeLabel());
             slot.sessions().forgetBelow(slot.marks().floorMs(), slot.counts().tombstones());
             dropIds(rows, slot, ids);
             if (tombstones != null) {

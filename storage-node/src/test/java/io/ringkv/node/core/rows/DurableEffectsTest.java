@@ -51,7 +51,7 @@ class DurableEffectsTest {
     }
 
     private void write(DurableEffects durableEffects, String effect) {
-        rows.putLabel(1, new byte[] {1});
+        rows.putSlotMetadata(1, new byte[] {1});
         durableEffects.afterTurn(() -> released.add(effect));
     }
 
@@ -92,7 +92,7 @@ class DurableEffectsTest {
             released.clear();
             syncs.clear();
             DurableEffects durableEffects = durableEffects(durability);
-            rows.putLabel(1, new byte[] {1});
+            rows.putSlotMetadata(1, new byte[] {1});
             durableEffects.afterSync(() -> released.add("synced"));
             durableEffects.endTurn(MS);
             assertThat(released).isEmpty();

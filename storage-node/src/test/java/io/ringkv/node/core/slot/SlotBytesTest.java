@@ -29,7 +29,7 @@ class SlotBytesTest {
     @BeforeEach
     void in_sync() {
         slot.markSynced(5, 0);
-        rows.putLabel(SLOT, slot.encodeLabel());
+        rows.putSlotMetadata(SLOT, slot.encodeLabel());
     }
 
     private static Row put(Key key, long sequence, int valueBytes) {

@@ -189,7 +189,7 @@ class SlotStatesTest {
     private void writeRandomRecords() {
         for (int number : SLOTS) {
             slots.get(number).markSynced(TERM, 0);
-            rows.putLabel(number, slots.get(number).encodeLabel());
+            rows.putSlotMetadata(number, slots.get(number).encodeLabel());
         }
         Writer writer = new Writer();
         for (int i = 0; i < 600; i++) {
@@ -235,7 +235,7 @@ class SlotStatesTest {
         assertThat(slots.get(7).digest()).isNotEqualTo(before);
         store.lacksRows = false;
         rows = newRows();
-        rows.putLabel(0, slots.get(0).encodeLabel());
+        rows.putSlotMetadata(0, slots.get(0).encodeLabel());
         rows.flush();
         assertThat(SlotTable.load(store, StoreHealth.WHOLE).get(7).digest())
                 .isEqualTo(slots.get(7).digest());
@@ -251,7 +251,7 @@ class SlotStatesTest {
         slots = SlotTable.load(store, StoreHealth.WHOLE);
         assertThat(reads).isPositive();
         rows = newRows();
-        rows.putLabel(0, slots.get(0).encodeLabel());
+        rows.putSlotMetadata(0, slots.get(0).encodeLabel());
         rows.flush();
         reads = 0;
         unused = SlotTable.load(store, StoreHealth.WHOLE);
