@@ -56,7 +56,7 @@ final class LocalKeyReader {
     }
 
     /** @param limit the most keys to return */
-    KeyPart read(long now, KeyQuery query, long limit) {
+    PartialScan read(long now, KeyQuery query, long limit) {
         List<Found> found = new ArrayList<>();
         byte[] through = collect(query, limit, found);
         long nowMs = clock.millis(now);
@@ -66,7 +66,7 @@ final class LocalKeyReader {
         long deleted = 0;
         for (int i = 0; i < found.size(); i++) {
             if (steps >= STEPS_MAX || bytes >= BYTES_MAX) {
-                return new KeyPart(keys, found.get(i - 1).key, deleted);
+                return new PartialScan(keys, found.get(i - 1).key, deleted);
             }
             Found candidate = found.get(i);
             ListedKey listed = ListedKey.of(candidate.key);
@@ -90,7 +90,7 @@ final class LocalKeyReader {
             keys.add(listed);
             bytes += listed.bytes();
         }
-        return new KeyPart(keys, through, deleted);
+        return new PartialScan(keys, through, deleted);
     }
 
     /**
@@ -103,14 +103,14 @@ final class LocalKeyReader {
         try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, after)) {
             for (int steps = 1; cursor.next(); steps++) {
                 if (CursorNumbers.of(slot, new Key(slot, cursor.key())) == number) {
-                    return new KeyPart(List.of(), cursor.key(), 0).toReply();
+                    return new PartialScan(List.of(), cursor.key(), 0).toReply();
                 }
                 if (steps == STEPS_MAX) {
                     return Reply.ok().with(LAST_SCANNED_FIELD, KeyText.of(cursor.key()));
                 }
             }
         }
-        return new KeyPart(List.of(), null, 0).toReply();
+        return new PartialScan(List.of(), null, 0).toReply();
     }
 
     /** Collects the matching keys. Returns the last key examined; null if all were examined. */

@@ -80,7 +80,7 @@ final class LocalScanHandler {
             return;
         }
         long limit = Math.min(LIMIT_MAX, request.longOption(Option.LIMIT, LIMIT_MAX));
-        KeyPart part = keys.read(now, KeyQuery.of(request), Math.max(1, limit));
+        PartialScan part = keys.read(now, KeyQuery.of(request), Math.max(1, limit));
         unconfirmed.add(now, deadline, part.toReply(), onReply);
     }
 

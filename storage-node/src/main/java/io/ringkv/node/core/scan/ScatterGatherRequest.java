@@ -21,9 +21,9 @@ abstract class ScatterGatherRequest {
         /** The next round can start. */
         READY,
         /** A round is in flight. */
-        ASKS,
+        IN_FLIGHT,
         /** A round has failed; the next tick retries it. */
-        WAITS,
+        WAITING,
         ENDED
     }
 
@@ -73,7 +73,7 @@ abstract class ScatterGatherRequest {
 
     /** Returns the memory used by the results so far, plus that reserved for pending replies. */
     final long heldBytes() {
-        return foundBytes() + (state == State.ASKS ? nodesQueried * partBytes() : 0);
+        return foundBytes() + (state == State.IN_FLIGHT ? nodesQueried * partBytes() : 0);
     }
 
     /** Returns the reply to the client; null until the request has completed. */
@@ -90,7 +90,7 @@ abstract class ScatterGatherRequest {
         if (now >= deadline && state != State.ENDED) {
             Reply last = resultOnTimeout();
             finish(last != null ? last : error != null ? error : timeoutError());
-        } else if (state == State.WAITS) {
+        } else if (state == State.WAITING) {
             state = State.READY;
         }
     }
@@ -105,10 +105,10 @@ abstract class ScatterGatherRequest {
         InvariantViolation.require(state == State.READY, "one round begins after the other");
         List<String> nodes = targets();
         if (nodes.isEmpty()) {
-            state = State.WAITS;
+            state = State.WAITING;
             return;
         }
-        state = State.ASKS;
+        state = State.IN_FLIGHT;
         replies.clear();
         error = null;
         nodesQueried = nodes.size();
@@ -145,7 +145,7 @@ abstract class ScatterGatherRequest {
                 || error.errorClass() == ErrorClass.AUTH) {
             finish(error);
         } else {
-            state = State.WAITS;
+            state = State.WAITING;
         }
     }
 

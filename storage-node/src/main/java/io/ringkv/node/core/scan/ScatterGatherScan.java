@@ -105,7 +105,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
 
     @Override
     void recordPart(Reply part) {
-        deleted += part.longField(KeyPart.DELETED, 0);
+        deleted += part.longField(PartialScan.DELETED, 0);
     }
 
     @Override
@@ -120,17 +120,17 @@ final class ScatterGatherScan extends ScatterGatherRequest {
             // The cursor's key may have been deleted and purged. Then the scan starts over, and
             // returns keys twice.
             unresolvedCursor = 0;
-            byte[] key = KeyPart.of(replies.get(0)).through();
+            byte[] key = PartialScan.of(replies.get(0)).lastScannedKey();
             if (key != null) {
                 resumeAfter(key);
             }
             return null;
         }
         progressed = true;
-        List<KeyPart> parts = replies.stream().map(KeyPart::of).toList();
+        List<PartialScan> parts = replies.stream().map(PartialScan::of).toList();
         byte[] through = null;
-        for (KeyPart part : parts) {
-            byte[] end = part.through();
+        for (PartialScan part : parts) {
+            byte[] end = part.lastScannedKey();
             if (end != null && (through == null || inOrder().compare(end, through) < 0)) {
                 through = end;
             }
@@ -167,10 +167,10 @@ final class ScatterGatherScan extends ScatterGatherRequest {
      * @param through the last key up to which all parts are complete; null if they are complete to the end
      * @return the key after which the next round or page resumes; null at the end
      */
-    private byte @Nullable [] add(List<KeyPart> parts, byte @Nullable [] through) {
+    private byte @Nullable [] add(List<PartialScan> parts, byte @Nullable [] through) {
         Comparator<byte[]> order = inOrder();
         List<ListedKey> all = new ArrayList<>();
-        for (KeyPart part : parts) {
+        for (PartialScan part : parts) {
             for (ListedKey key : part.keys()) {
                 if (through == null || order.compare(key.key(), through) <= 0) {
                     all.add(key);

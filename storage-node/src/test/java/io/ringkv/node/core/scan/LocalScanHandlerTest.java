@@ -80,9 +80,9 @@ class LocalScanHandlerTest {
         for (int i = 0; i < 10; i++) {
             primary.execute("PUT" + KEY + i + "a".repeat(1_000) + " v");
         }
-        assertThat(KeyPart.of(primary.execute(SCAN + " --match=*ab")).through()).isNull();
+        assertThat(PartialScan.of(primary.execute(SCAN + " --match=*ab")).lastScannedKey()).isNull();
         Reply part = primary.execute(SCAN + " --match=*" + "a".repeat(500) + "b");
-        assertThat(KeyPart.of(part).through()).isNotNull();
+        assertThat(PartialScan.of(part).lastScannedKey()).isNotNull();
     }
 
     @Test
@@ -120,8 +120,8 @@ class LocalScanHandlerTest {
         byte[] key = "{user:alice}a".getBytes(StandardCharsets.UTF_8);
         long number = new CursorNumbers().numberOf(0, key);
         Reply found = primary.execute(SCAN + " --cursor=#" + number);
-        assertThat(KeyPart.of(found).through()).isEqualTo(key);
+        assertThat(PartialScan.of(found).lastScannedKey()).isEqualTo(key);
         Reply unknown = primary.execute(SCAN + " --cursor=#" + (number + 2));
-        assertThat(KeyPart.of(unknown).through()).isNull();
+        assertThat(PartialScan.of(unknown).lastScannedKey()).isNull();
     }
 }

@@ -24,7 +24,7 @@ class ScansTest {
     }
 
     private static Reply deleted(int keys) {
-        return new KeyPart(List.of(), null, keys).toReply();
+        return new PartialScan(List.of(), null, keys).toReply();
     }
 
     /** The next round does not find the keys that the first one has deleted. */

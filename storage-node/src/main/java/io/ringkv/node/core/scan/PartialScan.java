@@ -12,24 +12,24 @@ import java.util.List;
 /**
  * One node's partial result of a query, in key order.
  *
- * @param through the last key that the node has examined; null if it has examined all
+ * @param lastScannedKey the last key that the node has examined; null if it has examined all
  * @param deleted the number of keys that it deleted
  */
-record KeyPart(List<ListedKey> keys, byte @Nullable [] through, long deleted) {
+record PartialScan(List<ListedKey> keys, byte @Nullable [] lastScannedKey, long deleted) {
     static final String DELETED = "deleted";
     private static final String THROUGH = "through";
 
     Reply toReply() {
         Reply reply = Reply.ok().with(DELETED, deleted).withBlock(ListedKeys.encode(keys));
-        return through == null ? reply : reply.with(THROUGH, KeyText.of(through));
+        return lastScannedKey == null ? reply : reply.with(THROUGH, KeyText.of(lastScannedKey));
     }
 
-    static KeyPart of(Reply reply) {
+    static PartialScan of(Reply reply) {
         byte[] block = reply.block();
-        String through = reply.field(THROUGH);
-        return new KeyPart(
+        String lastScannedKey = reply.field(THROUGH);
+        return new PartialScan(
                 block == null ? List.of() : ListedKeys.decode(block),
-                through == null ? null : KeyText.parse(through),
+                lastScannedKey == null ? null : KeyText.parse(lastScannedKey),
                 reply.longField(DELETED, 0));
     }
 }
