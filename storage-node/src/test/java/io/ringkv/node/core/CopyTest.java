@@ -153,7 +153,7 @@ class CopyTest {
         target.note(9, 1000);
         assertThat(applyChunk(readChunk(null))).isTrue();
         assertSameContent();
-        assertThat(target.slot.marks().floorMs()).isEqualTo(2000);
+        assertThat(target.slot.watermarks().floorMs()).isEqualTo(2000);
         assertThat(target.remembered(new RequestId(1000, 1, 9))).isNull();
     }
 
@@ -255,10 +255,10 @@ class CopyTest {
         assertThat(firstChunk.last()).isFalse();
         applyChunk(firstChunk);
         target.rows.flush();
-        assertThat(target.slot.marks().floorMs()).isEqualTo(2000);
+        assertThat(target.slot.watermarks().floorMs()).isEqualTo(2000);
         assertThat(SlotTable.load(target.store, StoreHealth.WHOLE)
                         .get(SLOT)
-                        .marks()
+                        .watermarks()
                         .floorMs())
                 .isEqualTo(2000);
     }
@@ -290,7 +290,7 @@ class CopyTest {
         source.floor(3, 2000);
         assertThat(stored().digest()).isEqualTo(before);
         source.rows.flush();
-        assertThat(stored().marks().floorMs()).isEqualTo(2000);
+        assertThat(stored().watermarks().floorMs()).isEqualTo(2000);
         assertThat(stored().digest()).isEqualTo(source.slot.digest());
     }
 

@@ -178,7 +178,7 @@ class RandomCopiesTest {
         }
 
         private ReplicatedRecord floor() {
-            long floorMs = source.slot.marks().floorMs();
+            long floorMs = source.slot.watermarks().floorMs();
             long next = Math.max(floorMs, SESSIONS_BEGIN_MS) + random.nextInt(3);
             byte[] none = new byte[0];
             Row row = Row.floor(SLOT, none, new Version(term, ++sequence), next);
@@ -207,7 +207,7 @@ class RandomCopiesTest {
             StoredRequestId displaced = previous == null || acknowledged.contains(previous.requestId())
                     ? null
                     : RequestIds.rowForOverwrittenOnReplica(
-                            previous, primary.slot.marks().floorMs());
+                            previous, primary.slot.watermarks().floorMs());
             return new ReplicatedRecord(
                     SLOT,
                     term,
@@ -219,7 +219,7 @@ class RandomCopiesTest {
         }
 
         private RequestId newId(Replica primary) {
-            long sessionMs = Math.max(SESSIONS_BEGIN_MS, primary.slot.marks().floorMs());
+            long sessionMs = Math.max(SESSIONS_BEGIN_MS, primary.slot.watermarks().floorMs());
             long random48 = primary == target ? 2 : term;
             RequestId id = new RequestId(sessionMs + random.nextInt(6), random48, sequence);
             requests.add(id);
@@ -286,7 +286,7 @@ class RandomCopiesTest {
         }
 
         private void assertThatEachKeyIsOldOrNew() {
-            long floorMs = target.slot.marks().floorMs();
+            long floorMs = target.slot.watermarks().floorMs();
             before.forEach((key, old) -> assertThat(target.state(key, requests).above(floorMs))
                     .as(name + ", key " + (char) key.bytes()[0])
                     .isIn(old.above(floorMs), source.state(key, requests).above(floorMs)));

@@ -62,14 +62,14 @@ class SlotContentTest {
         assertThat(loaded.digest()).isEqualTo(slot.digest());
         assertThat(loaded.position()).isEqualTo(slot.position());
         assertThat(loaded.syncedTerm()).isEqualTo(slot.syncedTerm());
-        assertThat(loaded.marks()).isEqualTo(slot.marks());
+        assertThat(loaded.watermarks()).isEqualTo(slot.watermarks());
         assertThat(loaded.counts()).usingRecursiveComparison().isEqualTo(slot.counts());
         assertThat(loaded.transferring()).isEqualTo(slot.transferring());
     }
 
     private void inSyncInTerm5() {
         slot.markSynced(5, 0);
-        rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+        rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
     }
 
     private static ReplicatedRecord requestIdRecord(long sequence, long sessionMs) {
@@ -114,7 +114,7 @@ class SlotContentTest {
     @Test
     void two_slots_that_differ_in_their_floor_alone_have_different_digests() {
         long before = slot.digest();
-        WatermarkCleanup.raise(rows, slot, slot.marks().withFloor(2000));
+        WatermarkCleanup.raise(rows, slot, slot.watermarks().withFloor(2000));
         assertThat(slot.digest()).isNotEqualTo(before);
     }
 
@@ -194,10 +194,10 @@ class SlotContentTest {
     void a_slot_label_from_before_purges_existed_is_read() {
         inSyncInTerm5();
         apply(floor(1, 2000));
-        byte[] label = slot.encodeLabel();
+        byte[] label = slot.encodeMetadata();
         Slot read = new Slot(SLOT, new DirtySlots(), new StoredBytes());
-        read.restoreLabel(Arrays.copyOf(label, 25));
-        assertThat(read.marks()).isEqualTo(new SlotWatermarks(2000, Version.NONE));
+        read.restoreMetadata(Arrays.copyOf(label, 25));
+        assertThat(read.watermarks()).isEqualTo(new SlotWatermarks(2000, Version.NONE));
         assertThat(read.position()).isEqualTo(1);
     }
 
@@ -206,7 +206,7 @@ class SlotContentTest {
         inSyncInTerm5();
         apply(record(5, 1, "a"));
         slot.startTransfer(7);
-        rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+        rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         apply(record(7, 1, "b"));
         assertThat(slot.position()).isEqualTo(1);
         assertThat(slot.syncedTerm()).isEqualTo(5);

@@ -57,7 +57,7 @@ public final class ChunkReader implements AutoCloseable {
         this.newerThan = within == null ? null : within.version();
         this.last = within == null ? null : within.through();
         this.bytesMax = bytesMax;
-        this.marks = slot.marks();
+        this.marks = slot.watermarks();
         this.keys = new StoredKeys(rows, slot.number(), after);
         this.changed = slot.collectChanges();
         this.next = keys.next();
@@ -98,14 +98,14 @@ public final class ChunkReader implements AutoCloseable {
     /** Returns the chunk with the current state of its keys. Call only once {@link #done} is true. */
     public TransferChunk chunk() {
         List<StoredKey> current =
-                changed.isEmpty() && marks.equals(slot.marks()) ? read : rereadChanged();
+                changed.isEmpty() && marks.equals(slot.watermarks()) ? read : rereadChanged();
         // Fail here, because the receiver would reject a corrupt row on every retry.
         current.forEach(stored -> Rows.requireIntact(slot.number(), stored));
         return new TransferChunk(
                 newerThan != null,
                 slot.position(),
                 slot.digest(),
-                slot.marks(),
+                slot.watermarks(),
                 after,
                 through,
                 current);
@@ -114,7 +114,7 @@ public final class ChunkReader implements AutoCloseable {
     private List<StoredKey> rereadChanged() {
         TreeMap<byte[], StoredKey> current = new TreeMap<>(Arrays::compareUnsigned);
         TreeSet<byte[]> keysToReread = new TreeSet<>(Arrays::compareUnsigned);
-        boolean areMarksRaised = !marks.equals(slot.marks());
+        boolean areMarksRaised = !marks.equals(slot.watermarks());
         for (StoredKey stored : read) {
             current.put(stored.key(), stored);
             if (areMarksRaised && mayBePurged(stored)) {

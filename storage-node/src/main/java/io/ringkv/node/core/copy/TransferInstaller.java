@@ -53,7 +53,7 @@ public final class TransferInstaller {
         for (Slot slot : slots.all()) {
             if (slot.isInstalling() && slot.suspect()) {
                 slot.abortInstalling();
-                rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+                rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
             } else if (slot.isInstalling()) {
                 waiting.add(new Installation(slot, digestMatches -> {}));
             }
@@ -68,7 +68,7 @@ public final class TransferInstaller {
     /** @param done receives whether the slot has reached the digest of the transfer */
     public void begin(Slot slot, Consumer<Boolean> done) {
         slot.startInstalling();
-        rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+        rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         waiting.add(new Installation(slot, done));
     }
 
@@ -106,7 +106,7 @@ public final class TransferInstaller {
         if (slot.isInstalling()) {
             return false;
         }
-        rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+        rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         installation.done.accept(digestMatches);
         onFinished.run();
         return true;

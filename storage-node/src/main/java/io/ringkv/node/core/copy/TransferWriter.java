@@ -59,7 +59,7 @@ public final class TransferWriter {
         }
         if (chunk.first()) {
             slot.startTransfer(term);
-            rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         }
         raiseFloor(slot, chunk.marks().floorMs());
         if (replaces) {
@@ -110,8 +110,8 @@ public final class TransferWriter {
      * id never looks like a new request (rule I2).
      */
     private void raiseFloor(Slot slot, long floorMs) {
-        if (floorMs > slot.marks().floorMs()) {
-            WatermarkCleanup.raise(rows, slot, slot.marks().withFloor(floorMs));
+        if (floorMs > slot.watermarks().floorMs()) {
+            WatermarkCleanup.raise(rows, slot, slot.watermarks().withFloor(floorMs));
         }
     }
 
@@ -120,14 +120,14 @@ public final class TransferWriter {
      * found.
      */
     private void raiseMarks(Slot slot, SlotWatermarks marks) {
-        if (marks.equals(slot.marks())) {
+        if (marks.equals(slot.watermarks())) {
             return;
         }
-        if (marks.floorMs() >= slot.marks().floorMs()
-                && marks.purged().compareTo(slot.marks().purged()) >= 0) {
+        if (marks.floorMs() >= slot.watermarks().floorMs()
+                && marks.purged().compareTo(slot.watermarks().purged()) >= 0) {
             WatermarkCleanup.raise(rows, slot, marks);
         } else {
-            slot.marks(marks);
+            slot.watermarks(marks);
             recount(slot);
         }
     }

@@ -49,7 +49,7 @@ final class ChangeScan {
                         && position.compareTo(newestVersionOf(recovered)) > 0;
         return position.isNone()
                 || isLost
-                || position.compareTo(role.slot().marks().purged()) < 0;
+                || position.compareTo(role.slot().watermarks().purged()) < 0;
     }
 
     /** Returns the newest version that a replica had. */
@@ -71,7 +71,7 @@ final class ChangeScan {
      * @param rowsMax the maximum number of rows to examine
      */
     SlotChangeBatch read(int rowsMax) {
-        if (!isGap && from.compareTo(role.slot().marks().purged()) < 0) {
+        if (!isGap && from.compareTo(role.slot().watermarks().purged()) < 0) {
             // Tombstones that were not read yet have been purged meanwhile, so start over.
             isGap = true;
             from = Version.NONE;

@@ -16,7 +16,7 @@ public record SlotLogPosition(int slot, long term, long lastSequence, Version pu
                 role.slot().number(),
                 role.term(),
                 role.lastSequence(),
-                role.slot().marks().purged(),
+                role.slot().watermarks().purged(),
                 role.rules());
     }
 

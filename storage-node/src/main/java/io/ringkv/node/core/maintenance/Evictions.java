@@ -86,7 +86,7 @@ public final class Evictions implements StatsSource {
         if (!capacity.evicts()) {
             return;
         }
-        long excess = capacity.excess();
+        long excess = capacity.overLimit();
         for (Peer peer : peers.all()) {
             excess = Math.max(excess, peer.storeOverLimit().take());
         }
@@ -112,7 +112,7 @@ public final class Evictions implements StatsSource {
         long targetBytes = slots.bytes().sum() - bytes;
         // Checked before sampling, which flushes this turn's writes and so changes the estimate of
         // the used space.
-        boolean isOverLimit = capacity.excess() > 0;
+        boolean isOverLimit = capacity.overLimit() > 0;
         int rowsLeft = ROWS_PER_TURN;
         while (rowsLeft > 0 && slots.bytes().sum() > targetBytes) {
             int read = candidates.read(

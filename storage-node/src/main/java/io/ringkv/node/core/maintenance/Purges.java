@@ -122,7 +122,7 @@ public final class Purges implements StatsSource {
                 || writes.isLocked(role)) {
             return 0;
         }
-        SlotWatermarks marks = role.slot().marks();
+        SlotWatermarks marks = role.slot().watermarks();
         if (mark.compareTo(marks.purged()) <= 0) {
             return 0;
         }

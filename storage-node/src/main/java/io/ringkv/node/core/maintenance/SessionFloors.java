@@ -33,12 +33,12 @@ public final class SessionFloors {
         for (PrimaryRole role : passes.due(now)) {
             // The check is needed because the slot may still count ids below the floor as kept, and
             // the coordinators' clock may go back a little.
-            boolean isHigher = floor > role.slot().marks().floorMs();
+            boolean isHigher = floor > role.slot().watermarks().floorMs();
             if (role.active()
                     && isHigher
                     && !writes.isLocked(role)
                     && role.slot().oldestSessionMs() < floor) {
-                writes.raiseWatermark(role, role.slot().marks().withFloor(floor));
+                writes.raiseWatermark(role, role.slot().watermarks().withFloor(floor));
             }
         }
     }

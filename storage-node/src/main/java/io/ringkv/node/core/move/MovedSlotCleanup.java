@@ -148,7 +148,7 @@ public final class MovedSlotCleanup {
                     roles.of(slot.number()) == null, "a slot that is served here is not dropped");
             slot.reset();
             slot.startTransfer(0);
-            rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         }
         int deleted = rows.drop(slot.number(), rowsMax);
         if (deleted < rowsMax) {

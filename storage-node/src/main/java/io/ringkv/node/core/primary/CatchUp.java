@@ -121,7 +121,7 @@ public final class CatchUp implements StatsSource {
                 && report.syncedTerm() == recovered.syncedTerm()
                 && report.position() <= recovered.position();
         Version reached = new Version(report.syncedTerm(), report.position());
-        boolean hasTombstones = reached.compareTo(role.slot().marks().purged()) >= 0;
+        boolean hasTombstones = reached.compareTo(role.slot().watermarks().purged()) >= 0;
         return !report.transferring() && hasTombstones && (inThisTerm || inRecoveredTerm)
                 ? reached
                 : null;

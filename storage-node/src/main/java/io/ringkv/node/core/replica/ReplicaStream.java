@@ -298,7 +298,7 @@ public final class ReplicaStream implements StatsSource {
 
     private void markSynced(Slot slot, long term, long position) {
         slot.markSynced(term, position);
-        rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+        rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
     }
 
     private Item refuse(int slot, long term, long position) {

@@ -92,7 +92,7 @@ final class LocalReads {
         Version position = new Version(role.term(), role.lastSequence());
         Version since = WatchPosition.of(operation.request());
         Reply reply =
-                since == null || WatchPosition.isUnchanged(role.slot().marks().purged(), row, since)
+                since == null || WatchPosition.isUnchanged(role.slot().watermarks().purged(), row, since)
                         ? Reply.ok()
                         : Reply.conflict();
         reads.add(operation, role, position.sequence(), reply.with("place", position));

@@ -24,9 +24,9 @@ public final class AppliedRecord {
         }
         slot.changed(key);
         if (row.isFloor()) {
-            WatermarkCleanup.raise(rows, slot, slot.marks().withFloor(row.floorMs()));
+            WatermarkCleanup.raise(rows, slot, slot.watermarks().withFloor(row.floorMs()));
         } else if (row.isPurge()) {
-            WatermarkCleanup.raise(rows, slot, slot.marks().withPurged(row.purgeMark()));
+            WatermarkCleanup.raise(rows, slot, slot.watermarks().withPurged(row.purgeMark()));
         } else if (!row.isNote()) {
             applyRow(rows, slot, key, record, isPrimary);
         }
@@ -64,7 +64,7 @@ public final class AppliedRecord {
         slot.changeDigest(SlotDigest.of(key, record.previous()), SlotDigest.of(key, row.version()));
         long added = (long) key.bytes().length + row.bytes().length;
         slot.changeBytes(added - replacedBytes(slot, record));
-        slot.counts().replaced(record.previous(), record.replacesLive(), slot.marks());
+        slot.counts().replaced(record.previous(), record.replacesLive(), slot.watermarks());
         slot.added(row);
     }
 

@@ -22,7 +22,7 @@ import java.util.Set;
  */
 public final class Slot {
     private static final long EMPTY_DIGEST = SlotDigest.of(SlotWatermarks.NONE);
-    private static final RememberedSessions NO_SESSIONS = new RememberedSessions();
+    private static final StoredSessions NO_SESSIONS = new StoredSessions();
 
     private static final int MARKS_AT = 17;
     private static final int LABEL_BYTES = MARKS_AT + SlotWatermarks.BYTES;
@@ -42,9 +42,9 @@ public final class Slot {
     private long digest;
     private long bytes;
     private SlotCounts counts = new SlotCounts();
-    private SlotWatermarks marks = SlotWatermarks.NONE;
+    private SlotWatermarks watermarks = SlotWatermarks.NONE;
     /** Null until a request id is stored, so that writes by Redis clients, which send none, touch less memory. */
-    private @Nullable RememberedSessions sessions;
+    private @Nullable StoredSessions sessions;
 
     private List<Set<Key>> changeCollectors = List.of();
 
@@ -125,9 +125,9 @@ public final class Slot {
         suspect = false;
         changeBytes(-bytes);
         counts = new SlotCounts();
-        marks = SlotWatermarks.NONE;
+        watermarks = SlotWatermarks.NONE;
         sessions = null;
-        digest = SlotDigest.of(marks);
+        digest = SlotDigest.of(watermarks);
         changes.relabelled(number);
     }
 
@@ -259,7 +259,7 @@ public final class Slot {
 
     /** Counts a row that was just written. {@link SlotCounts#replaced} takes the replaced row out of the counts. */
     void added(Row row) {
-        counts.added(row, marks);
+        counts.added(row, watermarks);
         if (row.isTombstone()) {
             trackRequestId(row);
         }
@@ -274,17 +274,17 @@ public final class Slot {
     }
 
     /** Returns the watermarks below which the slot needs no request ids and tombstones. */
-    public SlotWatermarks marks() {
-        return marks;
+    public SlotWatermarks watermarks() {
+        return watermarks;
     }
 
-    public void marks(SlotWatermarks newMarks) {
-        marks = newMarks;
+    public void watermarks(SlotWatermarks newMarks) {
+        watermarks = newMarks;
     }
 
     /** Returns the sessions whose ids have rows of their own here or are in tombstones. */
-    public RememberedSessions sessions() {
-        sessions = sessions == null ? new RememberedSessions() : sessions;
+    public StoredSessions sessions() {
+        sessions = sessions == null ? new StoredSessions() : sessions;
         return sessions;
     }
 
@@ -302,14 +302,14 @@ public final class Slot {
         return new SlotReport(number, syncedTerm, position, transferring, suspect, digest);
     }
 
-    /** Returns everything that {@link #encodeLabel} leaves out. */
+    /** Returns everything that {@link #encodeMetadata} leaves out. */
     SlotState state() {
-        RememberedSessions kept = sessions == null ? NO_SESSIONS : sessions;
+        StoredSessions kept = sessions == null ? NO_SESSIONS : sessions;
         boolean keepsIds = kept.oldestMs() != Long.MAX_VALUE;
         return new SlotState(
                 syncedTerm,
                 position,
-                digest - SlotDigest.of(marks),
+                digest - SlotDigest.of(watermarks),
                 bytes,
                 counts.keys(),
                 counts.tombstones(),
@@ -320,7 +320,7 @@ public final class Slot {
                 keepsIds ? kept.newestMs() + 1 : 0);
     }
 
-    /** Restores the state. Call it after {@link #restoreLabel}. */
+    /** Restores the state. Call it after {@link #restoreMetadata}. */
     void restore(SlotState state) {
         if (state.term() == syncedTerm) {
             position = state.position();
@@ -329,26 +329,26 @@ public final class Slot {
         changeBytes(state.bytes());
         counts = SlotCounts.of(state);
         sessions =
-                state.ids() > 0 || state.sessionsEndMs() > 0 ? RememberedSessions.of(state) : null;
+                state.ids() > 0 || state.sessionsEndMs() > 0 ? StoredSessions.of(state) : null;
     }
 
-    public byte[] encodeLabel() {
+    public byte[] encodeMetadata() {
         byte[] row = new byte[LABEL_BYTES];
         Bytes.putLong(row, 0, syncedTerm);
         Bytes.putLong(row, 8, position);
         row[16] = installing ? REPLACED : transferring ? COPYING : 0;
-        marks.encode(row, MARKS_AT);
+        watermarks.encode(row, MARKS_AT);
         return row;
     }
 
-    public void restoreLabel(byte[] row) {
+    public void restoreMetadata(byte[] row) {
         syncedTerm = Bytes.getLong(row, 0);
         position = Bytes.getLong(row, 8);
         installing = row[16] == REPLACED;
         transferring = installing || row[16] == COPYING;
         // A label of an earlier version ends after the session floor and has no purge watermark.
-        marks = SlotWatermarks.decode(Arrays.copyOf(row, LABEL_BYTES), MARKS_AT);
-        digest = SlotDigest.of(marks);
+        watermarks = SlotWatermarks.decode(Arrays.copyOf(row, LABEL_BYTES), MARKS_AT);
+        digest = SlotDigest.of(watermarks);
         changes.relabelled(number);
     }
 }

@@ -38,7 +38,7 @@ public final class SlotScan {
         this.countsBefore = slot.counts();
         this.bytesBefore = slot.bytes();
         this.expected = slot.report();
-        this.marks = slot.marks();
+        this.marks = slot.watermarks();
         this.digest = SlotDigest.of(marks);
         this.data = rows.scan(RowSpace.DATA, slot.number(), null);
         this.ids = rows.scan(RowSpace.REQUEST, slot.number(), null);

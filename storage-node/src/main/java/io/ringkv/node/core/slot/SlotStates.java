@@ -42,7 +42,7 @@ final class SlotStates {
         for (int i = 0; isComplete && i < slots.length; i++) {
             byte[] label = store.get(RowSpace.SLOT, i, Rows.labelKey());
             if (label != null) {
-                slots[i].restoreLabel(label);
+                slots[i].restoreMetadata(label);
             }
             byte[] state = store.get(RowSpace.SLOT, i, STATE_KEY);
             if (state != null) {

@@ -51,7 +51,7 @@ public final class SlotTable {
         try (RowCursor labels = store.scanAll(RowSpace.SLOT)) {
             while (labels.next()) {
                 if (Rows.isSlotMetadata(labels.key())) {
-                    slots[labels.slot()].restoreLabel(labels.row());
+                    slots[labels.slot()].restoreMetadata(labels.row());
                 }
             }
         }

@@ -11,7 +11,7 @@ import io.ringkv.protocol.Reply;
  * primaries can evict their keys. So each reply to another node reports how far this node is over its limit.
  */
 public final class StoreCapacity {
-    /** The reply field with this node's {@link #excess}. A node within its limit omits it. */
+    /** The reply field with this node's {@link #overLimit}. A node within its limit omits it. */
     public static final String EXCESS = "excess";
 
     private static final long MILLION = 1_000_000;
@@ -53,7 +53,7 @@ public final class StoreCapacity {
     }
 
     /** Returns how far the store is over its limit, in millionths of the limit. */
-    public long excess() {
+    public long overLimit() {
         long over = -bytesFree();
         return over <= 0 ? 0 : 1 + (long) ((double) over / limit.bytesMax() * MILLION);
     }
@@ -63,8 +63,8 @@ public final class StoreCapacity {
         nothingEvictable = none;
     }
 
-    public boolean rejectsPutsAt(long excess) {
-        return excess > tolerated();
+    public boolean rejectsPutsAt(long overLimit) {
+        return overLimit > tolerated();
     }
 
     private long tolerated() {
@@ -73,16 +73,16 @@ public final class StoreCapacity {
 
     /** Adds the excess to a reply to another node. */
     public Reply withExcess(Reply reply) {
-        long excess = excess();
-        return excess == 0 ? reply : reply.with(EXCESS, excess);
+        long overLimit = overLimit();
+        return overLimit == 0 ? reply : reply.with(EXCESS, overLimit);
     }
 
     /** Updates whether the node is reported as full, with hysteresis. */
     public void updateFull() {
         boolean staysFull = evicts()
-                ? excess() > tolerated() / 2
+                ? overLimit() > tolerated() / 2
                 : bytesFree() < limit.bytesMax() / SMALL_MARGIN_DIVISOR;
-        full = rejectsPutsAt(excess()) || full && staysFull;
+        full = rejectsPutsAt(overLimit()) || full && staysFull;
     }
 
     public boolean full() {

@@ -34,7 +34,7 @@ public final class TransferAccounting {
             slot.changeBytes(-bytes(rows.key(), rows.row()));
             if (row.intactFor(slot.number(), rows.key())) {
                 slot.changeDigest(SlotDigest.of(key, row.version()), 0);
-                slot.counts().replaced(row.version(), row.isPut(), slot.marks());
+                slot.counts().replaced(row.version(), row.isPut(), slot.watermarks());
             }
         }
         for (byte[] id : rows.ids()) {

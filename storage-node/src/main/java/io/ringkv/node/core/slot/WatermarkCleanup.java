@@ -19,9 +19,9 @@ public final class WatermarkCleanup {
     private WatermarkCleanup() {}
 
     public static void raise(Rows rows, Slot slot, SlotWatermarks marks) {
-        SlotWatermarks before = slot.marks();
+        SlotWatermarks before = slot.watermarks();
         slot.changeDigest(SlotDigest.of(before), SlotDigest.of(marks));
-        slot.marks(marks);
+        slot.watermarks(marks);
         if (marks.floorMs() == before.floorMs()) {
             purge(rows, slot, before.purged());
         } else {
@@ -32,7 +32,7 @@ public final class WatermarkCleanup {
     /** Drops the tombstones between the previous purge watermark and the current one. */
     private static void purge(Rows rows, Slot slot, Version before) {
         try (RowCursor tombstones = TombstoneIndex.after(rows, slot.number(), before)) {
-            rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
             dropTombstones(rows, slot, tombstones, before);
         }
     }
@@ -44,15 +44,15 @@ public final class WatermarkCleanup {
      */
     public static void dropBelow(Rows rows, Slot slot, Version before) {
         boolean anyPurged = slot.counts().tombstones() > slot.counts().unpurged()
-                || !slot.marks().purged().equals(before);
+                || !slot.watermarks().purged().equals(before);
         // Opening the cursors flushes the earlier changes of this event loop turn. The label (which
         // has the watermarks) and the deletes are then stored atomically. A crash between them
         // would keep rows that no other replica has, or make an old request look new.
         try (RowCursor ids = rows.scan(RowSpace.REQUEST, slot.number(), null);
                 RowCursor tombstones =
                         anyPurged ? rows.scan(RowSpace.TOMBSTONE, slot.number(), null) : null) {
-            rows.putSlotMetadata(slot.number(), slot.encodeLabel());
-            slot.sessions().forgetBelow(slot.marks().floorMs(), slot.counts().tombstones());
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
+            slot.sessions().forgetBelow(slot.watermarks().floorMs(), slot.counts().tombstones());
             dropIds(rows, slot, ids);
             if (tombstones != null) {
                 dropTombstones(rows, slot, tombstones, before);
@@ -63,7 +63,7 @@ public final class WatermarkCleanup {
     private static void dropIds(Rows rows, Slot slot, RowCursor ids) {
         while (ids.next()) {
             StoredRequestId remembered = StoredRequestId.decode(ids.row());
-            if (remembered.id().sessionCreatedMs() < slot.marks().floorMs()) {
+            if (remembered.id().sessionCreatedMs() < slot.watermarks().floorMs()) {
                 Key key = new Key(slot.number(), StoredRequestId.userKey(ids.key()));
                 slot.changeDigest(SlotDigest.of(key, remembered), 0);
                 rows.batch().delete(RowSpace.REQUEST, slot.number(), ids.key());
@@ -76,7 +76,7 @@ public final class WatermarkCleanup {
     private static void dropTombstones(Rows rows, Slot slot, RowCursor tombstones, Version before) {
         while (tombstones.next()) {
             Version version = TombstoneIndex.version(tombstones);
-            if (version.compareTo(slot.marks().purged()) > 0) {
+            if (version.compareTo(slot.watermarks().purged()) > 0) {
                 return;
             }
             Key key = new Key(slot.number(), tombstones.row());
@@ -88,7 +88,7 @@ public final class WatermarkCleanup {
             }
             RequestId id = row.requestId();
             boolean idIsNeeded =
-                    id != null && id.sessionCreatedMs() >= slot.marks().floorMs();
+                    id != null && id.sessionCreatedMs() >= slot.watermarks().floorMs();
             slot.counts().purged(version.compareTo(before) > 0, !idIsNeeded);
             if (!idIsNeeded) {
                 drop(rows, slot, key, row);

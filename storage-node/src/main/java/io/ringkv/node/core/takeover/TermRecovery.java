@@ -214,7 +214,7 @@ public final class TermRecovery implements StatsSource {
     private void recovered(PrimaryRole role) {
         Slot slot = role.slot();
         slot.markSynced(role.term(), 0);
-        rows.putSlotMetadata(slot.number(), slot.encodeLabel());
+        rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         role.phase(PrimaryRole.Phase.SYNCING);
         recovered.add(role);
         changed = true;

@@ -234,7 +234,7 @@ public final class MultiKeyWrites {
                 previous == null
                         ? null
                         : requestIds.rowForOverwritten(
-                                previous, role.slot().marks().floorMs()),
+                                previous, role.slot().watermarks().floorMs()),
                 slotLog.replacedBytesField(previous));
     }
 }

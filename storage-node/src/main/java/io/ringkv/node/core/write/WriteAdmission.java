@@ -104,7 +104,7 @@ public final class WriteAdmission {
 
     /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
     private boolean isOverLimit(PrimaryRole role) {
-        boolean over = capacity.rejectsPutsAt(capacity.excess());
+        boolean over = capacity.rejectsPutsAt(capacity.overLimit());
         for (Follower follower : role.followers()) {
             over |= capacity.rejectsPutsAt(follower.peer().storeOverLimit().reported());
         }

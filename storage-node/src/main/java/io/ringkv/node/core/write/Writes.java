@@ -130,7 +130,7 @@ public final class Writes {
         Row previous = newest(now, operation, role);
         RequestId id = RequestIds.of(operation.request());
         Reply refusal =
-                requestIds.refusal(operation.request(), id, role.slot().marks().floorMs());
+                requestIds.refusal(operation.request(), id, role.slot().watermarks().floorMs());
         if (refusal == null && id != null) {
             if (noOps.replyIfDuplicate(operation, role, previous, id)) {
                 return;
@@ -164,7 +164,7 @@ public final class Writes {
         Version version = new Version(role.term(), role.nextSequence());
         Row tombstone = Row.tombstone(slot, key.bytes(), version, null);
         StoredRequestId overwrittenId =
-                requestIds.rowForOverwritten(value, role.slot().marks().floorMs());
+                requestIds.rowForOverwritten(value, role.slot().watermarks().floorMs());
         slotLog.append(
                 role,
                 key,
@@ -226,7 +226,7 @@ public final class Writes {
             Change change) {
         StoredRequestId overwrittenId = previous == null
                 ? null
-                : requestIds.rowForOverwritten(previous, role.slot().marks().floorMs());
+                : requestIds.rowForOverwritten(previous, role.slot().watermarks().floorMs());
         // When a value expires, its request id gets a separate row, and at that time there is no
         // request to refuse. The limit is therefore checked on the write that sets the expiry.
         boolean idOutlivesValue = id != null && change.expiryMs() != Row.NEVER;
@@ -281,7 +281,7 @@ public final class Writes {
      */
     public void raiseWatermark(PrimaryRole role, SlotWatermarks marks) {
         int slot = role.slot().number();
-        boolean isFloor = marks.floorMs() != role.slot().marks().floorMs();
+        boolean isFloor = marks.floorMs() != role.slot().watermarks().floorMs();
         role.storedIds().dropBelow(marks.floorMs());
         if (!isFloor && !role.rules().isEnabled(Rule.D2)) {
             WatermarkCleanup.raise(rows, role.slot(), marks);

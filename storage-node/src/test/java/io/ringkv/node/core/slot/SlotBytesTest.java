@@ -29,7 +29,7 @@ class SlotBytesTest {
     @BeforeEach
     void in_sync() {
         slot.markSynced(5, 0);
-        rows.putSlotMetadata(SLOT, slot.encodeLabel());
+        rows.putSlotMetadata(SLOT, slot.encodeMetadata());
     }
 
     private static Row put(Key key, long sequence, int valueBytes) {
@@ -87,7 +87,7 @@ class SlotBytesTest {
         apply(KEY, first, Version.NONE, ReplicatedRecord.UNKNOWN_LENGTH);
         Row tombstone = Row.tombstone(SLOT, KEY.bytes(), new Version(5, 2), null);
         apply(KEY, tombstone, first.version(), first.bytes().length);
-        WatermarkCleanup.raise(rows, slot, slot.marks().withPurged(new Version(5, 2)));
+        WatermarkCleanup.raise(rows, slot, slot.watermarks().withPurged(new Version(5, 2)));
         assertThat(slot.bytes()).isZero();
     }
 

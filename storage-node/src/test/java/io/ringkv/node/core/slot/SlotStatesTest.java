@@ -145,7 +145,7 @@ class SlotStatesTest {
             int kind = random.nextInt(12);
             if (kind < 2) {
                 byte[] none = {};
-                long floor = slot.marks().floorMs() + random.nextInt(3);
+                long floor = slot.watermarks().floorMs() + random.nextInt(3);
                 Row mark = kind == 0
                         ? Row.floor(slot.number(), none, version, floor)
                         : Row.purge(
@@ -159,7 +159,7 @@ class SlotStatesTest {
             // No key belongs to two slots of one database.
             byte[] name = {(byte) index, (byte) random.nextInt(9)};
             Key key = new Key(slot.number(), name);
-            RequestId id = new RequestId(slot.marks().floorMs(), 3, version.sequence());
+            RequestId id = new RequestId(slot.watermarks().floorMs(), 3, version.sequence());
             Row row = kind < 6
                     ? Row.tombstone(slot.number(), key.bytes(), version, kind < 4 ? id : null)
                     : Row.put(slot.number(), key.bytes(), version, null, new byte[kind]);
@@ -189,7 +189,7 @@ class SlotStatesTest {
     private void writeRandomRecords() {
         for (int number : SLOTS) {
             slots.get(number).markSynced(TERM, 0);
-            rows.putSlotMetadata(number, slots.get(number).encodeLabel());
+            rows.putSlotMetadata(number, slots.get(number).encodeMetadata());
         }
         Writer writer = new Writer();
         for (int i = 0; i < 600; i++) {
@@ -202,7 +202,7 @@ class SlotStatesTest {
     }
 
     private static List<Object> known(Slot slot) {
-        List<Object> known = new ArrayList<>(List.of(slot.report(), slot.marks(), slot.bytes()));
+        List<Object> known = new ArrayList<>(List.of(slot.report(), slot.watermarks(), slot.bytes()));
         known.add(slot.counts().keys());
         known.add(slot.counts().unpurged());
         return known;
@@ -235,7 +235,7 @@ class SlotStatesTest {
         assertThat(slots.get(7).digest()).isNotEqualTo(before);
         store.lacksRows = false;
         rows = newRows();
-        rows.putSlotMetadata(0, slots.get(0).encodeLabel());
+        rows.putSlotMetadata(0, slots.get(0).encodeMetadata());
         rows.flush();
         assertThat(SlotTable.load(store, StoreHealth.WHOLE).get(7).digest())
                 .isEqualTo(slots.get(7).digest());
@@ -251,7 +251,7 @@ class SlotStatesTest {
         slots = SlotTable.load(store, StoreHealth.WHOLE);
         assertThat(reads).isPositive();
         rows = newRows();
-        rows.putSlotMetadata(0, slots.get(0).encodeLabel());
+        rows.putSlotMetadata(0, slots.get(0).encodeMetadata());
         rows.flush();
         reads = 0;
         unused = SlotTable.load(store, StoreHealth.WHOLE);

@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 
-class RememberedSessionsTest {
+class StoredSessionsTest {
 
-    private final RememberedSessions sessions = new RememberedSessions();
+    private final StoredSessions sessions = new StoredSessions();
 
     private static RequestId id(long createdMs, long number) {
         return new RequestId(createdMs, 7, number);
@@ -34,7 +34,7 @@ class RememberedSessionsTest {
 
     @Test
     void any_id_of_an_evicted_or_older_session_may_be_present() {
-        for (int i = 0; i <= RememberedSessions.SESSIONS_MAX; i++) {
+        for (int i = 0; i <= StoredSessions.SESSIONS_MAX; i++) {
             sessions.add(id(1000 + i, 1));
         }
         assertThat(sessions.mayHave(id(1000, 9))).isTrue();
@@ -46,7 +46,7 @@ class RememberedSessionsTest {
 
     @Test
     void an_evicted_session_may_have_more_ids_than_were_added_since() {
-        for (int i = 0; i < RememberedSessions.SESSIONS_MAX; i++) {
+        for (int i = 0; i < StoredSessions.SESSIONS_MAX; i++) {
             sessions.add(new RequestId(1000, i, 5));
         }
         sessions.add(new RequestId(1000, 99, 5));
@@ -56,7 +56,7 @@ class RememberedSessionsTest {
 
     @Test
     void a_session_older_than_all_tracked_ones_is_not_tracked() {
-        for (int i = 0; i < RememberedSessions.SESSIONS_MAX; i++) {
+        for (int i = 0; i < StoredSessions.SESSIONS_MAX; i++) {
             sessions.add(id(1000 + i, 1));
         }
         sessions.add(id(10, 1));
@@ -90,7 +90,7 @@ class RememberedSessionsTest {
 
     @Test
     void an_evicted_session_is_dropped_once_the_floor_passes_it() {
-        for (int i = 0; i <= RememberedSessions.SESSIONS_MAX; i++) {
+        for (int i = 0; i <= StoredSessions.SESSIONS_MAX; i++) {
             sessions.add(id(1000 + i, 1));
         }
         sessions.forgetBelow(1000, 0);

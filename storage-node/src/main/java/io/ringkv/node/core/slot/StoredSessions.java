@@ -11,7 +11,7 @@ import java.util.List;
  * highest id, which distinguishes new requests from retries without reading the disk. It has no false negatives, but
  * may report an id that is gone. Only the newest sessions are tracked; for older sessions, any id may be stored.
  */
-public final class RememberedSessions {
+public final class StoredSessions {
     static final int SESSIONS_MAX = 16;
 
     private final List<RequestId> highest = new ArrayList<>(0);
@@ -44,8 +44,8 @@ public final class RememberedSessions {
     /**
      * Restores the bounds from a stored slot state. The sessions' ids are unknown, so any of their ids may be stored.
      */
-    static RememberedSessions of(SlotState state) {
-        RememberedSessions sessions = new RememberedSessions();
+    static StoredSessions of(SlotState state) {
+        StoredSessions sessions = new StoredSessions();
         sessions.ids = state.ids();
         if (state.sessionsEndMs() > 0) {
             sessions.oldestMs = state.oldestSessionMs();
