@@ -51,7 +51,7 @@ import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.sweep.ReadRepairQueue;
 import io.ringkv.node.core.sweep.Repair;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.node.core.takeover.TermRecovery;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.Option;
@@ -75,7 +75,7 @@ final class NodeParts {
     final CoordinatorLink coordinator;
     final UserSync users;
     final DurableEffects durableEffects;
-    final RoleKeeper roleKeeper;
+    final PrimaryRoles roleKeeper;
     final CatchUp catchUp;
     final StagedTransfers stagedTransfers;
     final TransferInstaller transferInstaller;
@@ -151,7 +151,7 @@ final class NodeParts {
                 new TransferInstaller(slots, rows, writer, config.bounds().transferChunkBytes());
         moveThrottle = new MoveThrottle(ports.random());
         catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle);
-        roleKeeper = new RoleKeeper(
+        roleKeeper = new PrimaryRoles(
                 config,
                 slots,
                 roleTable,

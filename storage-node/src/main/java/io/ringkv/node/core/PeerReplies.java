@@ -4,7 +4,7 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewFetch;
 import io.ringkv.node.core.read.ReadConfirmation;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.node.core.takeover.TermRecovery;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -12,14 +12,14 @@ import io.ringkv.protocol.Reply;
 /** Dispatches the replies of other nodes by tag: stream acknowledgements, read confirmations, and other replies. */
 final class PeerReplies {
     private final Peers peers;
-    private final RoleKeeper roleKeeper;
+    private final PrimaryRoles roleKeeper;
     private final TermRecovery recovery;
     private final ReadConfirmation reads;
     private final ViewFetch fetch;
 
     PeerReplies(
             Peers peers,
-            RoleKeeper roleKeeper,
+            PrimaryRoles roleKeeper,
             TermRecovery recovery,
             ReadConfirmation reads,
             ViewFetch fetch) {

@@ -10,7 +10,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.scan.Primaries;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -53,7 +53,7 @@ public final class Backups implements StatsSource {
             Network network,
             DurableView views,
             Peers peers,
-            RoleKeeper roles,
+            PrimaryRoles roles,
             RoleTable roleTable,
             Rows rows,
             DataRequests data,

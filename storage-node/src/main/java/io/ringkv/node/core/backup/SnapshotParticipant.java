@@ -6,7 +6,7 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -29,7 +29,7 @@ final class SnapshotParticipant {
 
     private final Rules rules;
     private final DurableView views;
-    private final RoleKeeper roles;
+    private final PrimaryRoles roles;
     private final Rows rows;
     private final DataRequests data;
     private final MultiSlotReadBarrier unconfirmed;
@@ -42,7 +42,7 @@ final class SnapshotParticipant {
     SnapshotParticipant(
             Rules rules,
             DurableView views,
-            RoleKeeper roles,
+            PrimaryRoles roles,
             Rows rows,
             DataRequests data,
             MultiSlotReadBarrier unconfirmed,

@@ -8,7 +8,7 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.node.core.write.AppendListener;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -46,7 +46,7 @@ final class PrimaryFeeds implements AppendListener {
 
     private final NodeConfig config;
     private final DurableView views;
-    private final RoleKeeper roles;
+    private final PrimaryRoles roles;
     private final RoleTable table;
     private final Rows rows;
     private final DataRequests data;
@@ -61,7 +61,7 @@ final class PrimaryFeeds implements AppendListener {
     PrimaryFeeds(
             NodeConfig config,
             DurableView views,
-            RoleKeeper roles,
+            PrimaryRoles roles,
             RoleTable table,
             Rows rows,
             DataRequests data) {

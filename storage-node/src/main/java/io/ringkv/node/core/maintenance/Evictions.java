@@ -12,7 +12,7 @@ import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -36,7 +36,7 @@ public final class Evictions implements StatsSource {
     private final StoreLimit limit;
     private final StoreCapacity capacity;
     private final SlotTable slots;
-    private final RoleKeeper roleKeeper;
+    private final PrimaryRoles roleKeeper;
     private final Peers peers;
     private final Writes writes;
     private final Purges purges;
@@ -53,7 +53,7 @@ public final class Evictions implements StatsSource {
             SlotTable slots,
             Rows rows,
             AccessTimes accessTimes,
-            RoleKeeper roleKeeper,
+            PrimaryRoles roleKeeper,
             Peers peers,
             Writes writes,
             Purges purges,

@@ -7,7 +7,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotCounts;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
@@ -48,7 +48,7 @@ public final class Expiries implements StatsSource {
     private boolean paused;
 
     public Expiries(
-            RoleKeeper roleKeeper, Rows rows, Writes writes, ClusterClock clock, NodeConfig config) {
+            PrimaryRoles roleKeeper, Rows rows, Writes writes, ClusterClock clock, NodeConfig config) {
         this.passes =
                 new RolePasses(roleKeeper, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roleKeeper);

@@ -9,7 +9,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
@@ -49,7 +49,7 @@ public final class Purges implements StatsSource {
     private final Rules rules;
     private long purges;
 
-    public Purges(RoleKeeper roleKeeper, Rows rows, Writes writes, NodeConfig config) {
+    public Purges(PrimaryRoles roleKeeper, Rows rows, Writes writes, NodeConfig config) {
         this.passes =
                 new RolePasses(roleKeeper, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roleKeeper);

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.maintenance;
 
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 
 import java.util.List;
 
@@ -9,19 +9,19 @@ import java.util.List;
 final class RolePasses {
     private static final int STEPS = 64;
 
-    private final RoleKeeper roleKeeper;
+    private final PrimaryRoles roleKeeper;
     private final long stepNanos;
     private int step;
     private long nextAt;
 
     /** @param passNanos the duration of one pass over all slots */
-    RolePasses(RoleKeeper roleKeeper, long passNanos) {
+    RolePasses(PrimaryRoles roleKeeper, long passNanos) {
         this.roleKeeper = roleKeeper;
         this.stepNanos = passNanos / STEPS;
     }
 
     /** Returns an iteration that advances on every tick, so that a pass takes a few seconds. */
-    static RolePasses quick(RoleKeeper roleKeeper) {
+    static RolePasses quick(PrimaryRoles roleKeeper) {
         return new RolePasses(roleKeeper, 0);
     }
 

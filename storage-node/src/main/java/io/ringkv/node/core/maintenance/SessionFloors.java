@@ -3,7 +3,7 @@ package io.ringkv.node.core.maintenance;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 
 /**
@@ -20,7 +20,7 @@ public final class SessionFloors {
     private final long lifetimeMs;
 
     public SessionFloors(
-            RoleKeeper roleKeeper, Writes writes, ClusterClock clock, NodeTiming timing) {
+            PrimaryRoles roleKeeper, Writes writes, ClusterClock clock, NodeTiming timing) {
         this.passes = new RolePasses(
                 roleKeeper, timing.housekeeping().sessionLifeNanos() / PASSES_PER_LIFETIME);
         this.writes = writes;

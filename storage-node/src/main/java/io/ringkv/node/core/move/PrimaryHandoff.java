@@ -6,7 +6,7 @@ import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
@@ -33,7 +33,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private final NodeConfig config;
-    private final RoleKeeper roleKeeper;
+    private final PrimaryRoles roleKeeper;
     private final DurableView views;
     private final MoveThrottle throttle;
     private final BooleanSupplier diskFull;
@@ -43,7 +43,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
 
     public PrimaryHandoff(
             NodeConfig config,
-            RoleKeeper roleKeeper,
+            PrimaryRoles roleKeeper,
             DurableView views,
             MoveThrottle throttle,
             BooleanSupplier diskFull,

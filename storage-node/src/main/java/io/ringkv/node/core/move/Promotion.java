@@ -6,7 +6,7 @@ import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
@@ -35,7 +35,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
     private static final long PAUSE_NANOS = 200_000_000L;
 
     private final NodeConfig config;
-    private final RoleKeeper roleKeeper;
+    private final PrimaryRoles roleKeeper;
     private final MoveThrottle throttle;
     private final DurableView views;
     private final CoordinatorLink coordinator;
@@ -44,7 +44,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
 
     public Promotion(
             NodeConfig config,
-            RoleKeeper roleKeeper,
+            PrimaryRoles roleKeeper,
             DurableView views,
             MoveThrottle throttle,
             CoordinatorLink coordinator) {

@@ -2,7 +2,7 @@ package io.ringkv.node.core.move;
 
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;
@@ -14,11 +14,11 @@ import io.ringkv.protocol.view.SlotSizes;
 public final class SizeReport {
     private static final long INTERVAL_NANOS = 10_000_000_000L;
 
-    private final RoleKeeper roleKeeper;
+    private final PrimaryRoles roleKeeper;
     private final CoordinatorLink coordinator;
     private long dueAt;
 
-    public SizeReport(RoleKeeper roleKeeper, CoordinatorLink coordinator) {
+    public SizeReport(PrimaryRoles roleKeeper, CoordinatorLink coordinator) {
         this.roleKeeper = roleKeeper;
         this.coordinator = coordinator;
     }

@@ -4,7 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -27,7 +27,7 @@ final class LocalScanHandler {
     static final long LIMIT_MAX = 1_000;
 
     private final DurableView views;
-    private final RoleKeeper roles;
+    private final PrimaryRoles roles;
     private final RoleTable roleTable;
     private final LocalKeyReader keys;
     private final KeySamples samples;
@@ -36,7 +36,7 @@ final class LocalScanHandler {
 
     LocalScanHandler(
             DurableView views,
-            RoleKeeper roles,
+            PrimaryRoles roles,
             RoleTable roleTable,
             LocalKeyReader keys,
             KeySamples samples,

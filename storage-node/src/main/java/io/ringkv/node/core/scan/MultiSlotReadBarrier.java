@@ -4,7 +4,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.read.ReadConfirmation;
-import io.ringkv.node.core.takeover.RoleKeeper;
+import io.ringkv.node.core.takeover.PrimaryRoles;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Disk;
@@ -48,7 +48,7 @@ public final class MultiSlotReadBarrier {
 
     private final String self;
     private final DurableView views;
-    private final RoleKeeper roles;
+    private final PrimaryRoles roles;
     private final ReadConfirmation reads;
     private final RoleTable table;
     private List<HeldReply> heldReplies = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class MultiSlotReadBarrier {
     public MultiSlotReadBarrier(
             String self,
             DurableView views,
-            RoleKeeper roles,
+            PrimaryRoles roles,
             RoleTable table,
             ReadConfirmation reads) {
         this.self = self;

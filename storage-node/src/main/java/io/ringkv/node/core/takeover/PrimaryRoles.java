@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * Keeps this node's primary roles. It starts and ends roles when views arrive, and updates followers when their
  * connections change.
  */
-public final class RoleKeeper implements DurableView.Listener, Peers.Listener, StatsSource {
+public final class PrimaryRoles implements DurableView.Listener, Peers.Listener, StatsSource {
     private static final long EXPIRE_INTERVAL_NANOS = 50_000_000L;
 
     private final NodeConfig config;
@@ -53,7 +53,7 @@ public final class RoleKeeper implements DurableView.Listener, Peers.Listener, S
     private @Nullable TermRecovery recovery;
 
     /** @param readRepairQueue collects slots whose transfers reach another digest than expected */
-    public RoleKeeper(
+    public PrimaryRoles(
             NodeConfig config,
             SlotTable slots,
             RoleTable table,
