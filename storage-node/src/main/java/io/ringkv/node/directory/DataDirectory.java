@@ -26,7 +26,7 @@ public final class DataDirectory implements AutoCloseable {
     private final IdentityFile file;
     private final ViewFile view;
     private final UsersFile users;
-    private final StoreFolder store;
+    private final StoreDirectory store;
     private final DiskSpace disk;
     private final boolean isNew;
     private final StoreKind kind;
@@ -38,7 +38,7 @@ public final class DataDirectory implements AutoCloseable {
         this.file = new IdentityFile(directory.resolve("identity.properties"));
         this.view = new ViewFile(directory.resolve("view"));
         this.users = new UsersFile(directory.resolve("users"));
-        this.store = new StoreFolder(directory);
+        this.store = new StoreDirectory(directory);
         this.disk = new DiskSpace(directory);
         disk.freeSpaceToOpen();
         Identity before = file.load();
@@ -228,7 +228,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Returns the kind of the store in a data directory; null if there is none. */
     public static @Nullable StoreKind kindIn(Path directory) {
-        return new StoreFolder(directory).kind();
+        return new StoreDirectory(directory).kind();
     }
 
     /** Saves a view. The view is synced when the call returns. */

@@ -19,7 +19,7 @@ final class DirectoryRules {
 
     /** Returns the identity to continue with; a new directory gets a new one. */
     static Identity admit(
-            Path directory, @Nullable Identity found, OpenOptions options, StoreFolder store) {
+            Path directory, @Nullable Identity found, OpenOptions options, StoreDirectory store) {
         if (found == null) {
             if (!store.isEmpty()) {
                 throw new StoreException(
@@ -51,7 +51,7 @@ final class DirectoryRules {
         return found;
     }
 
-    static StoreHealth checkHealth(Identity found, OpenOptions options, StoreFolder store) {
+    static StoreHealth checkHealth(Identity found, OpenOptions options, StoreDirectory store) {
         if (options.memory() || store.isEmpty()) {
             return StoreHealth.EMPTY;
         }
@@ -62,7 +62,7 @@ final class DirectoryRules {
 
     /** Returns the identity to save before the node serves anything. */
     static Identity identityForStart(
-            Identity found, OpenOptions options, StoreFolder store, StoreHealth health) {
+            Identity found, OpenOptions options, StoreDirectory store, StoreHealth health) {
         Identity.Generation generation = health == StoreHealth.EMPTY
                 ? Identity.Generation.create()
                 : found.generation().withSuspect(health == StoreHealth.DOUBTFUL);

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The directory store/ inside a data directory. A file in it names the disk generation (data id) that the store belongs
  * to. Without that check, a store of an earlier generation that an operator restores would vote with outdated data.
  */
-final class StoreFolder {
+final class StoreDirectory {
 
     private static final String OWNER = "DATA_ID";
 
@@ -36,7 +36,7 @@ final class StoreFolder {
     private final Path quarantine;
     private final Path copy;
 
-    StoreFolder(Path directory) {
+    StoreDirectory(Path directory) {
         this.directory = directory;
         this.folder = directory.resolve("store");
         this.quarantine = directory.resolve("quarantine");
