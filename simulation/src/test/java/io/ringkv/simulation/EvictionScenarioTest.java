@@ -105,7 +105,7 @@ class EvictionScenarioTest {
         script.cluster().kill(downNode);
         fill("second");
         assertThat(nodes().subList(0, 2)).allMatch(node -> bytes(node) < LIMIT);
-        script.cluster().startNode(downNode, StoreHealth.WHOLE);
+        script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor("it to serve", () -> script.serves(downNode));
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(remaining("second")).isBetween(KEYS / 5L, KEYS / 2L);

@@ -83,7 +83,7 @@ class GossipScenarioTest extends Scenario {
     void a_restarted_node_is_not_suspected_for_its_previous_incarnation() {
         script.cluster().kill(c);
         script.waitFor("its end", () -> stateOf(c) == MemberState.DOWN);
-        script.cluster().startNode(c, StoreHealth.WHOLE);
+        script.cluster().startNode(c, StoreHealth.INTACT);
         script.waitFor("its return", () -> stateOf(c) == MemberState.UP && script.serves(c));
         script.seconds(1);
         assertThat(suspects(a, c)).isFalse();

@@ -89,7 +89,7 @@ class HandoffScenarioTest extends Scenario {
         SimHost restarted = replicas.get(0);
         script.cluster().kill(restarted);
         script.waitFor("another primary", () -> script.primaryOf(KEY) != restarted);
-        script.cluster().startNode(restarted, StoreHealth.WHOLE);
+        script.cluster().startNode(restarted, StoreHealth.INTACT);
         List<Reply> puts = putsWhile(
                 () -> script.primaryOf(KEY) != restarted || !script.serves(restarted),
                 0.011,
@@ -105,7 +105,7 @@ class HandoffScenarioTest extends Scenario {
         String key = script.keyOf(stays);
         script.cluster().kill(restarted);
         script.waitFor("another primary", () -> script.primaryOf(KEY) != restarted);
-        script.cluster().startNode(restarted, StoreHealth.WHOLE);
+        script.cluster().startNode(restarted, StoreHealth.INTACT);
         double longest = 0;
         while (script.primaryOf(KEY) != restarted || !script.serves(restarted)) {
             double startedAt = script.now();

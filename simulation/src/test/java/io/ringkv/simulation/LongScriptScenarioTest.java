@@ -120,7 +120,7 @@ class LongScriptScenarioTest extends Scenario {
             if (result != null && result.errorClass() != ErrorClass.UNKNOWN) {
                 assertThat(done).isEqualTo(before + (result.isOk() ? 1 : 0));
             }
-            script.cluster().startNode(primary, StoreHealth.WHOLE);
+            script.cluster().startNode(primary, StoreHealth.INTACT);
             script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         }
         assertThat(done).isPositive();

@@ -55,7 +55,7 @@ class LostDiskScenarioTest extends Scenario {
         script.seconds(8);
         assertThat(acceptLoss().text())
                 .contains(survivor.name() + " may still have the lost writes");
-        script.cluster().startNode(survivor, StoreHealth.WHOLE);
+        script.cluster().startNode(survivor, StoreHealth.INTACT);
         script.seconds(8);
         assertThat(script.get(survivor, KEY).isError())
                 .as("nothing decides this by itself")
@@ -69,7 +69,7 @@ class LostDiskScenarioTest extends Scenario {
                 .as("empty, and not to go on alone")
                 .noneMatch(script::serves);
         script.heal();
-        script.cluster().startNode(survivor, StoreHealth.WHOLE);
+        script.cluster().startNode(survivor, StoreHealth.INTACT);
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         script.waitFor(
                 "it to be everywhere again", () -> script.cluster().replicas().unequalSlot() < 0);
@@ -107,7 +107,7 @@ class LostDiskScenarioTest extends Scenario {
     private SimDisks.DiskCopy copyFromBeforeItsLastStart(SimHost node) {
         script.cluster().kill(node);
         SimDisks.DiskCopy copy = script.cluster().disks().copy(node);
-        script.cluster().startNode(node, StoreHealth.WHOLE);
+        script.cluster().startNode(node, StoreHealth.INTACT);
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         script.waitFor("it to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         return copy;
@@ -128,10 +128,10 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().kill(primary);
         script.cluster().kill(copied);
         script.cluster().disks().restore(copied, copy);
-        script.cluster().startNode(other, StoreHealth.WHOLE);
-        script.cluster().startNode(copied, StoreHealth.WHOLE);
+        script.cluster().startNode(other, StoreHealth.INTACT);
+        script.cluster().startNode(copied, StoreHealth.INTACT);
         script.seconds(10);
-        script.cluster().startNode(primary, StoreHealth.WHOLE);
+        script.cluster().startNode(primary, StoreHealth.INTACT);
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
     }
@@ -155,10 +155,10 @@ class LostDiskScenarioTest extends Scenario {
         script.seconds(5);
         script.cluster().kill(copied);
         script.cluster().disks().restore(copied, copy);
-        script.cluster().startNode(copied, StoreHealth.WHOLE);
-        script.cluster().startNode(downNode, StoreHealth.WHOLE);
+        script.cluster().startNode(copied, StoreHealth.INTACT);
+        script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.seconds(10);
-        script.cluster().startNode(primary, StoreHealth.WHOLE);
+        script.cluster().startNode(primary, StoreHealth.INTACT);
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
     }
@@ -195,7 +195,7 @@ class LostDiskScenarioTest extends Scenario {
                 .restore(copy);
         script.cluster().coordinators().setEpochSkip(restoredEpochSkip);
         script.cluster().coordinators().start();
-        script.cluster().startNode(behind, StoreHealth.WHOLE);
+        script.cluster().startNode(behind, StoreHealth.INTACT);
         return next;
     }
 
@@ -211,7 +211,7 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().coordinators().kill();
         replicas.stream()
                 .filter(node -> node != upToDate && node != behind)
-                .forEach(downNode -> script.cluster().startNode(downNode, StoreHealth.WHOLE));
+                .forEach(downNode -> script.cluster().startNode(downNode, StoreHealth.INTACT));
         script.cluster().coordinators().rebuild();
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
@@ -223,7 +223,7 @@ class LostDiskScenarioTest extends Scenario {
         script.seconds(10);
         assertThat(script.cluster().core(upToDate).epoch()).isGreaterThan(5_000);
         script.cluster().kill(upToDate);
-        script.cluster().startNode(upToDate, StoreHealth.WHOLE);
+        script.cluster().startNode(upToDate, StoreHealth.INTACT);
         script.seconds(5);
         assertThat(upToDate.running()).isFalse();
         assertThat(script.logged())

@@ -98,7 +98,7 @@ class MoveScenarioTest extends Scenario {
     private void relocate(SimHost node, int weight, String zone) {
         script.cluster().kill(node);
         script.cluster().setSite(node, new SimCluster.Site(weight, zone));
-        script.cluster().startNode(node, StoreHealth.WHOLE);
+        script.cluster().startNode(node, StoreHealth.INTACT);
         script.waitFor("what it says of itself", () -> {
             Member member = script.memberOf(node);
             return member.weight() == weight && member.zone().equals(zone);
@@ -200,17 +200,17 @@ class MoveScenarioTest extends Scenario {
         SimHost fourth = script.cluster().addNode();
         for (int round = 0; round < 4; round++) {
             SimHost victim = script.cluster().nodes().get(round);
-            script.cluster().startNode(fourth, round == 0 ? StoreHealth.EMPTY : StoreHealth.WHOLE);
+            script.cluster().startNode(fourth, round == 0 ? StoreHealth.EMPTY : StoreHealth.INTACT);
             script.seconds(2.5 + 0.3 * round);
             script.cluster().kill(victim);
             script.seconds(1);
             if (victim != fourth) {
-                script.cluster().startNode(victim, StoreHealth.WHOLE);
+                script.cluster().startNode(victim, StoreHealth.INTACT);
                 script.cluster().kill(fourth);
             }
             script.seconds(1);
         }
-        script.cluster().startNode(fourth, StoreHealth.WHOLE);
+        script.cluster().startNode(fourth, StoreHealth.INTACT);
         script.waitFor("everything to have moved", () -> isBalancedWith(fourth));
         assertAllKeysReadable(replicas.get(0));
     }
@@ -317,7 +317,7 @@ class MoveScenarioTest extends Scenario {
         script.cluster().coordinators().kill();
         script.cluster().kill(primary);
         script.cluster().coordinators().rebuild();
-        script.cluster().startNode(primary, StoreHealth.WHOLE);
+        script.cluster().startNode(primary, StoreHealth.INTACT);
         script.waitFor("every key to be served", () -> isBalancedWith(fifth));
         assertAllKeysReadable(fifth);
     }

@@ -61,7 +61,7 @@ final class MultiKeySchedules {
         stage.cluster().kill(stage.successor);
         script.begin(stage.primary, batch(put(KEY, long2), put(SAME_SLOT_KEY, long2)));
         script.seconds(0.1);
-        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
         script.waitFor(
                 "it to have its old state",
                 () -> stage.cluster().core(stage.successor).syncedTerm(SLOT) != 0);
@@ -157,7 +157,7 @@ final class MultiKeySchedules {
         Item lock = script.call(stage.primary, take).items().get(1);
         stage.cluster().stop(stage.primary);
         stage.waitForPrimaryOtherThan(stage.primary);
-        stage.cluster().startNode(stage.primary, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.primary, StoreHealth.INTACT);
         Reply later = script.get(stage.successor, KEY);
         if (lock.block() == null && later.block() != null) {
             script.violated("a lock that had expired lives again: " + later);

@@ -80,7 +80,7 @@ class PartialTransferScenarioTest extends Scenario {
         script.seconds(0.02);
         script.cluster().kill(follower);
         script.heal();
-        script.cluster().startNode(follower, StoreHealth.WHOLE);
+        script.cluster().startNode(follower, StoreHealth.INTACT);
         until("the first piece", () -> !row(follower, "{" + KEY + "}10").isEmpty());
     }
 
@@ -91,7 +91,7 @@ class PartialTransferScenarioTest extends Scenario {
         script.cluster().kill(primary);
         script.cluster().disks().wipe(primary);
         script.cluster().startNode(primary, StoreHealth.EMPTY);
-        script.cluster().startNode(third, StoreHealth.WHOLE);
+        script.cluster().startNode(third, StoreHealth.INTACT);
         script.waitFor(
                 "somebody to serve",
                 () -> script.primaryOf(LAST) != primary && script.serves(script.primaryOf(LAST)));

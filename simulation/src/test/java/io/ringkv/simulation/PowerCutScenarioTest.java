@@ -39,11 +39,11 @@ class PowerCutScenarioTest extends Scenario {
             script.cluster().coordinators().start();
             for (SimHost node : replicas) {
                 if (node != last) {
-                    script.cluster().startNode(node, StoreHealth.DOUBTFUL);
+                    script.cluster().startNode(node, StoreHealth.SUSPECT);
                 }
             }
             script.seconds(0.04 * i);
-            script.cluster().startNode(last, StoreHealth.DOUBTFUL);
+            script.cluster().startNode(last, StoreHealth.SUSPECT);
             script.waitFor("writes to go on", () -> keys.stream().allMatch(this::acceptsWrite));
         }
     }
@@ -60,7 +60,7 @@ class PowerCutScenarioTest extends Scenario {
         script.cluster().coordinators().kill();
         script.seconds(0.1);
         script.cluster().coordinators().start();
-        others.forEach(node -> script.cluster().startNode(node, StoreHealth.DOUBTFUL));
+        others.forEach(node -> script.cluster().startNode(node, StoreHealth.SUSPECT));
         script.seconds(8);
         script.heal();
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
@@ -150,7 +150,7 @@ class PowerCutScenarioTest extends Scenario {
         cluster.kill(downNode);
         suspect.forEach(cluster::powerCut);
         four.seconds(1);
-        suspect.forEach(node -> cluster.startNode(node, StoreHealth.DOUBTFUL));
+        suspect.forEach(node -> cluster.startNode(node, StoreHealth.SUSPECT));
         four.seconds(5);
         assertThat(cluster.core(suspect.get(0)).suspectSlotCount()).isPositive();
         assertThat(four.get(primary, stuck).isError()).isTrue();
@@ -167,7 +167,7 @@ class PowerCutScenarioTest extends Scenario {
     void a_store_is_suspect_again_after_its_next_power_cut() {
         replicas.forEach(script.cluster()::powerCut);
         script.seconds(1);
-        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.DOUBTFUL));
+        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.SUSPECT));
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         for (int i = 0; i < 50; i++) {
             assertThat(script.put(replicas.get(0), KEY, "v" + i).status()).isEqualTo(Status.OK);
@@ -177,10 +177,10 @@ class PowerCutScenarioTest extends Scenario {
         List<SimHost> others = List.of(replicas.get(0), replicas.get(2));
         others.forEach(script.cluster()::kill);
         script.seconds(10);
-        script.cluster().startNode(cut, StoreHealth.DOUBTFUL);
+        script.cluster().startNode(cut, StoreHealth.SUSPECT);
         script.seconds(10);
         assertThat(script.cluster().core(cut).suspectSlotCount()).isEqualTo(script.slotCount());
-        others.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        others.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("v49");
     }

@@ -41,7 +41,7 @@ class PurgeScenarioTest extends Scenario {
         ask(delete());
         script.seconds(30);
         assertThat(rows(replicas.get(0))).isEqualTo(1);
-        script.cluster().startNode(downNode, StoreHealth.WHOLE);
+        script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor("it to go", () -> replicas.stream().allMatch(node -> rows(node) == 0));
         assertThat(script.get(downNode, KEY).status().name()).isEqualTo("NOT_FOUND");
     }
@@ -65,11 +65,11 @@ class PurgeScenarioTest extends Scenario {
         script.cluster().kill(replicas.get(0));
         script.waitFor("another primary", () -> script.primaryOf(KEY) != replicas.get(0));
         assertThat(value()).isEqualTo("NOT_FOUND");
-        script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
+        script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
         replicas.forEach(script.cluster()::kill);
         script.seconds(1);
-        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(value()).isEqualTo("NOT_FOUND");
     }

@@ -66,7 +66,7 @@ class RequestIdScenarioTest extends Scenario {
         script.cluster().kill(downNode);
         script.seconds(30);
         ask(put("third"));
-        script.cluster().startNode(downNode, StoreHealth.WHOLE);
+        script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor(
                 "the replica to catch up", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(requestIdRows(downNode)).isZero();
@@ -80,7 +80,7 @@ class RequestIdScenarioTest extends Scenario {
         script.seconds(30);
         replicas.forEach(script.cluster()::kill);
         script.seconds(1);
-        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(ask(put("first").option(Option.REQUEST_ID, old)).errorCode())
                 .isEqualTo("TOO_OLD");

@@ -78,7 +78,7 @@ class RetainedReplicaScenarioTest {
         stage.cluster().kill(stage.successor);
         script.begin(stage.primary, all("2"));
         script.seconds(0.1);
-        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
     }
 
     private int stagedRows(SimHost node) {
@@ -142,7 +142,7 @@ class RetainedReplicaScenarioTest {
         until("a part to be replaced", () -> stagedRows(stage.successor) < KEYS / 2);
         stage.cluster().kill(stage.successor);
         stage.cluster().kill(stage.primary);
-        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
         stage.waitForPrimaryOtherThan(stage.primary);
         assertThat(values()).isEqualTo("2".repeat(KEYS));
     }

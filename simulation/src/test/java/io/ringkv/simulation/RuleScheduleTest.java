@@ -116,11 +116,11 @@ class RuleScheduleTest {
         stage.put(stage.primary, "second");
         stage.cluster().kill(stage.successor);
         stage.cluster().kill(stage.primary);
-        stage.cluster().startNode(stage.primary, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.primary, StoreHealth.INTACT);
         script.waitFor("it to serve", () -> script.serves(stage.primary));
         script.put(stage.primary, SAME_SLOT_KEY, "third");
         script.put(stage.primary, SAME_SLOT_KEY, "fourth");
-        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
         script.seconds(2);
         stage.cluster().kill(stage.primary);
         stage.waitForPrimaryOtherThan(stage.primary);
@@ -146,7 +146,7 @@ class RuleScheduleTest {
         stage.cluster().kill(stage.third);
         script.cut(stage.third, stage.successor);
         script.cut(stage.third, stage.cluster().coordinators().first());
-        stage.cluster().startNode(stage.third, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.third, StoreHealth.INTACT);
         script.seconds(1);
         script.get(stage.primary, KEY);
     }
@@ -251,7 +251,7 @@ class RuleScheduleTest {
         stage.cluster().kill(stage.successor);
         script.seconds(6);
         script.put(stage.primary, SAME_SLOT_KEY, "second");
-        stage.cluster().startNode(stage.successor, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
         while (stage.cluster().core(stage.primary).describe(SLOT).contains("unreachable")) {
             script.seconds(0.001);
         }
@@ -336,7 +336,7 @@ class RuleScheduleTest {
         stage.cluster().kill(stage.third);
         script.heal();
         script.seconds(3.0 * PURGE_NANOS / 1_000_000_000);
-        stage.cluster().startNode(stage.third, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.third, StoreHealth.INTACT);
         script.waitFor("all to have acknowledged it", () -> pending.get() != null);
     }
 
@@ -378,10 +378,10 @@ class RuleScheduleTest {
         StoreHealth health = stage.cluster().powerCut(stage.successor);
         stage.cluster().kill(stage.primary);
         script.seconds(1);
-        stage.cluster().startNode(stage.third, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.third, StoreHealth.INTACT);
         stage.cluster().startNode(stage.successor, health);
         script.seconds(15);
-        stage.cluster().startNode(stage.primary, StoreHealth.WHOLE);
+        stage.cluster().startNode(stage.primary, StoreHealth.INTACT);
         script.waitFor(
                 "everybody to serve",
                 () -> stage.cluster().nodes().stream().allMatch(script::serves));

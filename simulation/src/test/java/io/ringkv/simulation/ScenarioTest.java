@@ -45,7 +45,7 @@ class ScenarioTest extends Scenario {
         script.cluster().coordinators().kill();
         script.seconds(1);
         script.cluster().coordinators().start();
-        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("first");
     }
@@ -104,7 +104,7 @@ class ScenarioTest extends Scenario {
             lost.add(entry);
             return AppendOutcome.FAILED_AND_LOST;
         });
-        script.cluster().startNode(node, StoreHealth.WHOLE);
+        script.cluster().startNode(node, StoreHealth.INTACT);
         script.waitFor("it to be up", () -> script.memberOf(node).state() == MemberState.UP);
         assertThat(lost).hasSize(3);
         script.waitFor("it to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);

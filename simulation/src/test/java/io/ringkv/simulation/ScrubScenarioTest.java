@@ -91,7 +91,7 @@ class ScrubScenarioTest extends Scenario {
         script.cluster().kill(replicas.get(0));
         script.cluster().kill(replicas.get(2));
         script.seconds(1);
-        script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
+        script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         assertThat(value()).isEqualTo("first");
     }
 
@@ -102,7 +102,7 @@ class ScrubScenarioTest extends Scenario {
         SimHost damaged = replicas.get(1);
         script.cluster().kill(damaged);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
-        script.cluster().startNode(damaged, StoreHealth.WHOLE);
+        script.cluster().startNode(damaged, StoreHealth.INTACT);
         awaitEverywhere();
         assertThat(rows(damaged)).hasSize(2);
     }
@@ -117,7 +117,7 @@ class ScrubScenarioTest extends Scenario {
         for (SimHost damaged : replicas) {
             replicas.forEach(script.cluster()::kill);
             script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
-            replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+            replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
             script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
             assertThat(value()).isEqualTo("first");
             awaitEverywhere();
@@ -135,9 +135,9 @@ class ScrubScenarioTest extends Scenario {
         SimHost damaged = replicas.get(2);
         replicas.forEach(script.cluster()::kill);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
-        replicas.subList(1, 3).forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        replicas.subList(1, 3).forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.seconds(0.6);
-        script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
+        script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("first");
         awaitEverywhere();
@@ -168,7 +168,7 @@ class ScrubScenarioTest extends Scenario {
         script.waitFor("others to serve", () -> script.primaryOf(KEY) != damaged);
         script.waitFor("it to be served", () -> script.serves(replicas.get(1)));
         assertThat(value()).isEqualTo("first");
-        script.cluster().startNode(damaged, StoreHealth.WHOLE);
+        script.cluster().startNode(damaged, StoreHealth.INTACT);
         assertThat(script.cluster().core(damaged).suspectSlotCount()).isPositive();
         awaitEverywhere();
         assertThat(value()).isEqualTo("first");
@@ -233,7 +233,7 @@ class ScrubScenarioTest extends Scenario {
             SimDisk disk = script.cluster().disks().of(survivors.get(i));
             disk.revertRow(SLOT, keys.get(i).getBytes(UTF_8), older.get(i));
         }
-        survivors.forEach(node -> script.cluster().startNode(node, StoreHealth.WHOLE));
+        survivors.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.waitFor("them to serve", () -> survivors.stream().allMatch(script::serves));
         for (String key : keys) {
             assertThat(script.get(survivors.get(0), key).block())
@@ -241,7 +241,7 @@ class ScrubScenarioTest extends Scenario {
         }
         script.waitFor(
                 "them to be equal", () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
-        script.cluster().startNode(replicas.get(0), StoreHealth.WHOLE);
+        script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         awaitEverywhere();
     }
 
@@ -256,7 +256,7 @@ class ScrubScenarioTest extends Scenario {
         script.cluster().disks().wipe(wiped);
         script.cluster().startNode(wiped, StoreHealth.EMPTY);
         script.waitFor("it to end", () -> !damaged.running());
-        script.cluster().startNode(damaged, StoreHealth.WHOLE);
+        script.cluster().startNode(damaged, StoreHealth.INTACT);
         script.seconds(70);
         assertThat(value()).isEqualTo("first");
     }
@@ -279,7 +279,7 @@ class ScrubScenarioTest extends Scenario {
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         repair(damaged, "START");
         script.waitFor("it to end", () -> !damaged.running());
-        script.cluster().startNode(damaged, StoreHealth.WHOLE);
+        script.cluster().startNode(damaged, StoreHealth.INTACT);
         script.seconds(70);
         byte[] block = script.get(intact, KEY).block();
         assertThat(block).isNotNull();

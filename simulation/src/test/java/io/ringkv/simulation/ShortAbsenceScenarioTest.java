@@ -39,7 +39,7 @@ class ShortAbsenceScenarioTest extends Scenario {
         script.waitFor("a primary", () -> script.primaryOf(KEY) != downNode);
         SimHost primary = script.primaryOf(KEY);
         script.put(primary, "{" + KEY + "}7", "new");
-        script.cluster().startNode(downNode, StoreHealth.WHOLE);
+        script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
     }
 

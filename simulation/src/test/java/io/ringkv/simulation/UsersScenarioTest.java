@@ -74,7 +74,7 @@ class UsersScenarioTest {
     void a_node_that_is_down_is_reported_and_catches_up() {
         script.cluster().kill(other);
         assertThat(disableAnonymousAccess().field("missing")).isEqualTo(other.name());
-        script.cluster().startNode(other, StoreHealth.WHOLE);
+        script.cluster().startNode(other, StoreHealth.INTACT);
         script.waitFor("the node to enforce it", () -> requiresLogin(other));
     }
 
@@ -83,7 +83,7 @@ class UsersScenarioTest {
         assertThat(disableAnonymousAccess().isOk()).isTrue();
         script.cluster().coordinators().all().forEach(script.cluster().coordinators()::kill);
         script.cluster().kill(other);
-        script.cluster().startNode(other, StoreHealth.WHOLE);
+        script.cluster().startNode(other, StoreHealth.INTACT);
         assertThat(requiresLogin(other)).isTrue();
     }
 

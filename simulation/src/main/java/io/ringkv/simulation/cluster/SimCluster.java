@@ -271,8 +271,8 @@ public final class SimCluster {
         boolean lost = disks.of(node).powerCut();
         trace.accept(node.name() + " loses power" + (lost ? " and its unsynced tail" : ""));
         return settings.cluster().durability() == Durability.FSYNC
-                ? StoreHealth.WHOLE
-                : StoreHealth.DOUBTFUL;
+                ? StoreHealth.INTACT
+                : StoreHealth.SUSPECT;
     }
 
     /** Sets whether a running node has no disk space left, and so rejects the writes of other primaries. */

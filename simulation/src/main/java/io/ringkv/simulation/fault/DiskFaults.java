@@ -52,7 +52,7 @@ final class DiskFaults {
             boolean fails = faultState.reserveReplicaLoss();
             if (fails) {
                 faultState.trace("a sync of " + node.name() + " fails");
-                nodes.restartLater(random, node, StoreHealth.DOUBTFUL);
+                nodes.restartLater(random, node, StoreHealth.SUSPECT);
                 faultState.awaitSync();
             }
             return fails;
@@ -149,7 +149,7 @@ final class DiskFaults {
         cluster.kill(node);
         SimDisks.DiskCopy copy = cluster.disks().copy(node);
         world.after(randomDuration(random, 2_000_000_000L), () -> {
-            nodes.restart(node, StoreHealth.WHOLE);
+            nodes.restart(node, StoreHealth.INTACT);
             world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> {
                 if (faultState.isStopped()) {
                     return;
@@ -157,7 +157,7 @@ final class DiskFaults {
                 faultState.trace("put the old copy back on " + node.name());
                 cluster.kill(node);
                 cluster.disks().restore(node, copy);
-                nodes.restart(node, StoreHealth.WHOLE);
+                nodes.restart(node, StoreHealth.INTACT);
                 faultState.awaitSync();
             });
         });

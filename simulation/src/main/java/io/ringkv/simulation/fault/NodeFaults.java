@@ -43,7 +43,7 @@ final class NodeFaults {
     void crash(SimHost node, long downtimeNanos) {
         faultState.trace("kill -9 " + node.name());
         cluster.kill(node);
-        world.after(downtimeNanos, () -> restart(node, StoreHealth.WHOLE));
+        world.after(downtimeNanos, () -> restart(node, StoreHealth.INTACT));
     }
 
     boolean stop(SplittableRandom random) {
@@ -54,7 +54,7 @@ final class NodeFaults {
         boolean happens = node.running();
         if (happens) {
             faultState.trace("stop " + node.name());
-            cluster.stop(node, () -> restartLater(random, node, StoreHealth.WHOLE));
+            cluster.stop(node, () -> restartLater(random, node, StoreHealth.INTACT));
         }
         return happens;
     }

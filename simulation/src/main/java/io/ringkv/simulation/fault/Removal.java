@@ -69,7 +69,7 @@ final class Removal {
             operator.accept(remove(member));
             scheduleRetry();
         } else if (tries < TRIES + CANCEL_TRIES) {
-            restartIfDown(forced ? StoreHealth.EMPTY : StoreHealth.DOUBTFUL);
+            restartIfDown(forced ? StoreHealth.EMPTY : StoreHealth.SUSPECT);
             operator.accept(
                     Request.builder(Verb.DRAIN).option(Option.CANCEL).argument(node.name()));
             scheduleRetry();

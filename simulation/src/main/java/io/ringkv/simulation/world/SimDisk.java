@@ -210,9 +210,9 @@ public final class SimDisk implements NodeDisk {
      * Returns the store's health at startup. A suspect store stays suspect across restarts, until it is in sync again.
      */
     public StoreHealth healthAtStart(StoreHealth health) {
-        markedSuspect |= corruptionReported || health == StoreHealth.DOUBTFUL;
+        markedSuspect |= corruptionReported || health == StoreHealth.SUSPECT;
         corruptionReported = false;
-        return health == StoreHealth.WHOLE && markedSuspect ? StoreHealth.DOUBTFUL : health;
+        return health == StoreHealth.INTACT && markedSuspect ? StoreHealth.SUSPECT : health;
     }
 
     public void markInSync() {

@@ -1,7 +1,7 @@
 package io.ringkv.simulation.world;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -73,8 +73,8 @@ final class SimStore implements KeyValueStore {
     }
 
     @Override
-    public FrozenRows freeze(SlotSet slots) {
-        return live.freeze(slots);
+    public RowSnapshot snapshot(SlotSet slots) {
+        return live.snapshot(slots);
     }
 
     @Override
@@ -150,7 +150,7 @@ final class SimStore implements KeyValueStore {
         for (int database = 0; database < Slots.DATABASES; database++) {
             try (KeyCursor keys = from.listed(database, null, false)) {
                 while (keys.next()) {
-                    batch.list(keys.slot(), keys.key());
+                    batch.addToKeyList(keys.slot(), keys.key());
                 }
             }
         }
@@ -194,13 +194,13 @@ final class SimStore implements KeyValueStore {
         }
 
         @Override
-        public void list(int slot, byte[] key) {
-            written.changes.list(slot, key);
+        public void addToKeyList(int slot, byte[] key) {
+            written.changes.addToKeyList(slot, key);
         }
 
         @Override
-        public void unlist(int slot, byte[] key) {
-            written.changes.unlist(slot, key);
+        public void removeFromKeyList(int slot, byte[] key) {
+            written.changes.removeFromKeyList(slot, key);
         }
 
         @Override

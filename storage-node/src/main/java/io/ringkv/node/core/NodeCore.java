@@ -34,8 +34,8 @@ public final class NodeCore implements Actor, DiskEvents {
     /** Reads the store once, and builds a node that waits for {@link #start}. */
     public static NodeCore create(NodeConfig config, NodePorts ports) {
         boolean ignoresSuspectStore =
-                !config.rules().isEnabled(Rule.DOUBT) && config.health() == StoreHealth.DOUBTFUL;
-        NodeConfig effective = ignoresSuspectStore ? config.withHealth(StoreHealth.WHOLE) : config;
+                !config.rules().isEnabled(Rule.DOUBT) && config.health() == StoreHealth.SUSPECT;
+        NodeConfig effective = ignoresSuspectStore ? config.withHealth(StoreHealth.INTACT) : config;
         SlotTable slots = SlotTable.load(ports.store(), effective.health());
         return new NodeCore(new NodeParts(effective, ports, slots));
     }

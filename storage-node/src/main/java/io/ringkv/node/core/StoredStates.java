@@ -17,7 +17,7 @@ public final class StoredStates {
 
     /** Throws if a slot's stored state does not match its rows. */
     public static void requireMatchesRows(KeyValueStore store) {
-        SlotTable slots = SlotTable.load(store, StoreHealth.WHOLE);
+        SlotTable slots = SlotTable.load(store, StoreHealth.INTACT);
         Rows rows = new Rows(store, 0);
         for (Slot slot : slots.all()) {
             SlotScan scan = slot.isEmpty() ? null : new SlotScan(rows, slot).readAll();

@@ -148,8 +148,8 @@ public final class DataDirectory implements AutoCloseable {
      */
     public synchronized void markRegistered(long incarnation, boolean oldCopy) {
         Identity.Generation generation = identity.generation().registered(incarnation);
-        if (oldCopy && health == StoreHealth.WHOLE) {
-            health = StoreHealth.DOUBTFUL;
+        if (oldCopy && health == StoreHealth.INTACT) {
+            health = StoreHealth.SUSPECT;
             generation = generation.withSuspect(true);
         }
         save(identity.with(generation));
@@ -173,14 +173,14 @@ public final class DataDirectory implements AutoCloseable {
     /** Marks the store as suspect for this process too, because opening it revealed lost writes. */
     public synchronized void markSuspectNow() {
         markSuspectOnDisk();
-        health = StoreHealth.DOUBTFUL;
+        health = StoreHealth.SUSPECT;
     }
 
     /** Clears the suspect flag, because every slot has been brought in sync since the store was opened. */
     public synchronized void markInSync() {
         save(identity.with(identity.generation().withSuspect(false)));
-        if (health == StoreHealth.DOUBTFUL) {
-            health = StoreHealth.WHOLE;
+        if (health == StoreHealth.SUSPECT) {
+            health = StoreHealth.INTACT;
         }
     }
 

@@ -57,7 +57,7 @@ final class DirectoryRules {
         }
         store.refuseAnotherGeneration(found.generation().dataId());
         boolean keptAll = found.lastUse().keptAllWrites(store.uptime()) && !store.isDamaged();
-        return keptAll && !found.generation().suspect() ? StoreHealth.WHOLE : StoreHealth.DOUBTFUL;
+        return keptAll && !found.generation().suspect() ? StoreHealth.INTACT : StoreHealth.SUSPECT;
     }
 
     /** Returns the identity to save before the node serves anything. */
@@ -65,7 +65,7 @@ final class DirectoryRules {
             Identity found, OpenOptions options, StoreDirectory store, StoreHealth health) {
         Identity.Generation generation = health == StoreHealth.EMPTY
                 ? Identity.Generation.create()
-                : found.generation().withSuspect(health == StoreHealth.DOUBTFUL);
+                : found.generation().withSuspect(health == StoreHealth.SUSPECT);
         String cluster = found.clusterId() == null ? options.clusterId() : found.clusterId();
         return new Identity(
                 cluster,

@@ -41,10 +41,10 @@ public interface KeyValueStore extends AutoCloseable {
      * Takes a snapshot of these slots' rows in {@code RowSpace.DATA}, for a slow reader. This takes a fraction of a
      * millisecond, whatever the store holds. Until the cursor is closed, the store keeps old rows as well.
      */
-    FrozenRows freeze(SlotSet slots);
+    RowSnapshot snapshot(SlotSet slots);
 
     /**
-     * Returns the key list of a database: the keys added with {@link StoreBatch#list}, across all its slots, in
+     * Returns the key list of a database: the keys added with {@link StoreBatch#addToKeyList}, across all its slots, in
      * unsigned byte order. The cursor is valid until the next write.
      *
      * @param from inclusive; exclusive if backwards. Null starts at the first key, or at the last one if backwards

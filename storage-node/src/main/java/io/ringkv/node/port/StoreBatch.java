@@ -13,10 +13,10 @@ public interface StoreBatch extends AutoCloseable {
     /**
      * Adds a key of {@code RowSpace.DATA} to the key list, the ordered index for scans. Adding it again has no effect.
      */
-    void list(int slot, byte[] key);
+    void addToKeyList(int slot, byte[] key);
 
     /** Removes a key from the key list. */
-    void unlist(int slot, byte[] key);
+    void removeFromKeyList(int slot, byte[] key);
 
     boolean isEmpty();
 

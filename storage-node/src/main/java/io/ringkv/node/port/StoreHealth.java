@@ -3,12 +3,12 @@ package io.ringkv.node.port;
 /** The state of a data directory's store, determined when it is opened and before the node serves from it. */
 public enum StoreHealth {
     /** The store has every write since it was created, and the replica continues. */
-    WHOLE,
+    INTACT,
     /** The store is new and has a new data id. The node has no data yet and counts towards no majority. */
     EMPTY,
     /**
      * The newest writes may be missing. The node keeps its data, but promises and confirms nothing until the store is
      * brought in sync.
      */
-    DOUBTFUL
+    SUSPECT
 }

@@ -63,7 +63,7 @@ final class DiskWatch implements AutoCloseable {
         } else {
             checkSpace(opened.directory().disk());
         }
-        if (opened.directory().health() == StoreHealth.DOUBTFUL) {
+        if (opened.directory().health() == StoreHealth.SUSPECT) {
             loop.execute(actor -> clearSuspectIfInSync((NodeCore) actor));
         }
     }
@@ -129,7 +129,7 @@ final class DiskWatch implements AutoCloseable {
         noSuspectSlots = core.epoch() > 0 && core.suspectSlotCount() == 0;
         if (before && noSuspectSlots) {
             disk.submit(() -> {
-                if (!closed && opened.directory().health() == StoreHealth.DOUBTFUL) {
+                if (!closed && opened.directory().health() == StoreHealth.SUSPECT) {
                     opened.sync();
                     opened.directory().markInSync();
                     LOG.info("the store is in sync again and no longer doubtful");

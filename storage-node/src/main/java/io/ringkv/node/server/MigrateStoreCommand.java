@@ -106,7 +106,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
         }
         try (DataDirectory directory =
                 DataDirectory.open(dataDir, new OpenOptions(null, null, false, current))) {
-            if (directory.health() != StoreHealth.WHOLE) {
+            if (directory.health() != StoreHealth.INTACT) {
                 throw refused("this store may lack its newest writes; start the node with "
                         + current.option() + ", wait until kv status is healthy, and stop it");
             }

@@ -44,7 +44,7 @@ final class OpenStore {
             KeyValueStore store = directory.kind() == StoreKind.MEMORY
                     ? new MemoryStore(settings.storeLimit().bytesMax())
                     : openOrReplace(directory);
-            if (directory.health() == StoreHealth.DOUBTFUL) {
+            if (directory.health() == StoreHealth.SUSPECT) {
                 LOG.warn(
                         "the machine or the disk went down while it was in use, or its log is damaged: this store may"
                                 + " have lost its newest writes, and is excluded from quorums until it is brought in sync");

@@ -1,6 +1,6 @@
 package io.ringkv.node.store;
 
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowCursor;
 
 import java.util.ArrayDeque;
@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** Concatenates cursors that were all opened at the same moment. */
-final class JoinedCursors implements FrozenRows {
+final class JoinedCursors implements RowSnapshot {
     private final Deque<RowCursor> remaining;
 
     JoinedCursors(List<RowCursor> cursors) {

@@ -31,13 +31,13 @@ final class MemoryBatch implements StoreBatch {
     }
 
     @Override
-    public void list(int slot, byte[] key) {
+    public void addToKeyList(int slot, byte[] key) {
         RowKeys.checkSlot(slot);
         changes.add(store -> store.list(slot, key));
     }
 
     @Override
-    public void unlist(int slot, byte[] key) {
+    public void removeFromKeyList(int slot, byte[] key) {
         changes.add(store -> store.unlist(slot, key));
     }
 

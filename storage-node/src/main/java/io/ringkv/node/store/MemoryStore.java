@@ -1,7 +1,7 @@
 package io.ringkv.node.store;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -109,7 +109,7 @@ public final class MemoryStore implements KeyValueStore {
     }
 
     @Override
-    public FrozenRows freeze(SlotSet slots) {
+    public RowSnapshot snapshot(SlotSet slots) {
         checkOpen();
         List<RowCursor> cursors = new ArrayList<>();
         slots.forEach(slot -> {

@@ -43,7 +43,7 @@ public final class StoreCopy implements AutoCloseable {
         for (int database = 0; database < Slots.DATABASES; database++) {
             try (KeyCursor keys = from.listed(database, null, false)) {
                 while (keys.next()) {
-                    batch.list(keys.slot(), keys.key());
+                    batch.addToKeyList(keys.slot(), keys.key());
                     writeIfFull();
                 }
             }

@@ -256,7 +256,7 @@ class CopyTest {
         applyChunk(firstChunk);
         target.rows.flush();
         assertThat(target.slot.watermarks().floorMs()).isEqualTo(2000);
-        assertThat(SlotTable.load(target.store, StoreHealth.WHOLE)
+        assertThat(SlotTable.load(target.store, StoreHealth.INTACT)
                         .get(SLOT)
                         .watermarks()
                         .floorMs())
@@ -295,7 +295,7 @@ class CopyTest {
     }
 
     private Slot stored() {
-        return SlotTable.load(source.store, StoreHealth.WHOLE).get(SLOT);
+        return SlotTable.load(source.store, StoreHealth.INTACT).get(SLOT);
     }
 
     @Test

@@ -54,7 +54,7 @@ class SlotContentTest {
 
     private Slot afterRestart() {
         rows.flush();
-        return SlotTable.load(store, StoreHealth.WHOLE).get(SLOT);
+        return SlotTable.load(store, StoreHealth.INTACT).get(SLOT);
     }
 
     private void assertSameAfterRestart() {
@@ -277,6 +277,6 @@ class SlotContentTest {
 
     @Test
     void every_slot_of_a_suspect_store_is_suspect() {
-        assertThat(SlotTable.load(store, StoreHealth.DOUBTFUL).get(7).suspect()).isTrue();
+        assertThat(SlotTable.load(store, StoreHealth.SUSPECT).get(7).suspect()).isTrue();
     }
 }

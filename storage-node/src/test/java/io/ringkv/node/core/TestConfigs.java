@@ -50,7 +50,7 @@ public final class TestConfigs {
                 List.of("coordinator"),
                 "",
                 Durability.OS,
-                StoreHealth.WHOLE,
+                StoreHealth.INTACT,
                 NodeBounds.DEFAULT,
                 9,
                 false);

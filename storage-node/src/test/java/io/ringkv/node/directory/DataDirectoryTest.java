@@ -117,14 +117,14 @@ class DataDirectoryTest {
     @Test
     void a_crash_of_the_process_alone_leaves_the_store_intact() {
         useAndCrash(N1);
-        assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);
     }
 
     @Test
     void a_crash_and_a_reboot_leave_the_store_suspect() {
         useAndCrash(N1);
         reboot();
-        assertThat(healthNow()).isEqualTo(StoreHealth.DOUBTFUL);
+        assertThat(healthNow()).isEqualTo(StoreHealth.SUSPECT);
     }
 
     /** A file system that shut down on an error, and was mounted again, has lost its unwritten pages. */
@@ -132,21 +132,21 @@ class DataDirectoryTest {
     void a_crash_and_a_remount_leave_the_store_suspect() {
         useAndCrash(N1);
         setLastUptime(new Uptime(Uptime.of(directory).bootId(), "another mounting"));
-        assertThat(healthNow()).isEqualTo(StoreHealth.DOUBTFUL);
+        assertThat(healthNow()).isEqualTo(StoreHealth.SUSPECT);
     }
 
     @Test
     void a_directory_of_format_1_that_was_in_use_in_this_boot_is_intact() {
         useAndCrash(N1);
         setLastUptime(new Uptime(Uptime.of(directory).bootId(), ""));
-        assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);
     }
 
     @Test
     void a_remount_does_not_affect_a_store_that_synced_each_write() {
         useAndCrash(N1_SYNCS_EACH);
         setLastUptime(new Uptime(Uptime.of(directory).bootId(), "another mounting"));
-        assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);
     }
 
     @Test
@@ -156,7 +156,7 @@ class DataDirectoryTest {
             data.markCleanStop();
         }
         reboot();
-        assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);
     }
 
     @Test
@@ -167,14 +167,14 @@ class DataDirectoryTest {
         }
         useAndCrash(N1);
         reboot();
-        assertThat(healthNow()).isEqualTo(StoreHealth.DOUBTFUL);
+        assertThat(healthNow()).isEqualTo(StoreHealth.SUSPECT);
     }
 
     @Test
     void a_store_that_synced_each_write_is_intact_after_a_power_cut() {
         useAndCrash(N1_SYNCS_EACH);
         reboot();
-        assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);
     }
 
     @Test
@@ -182,7 +182,7 @@ class DataDirectoryTest {
         useAndCrash(N1);
         reboot();
         try (DataDirectory data = open(N1_SYNCS_EACH)) {
-            assertThat(data.health()).isEqualTo(StoreHealth.DOUBTFUL);
+            assertThat(data.health()).isEqualTo(StoreHealth.SUSPECT);
         }
     }
 
@@ -194,11 +194,11 @@ class DataDirectoryTest {
             data.markCleanStop();
         }
         try (DataDirectory data = open(N1)) {
-            assertThat(data.health()).isEqualTo(StoreHealth.DOUBTFUL);
+            assertThat(data.health()).isEqualTo(StoreHealth.SUSPECT);
             data.markInSync();
-            assertThat(data.health()).isEqualTo(StoreHealth.WHOLE);
+            assertThat(data.health()).isEqualTo(StoreHealth.INTACT);
         }
-        assertThat(healthNow()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);
     }
 
     @Test

@@ -55,7 +55,7 @@ class FileNodeDiskTest {
         }
         assertThat(failures.poll(10, TimeUnit.SECONDS)).isSameAs(why);
         try (DataDirectory again = DataDirectory.open(path, N1)) {
-            assertThat(again.health()).isEqualTo(StoreHealth.DOUBTFUL);
+            assertThat(again.health()).isEqualTo(StoreHealth.SUSPECT);
         }
     }
 

@@ -46,7 +46,7 @@ class MigrateStoreTest {
                 int slot = i % 3 == 0 ? 16_384 : i % 500;
                 byte[] key = ("key" + i).getBytes(StandardCharsets.UTF_8);
                 batch.put(RowSpace.DATA, slot, key, new byte[i % 200]);
-                batch.list(slot, key);
+                batch.addToKeyList(slot, key);
                 batch.put(RowSpace.values()[i % 4], slot, new byte[] {(byte) i, 1}, key);
             }
             store.write(batch);
@@ -87,7 +87,7 @@ class MigrateStoreTest {
     private void assertHasAllRows(StoreKind kind) {
         try (DataDirectory data = open(kind);
                 KeyValueStore store = kind.open(data.storePath())) {
-            assertThat(data.health()).isEqualTo(StoreHealth.WHOLE);
+            assertThat(data.health()).isEqualTo(StoreHealth.INTACT);
             assertThat(content(store)).isEqualTo(before);
             data.markCleanStop();
         }

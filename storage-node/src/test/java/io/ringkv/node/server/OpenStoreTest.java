@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.OpenOptions;
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -65,8 +65,8 @@ class OpenStoreTest {
         }
 
         @Override
-        public FrozenRows freeze(SlotSet slots) {
-            return store.freeze(slots);
+        public RowSnapshot snapshot(SlotSet slots) {
+            return store.snapshot(slots);
         }
 
         @Override
@@ -109,9 +109,9 @@ class OpenStoreTest {
     @Test
     void after_a_failed_sync_the_store_is_suspect_even_without_a_reboot() {
         use(false);
-        assertThat(healthAtNextStart()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(healthAtNextStart()).isEqualTo(StoreHealth.INTACT);
         use(true);
-        assertThat(healthAtNextStart()).isEqualTo(StoreHealth.DOUBTFUL);
+        assertThat(healthAtNextStart()).isEqualTo(StoreHealth.SUSPECT);
     }
 
     /** Neither a kill nor a clean stop leaves such a hole, and the sync mark does not reveal it. */
@@ -126,12 +126,12 @@ class OpenStoreTest {
         }
         DamagedFiles.flipBit(segment, 100, 1);
         try (DataDirectory data = DataDirectory.open(directory, log)) {
-            assertThat(data.health()).isEqualTo(StoreHealth.WHOLE);
+            assertThat(data.health()).isEqualTo(StoreHealth.INTACT);
             OpenStore.openOnDisk(data).close();
-            assertThat(data.health()).isEqualTo(StoreHealth.DOUBTFUL);
+            assertThat(data.health()).isEqualTo(StoreHealth.SUSPECT);
         }
         try (DataDirectory data = DataDirectory.open(directory, log)) {
-            assertThat(data.health()).as("until it is in sync").isEqualTo(StoreHealth.DOUBTFUL);
+            assertThat(data.health()).as("until it is in sync").isEqualTo(StoreHealth.SUSPECT);
         }
     }
 }

@@ -175,7 +175,7 @@ class DataDirectoryRefusalTest {
         assertRefused(memory, "holds a store on disk");
         try (DataDirectory data = open(log);
                 LogStore store = LogStore.open(data.storePath(), LogConfig.ofThisProcess())) {
-            assertThat(data.health()).isEqualTo(StoreHealth.WHOLE);
+            assertThat(data.health()).isEqualTo(StoreHealth.INTACT);
             assertThat(Rows.get(store, 1, "a")).isEqualTo("1");
         }
     }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
@@ -35,7 +35,7 @@ public abstract class FrozenRowsContract extends ScanContract {
     private final TreeMap<String, String> model = new TreeMap<>();
 
     /** A snapshot with the rows that it still has to return. */
-    private record SnapshotReader(FrozenRows rows, Map<String, String> remaining) {}
+    private record SnapshotReader(RowSnapshot rows, Map<String, String> remaining) {}
 
     private void change(StoreBatch batch) {
         int i = random.nextInt(WRITTEN.length);
@@ -95,7 +95,7 @@ public abstract class FrozenRowsContract extends ScanContract {
                 empty(WRITTEN[random.nextInt(WRITTEN.length)]);
             }
             if (random.nextInt(30) == 0) {
-                open.add(new SnapshotReader(store.freeze(FROZEN), new TreeMap<>(model)));
+                open.add(new SnapshotReader(store.snapshot(FROZEN), new TreeMap<>(model)));
             }
             open.removeIf(reading ->
                     random.nextInt(4) == 0 && readUntilEnd(reading, random.nextInt(400)));
@@ -109,7 +109,7 @@ public abstract class FrozenRowsContract extends ScanContract {
     void a_snapshot_of_no_slots_or_of_empty_slots_is_empty() {
         put(store, OTHER_SLOT, "a", "1");
         for (SlotSet slots : List.of(FROZEN, SlotSet.NONE)) {
-            try (FrozenRows rows = store.freeze(slots)) {
+            try (RowSnapshot rows = store.snapshot(slots)) {
                 put(store, 7, "later", "1");
                 assertThat(rows.next()).isFalse();
                 assertThat(rows.next()).as("the end stays the end").isFalse();

@@ -122,7 +122,7 @@ class LogDamageTest {
     @Test
     void two_intact_logs_give_an_intact_store() throws Exception {
         leaveTwoLogs(false);
-        assertThat(health()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(health()).isEqualTo(StoreHealth.INTACT);
         assertThat(openAndScan()).isEqualTo(all);
     }
 
@@ -145,7 +145,7 @@ class LogDamageTest {
         leaveTwoLogs(false);
         Files.move(log(1), damaged.resolve("1000000.log"));
         Files.move(log(0), damaged.resolve("999999.log"));
-        assertThat(health()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(health()).isEqualTo(StoreHealth.INTACT);
         assertThat(openAndScan()).isEqualTo(all);
     }
 
@@ -153,7 +153,7 @@ class LogDamageTest {
     void a_truncated_first_log_leaves_a_prefix_and_a_suspect_store() throws Exception {
         leaveTwoLogs(false);
         cutEndOfFirst(5_500);
-        assertThat(health()).isEqualTo(StoreHealth.DOUBTFUL);
+        assertThat(health()).isEqualTo(StoreHealth.SUSPECT);
         List<String> recovered = openAndScan();
         assertThat(recovered).hasSizeBetween(1, all.size() - STEP);
         assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
@@ -179,7 +179,7 @@ class LogDamageTest {
     void a_first_log_that_was_never_written_back_leaves_the_store_suspect() throws Exception {
         leaveTwoLogs(false);
         truncate(log(0), 0);
-        assertThat(health()).isEqualTo(StoreHealth.DOUBTFUL);
+        assertThat(health()).isEqualTo(StoreHealth.SUSPECT);
     }
 
     @Test
@@ -200,7 +200,7 @@ class LogDamageTest {
     void a_flipped_bit_in_unsynced_data_leaves_a_prefix_and_a_suspect_store() throws Exception {
         leaveTwoLogs(false);
         flipBit(log(0), size(log(0)) / 2, 3);
-        assertThat(health()).isEqualTo(StoreHealth.DOUBTFUL);
+        assertThat(health()).isEqualTo(StoreHealth.SUSPECT);
         List<String> recovered = openAndScan();
         assertThat(recovered).isEqualTo(all.subList(0, recovered.size())).hasSizeGreaterThan(STEP);
     }
@@ -212,7 +212,7 @@ class LogDamageTest {
         int end = size(log(1));
         truncate(log(1), end - 300);
         truncate(log(1), end + 40_000);
-        assertThat(health()).isEqualTo(StoreHealth.WHOLE);
+        assertThat(health()).isEqualTo(StoreHealth.INTACT);
         List<String> recovered = openAndScan();
         assertThat(recovered)
                 .isEqualTo(all.subList(0, recovered.size()))

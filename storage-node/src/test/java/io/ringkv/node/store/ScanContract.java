@@ -137,9 +137,9 @@ public abstract class ScanContract {
     void listed_keys_of_all_slots_have_one_order() {
         try (StoreBatch batch = store.newBatch()) {
             for (String key : List.of("b", "\u00ff", "a", "", "a\0")) {
-                batch.list(key.length() * LAST_SLOT / 2, bytes(key));
+                batch.addToKeyList(key.length() * LAST_SLOT / 2, bytes(key));
             }
-            batch.list(3, bytes("b"));
+            batch.addToKeyList(3, bytes("b"));
             store.write(batch);
         }
         assertThat(listed(null, false))
@@ -158,11 +158,11 @@ public abstract class ScanContract {
         try (StoreBatch batch = store.newBatch()) {
             for (int slot : List.of(0, one, last)) {
                 for (String key : List.of("b", "a", "", "\u00ff")) {
-                    batch.list(slot, bytes(key));
+                    batch.addToKeyList(slot, bytes(key));
                 }
             }
-            batch.unlist(0, bytes("a"));
-            batch.unlist(last, bytes("b"));
+            batch.removeFromKeyList(0, bytes("a"));
+            batch.removeFromKeyList(last, bytes("b"));
             store.write(batch);
         }
         assertThat(listed(null, false)).containsExactly("@0", "b@0", "\u00ff@0");
@@ -178,13 +178,13 @@ public abstract class ScanContract {
     void a_key_is_listed_until_it_is_unlisted_regardless_of_its_row() {
         put(store, 1, "unlisted", "");
         try (StoreBatch batch = store.newBatch()) {
-            batch.list(1, bytes("a"));
-            batch.list(1, bytes("b"));
+            batch.addToKeyList(1, bytes("a"));
+            batch.addToKeyList(1, bytes("b"));
             batch.delete(RowSpace.DATA, 1, bytes("a"));
             store.write(batch);
             batch.clear();
-            batch.unlist(1, bytes("b"));
-            batch.unlist(1, bytes("never there"));
+            batch.removeFromKeyList(1, bytes("b"));
+            batch.removeFromKeyList(1, bytes("never there"));
             assertThat(batch.isEmpty()).isFalse();
             store.write(batch);
         }

@@ -2,7 +2,7 @@ package io.ringkv.node.core.backup;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.ListedKey;
@@ -19,13 +19,13 @@ final class NodeSnapshot {
 
     private static final int BYTES_MAX = 1 << 20;
 
-    private final FrozenRows rows;
+    private final RowSnapshot rows;
     private final long atMs;
     private boolean hasUnreadRow;
     private long read;
     private Reply lastPage = Reply.ok();
 
-    NodeSnapshot(FrozenRows rows, long atMs) {
+    NodeSnapshot(RowSnapshot rows, long atMs) {
         this.rows = rows;
         this.atMs = atMs;
     }

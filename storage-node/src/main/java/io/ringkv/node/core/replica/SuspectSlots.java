@@ -60,7 +60,7 @@ public final class SuspectSlots implements DurableView.Listener, StatsSource {
         if (!admitted) {
             admitted = true;
             boolean newlySuspect = suspect
-                    && config.health() == StoreHealth.WHOLE
+                    && config.health() == StoreHealth.INTACT
                     && config.rules().isEnabled(Rule.DOUBT);
             if (newlySuspect) {
                 journal.event(

@@ -58,7 +58,7 @@ public final class KeyListCheck {
             try (RowCursor rows = store.scanAll(RowSpace.DATA)) {
                 while (rows.next()) {
                     if (Row.of(rows.row()).isPut()) {
-                        batch.list(rows.slot(), rows.key());
+                        batch.addToKeyList(rows.slot(), rows.key());
                         writer.added();
                     }
                 }
@@ -78,7 +78,7 @@ public final class KeyListCheck {
         boolean unlistSome(int database) {
             try (KeyCursor listed = store.listed(database, null, false)) {
                 while (keys < KEYS_PER_BATCH && listed.next()) {
-                    batch.unlist(listed.slot(), listed.key());
+                    batch.removeFromKeyList(listed.slot(), listed.key());
                     keys++;
                 }
             }

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.rows;
 
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -166,9 +166,9 @@ public final class Rows {
     /** Adds the key to the store's ordered key list, or removes it. */
     public void setListed(int slot, Key key, boolean hasValue) {
         if (hasValue) {
-            batch.list(slot, key.bytes());
+            batch.addToKeyList(slot, key.bytes());
         } else {
-            batch.unlist(slot, key.bytes());
+            batch.removeFromKeyList(slot, key.bytes());
         }
     }
 
@@ -249,7 +249,7 @@ public final class Rows {
                 while (deleted < rowsMax && cursor.next()) {
                     batch.delete(space, slot, cursor.key());
                     if (space == RowSpace.DATA) {
-                        batch.unlist(slot, cursor.key());
+                        batch.removeFromKeyList(slot, cursor.key());
                         invalidate(new Key(slot, cursor.key()));
                     }
                     deleted++;
@@ -275,10 +275,10 @@ public final class Rows {
         return store.scanAll(space);
     }
 
-    /** Takes a snapshot of these slots' rows, this turn's included; see {@link KeyValueStore#freeze}. */
-    public FrozenRows freeze(SlotSet slots) {
+    /** Takes a snapshot of these slots' rows, this turn's included; see {@link KeyValueStore#snapshot}. */
+    public RowSnapshot freeze(SlotSet slots) {
         flush();
-        return store.freeze(slots);
+        return store.snapshot(slots);
     }
 
     /** Returns the keys that have a value, this turn's included; see {@link KeyValueStore#listed}. */

@@ -35,11 +35,11 @@ public final class SlotTable {
      */
     public static SlotTable load(KeyValueStore store, StoreHealth health) {
         SlotTable table = new SlotTable();
-        if (health == StoreHealth.DOUBTFUL || !table.states.restore(store)) {
+        if (health == StoreHealth.SUSPECT || !table.states.restore(store)) {
             table.readAll(store);
             table.states.markAllUnsaved(store);
         }
-        if (health == StoreHealth.DOUBTFUL) {
+        if (health == StoreHealth.SUSPECT) {
             for (Slot slot : table.slots) {
                 slot.markSuspect();
             }

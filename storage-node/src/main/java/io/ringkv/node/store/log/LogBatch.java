@@ -44,12 +44,12 @@ final class LogBatch implements StoreBatch {
     }
 
     @Override
-    public void list(int slot, byte[] key) {
+    public void addToKeyList(int slot, byte[] key) {
         change(slot, key, Records.LIST);
     }
 
     @Override
-    public void unlist(int slot, byte[] key) {
+    public void removeFromKeyList(int slot, byte[] key) {
         change(slot, key, Records.UNLIST);
     }
 

@@ -1,6 +1,6 @@
 package io.ringkv.node.store.log;
 
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -171,7 +171,7 @@ public final class LogStore implements KeyValueStore {
     }
 
     @Override
-    public FrozenRows freeze(SlotSet slots) {
+    public RowSnapshot snapshot(SlotSet slots) {
         return scans.freeze(slots, config.snapshotBytesMax());
     }
 

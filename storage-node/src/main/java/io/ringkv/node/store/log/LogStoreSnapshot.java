@@ -1,6 +1,6 @@
 package io.ringkv.node.store.log;
 
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.log.index.HashPage;
 import io.ringkv.node.store.log.index.KeyRef;
@@ -21,7 +21,7 @@ import java.util.Deque;
  * locations of rows that change before they are read. The old locations are in an index like the live one. Both are
  * read in hash order, in steps that touch one page of each, so a slot may have any number of keys.
  */
-final class LogStoreSnapshot implements FrozenRows, SlotOrders.Watcher {
+final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
     private static final int SPACE = Records.number(RowSpace.DATA);
 
     /** The recorded location of a key that had no row. */

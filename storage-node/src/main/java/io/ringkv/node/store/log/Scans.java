@@ -1,6 +1,6 @@
 package io.ringkv.node.store.log;
 
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
@@ -46,7 +46,7 @@ final class Scans {
     }
 
     /** @param snapshotBytesMax memory for the old locations of rows that change before they are read */
-    FrozenRows freeze(SlotSet slots, long snapshotBytesMax) {
+    RowSnapshot freeze(SlotSet slots, long snapshotBytesMax) {
         guard.check();
         LogStoreSnapshot frozen = new LogStoreSnapshot(this, slots, seed, snapshotBytesMax);
         open.put(frozen, ++opened);

@@ -43,7 +43,7 @@ final class RocksDbBatch implements StoreBatch {
     }
 
     @Override
-    public void list(int slot, byte[] key) {
+    public void addToKeyList(int slot, byte[] key) {
         RowKeys.checkSlot(slot);
         put(
                 RowKeys.listed(Slots.databaseOf(slot), key),
@@ -51,7 +51,7 @@ final class RocksDbBatch implements StoreBatch {
     }
 
     @Override
-    public void unlist(int slot, byte[] key) {
+    public void removeFromKeyList(int slot, byte[] key) {
         delete(RowKeys.listed(Slots.databaseOf(slot), key));
     }
 

@@ -1,6 +1,6 @@
 package io.ringkv.node.store.rocksdb;
 
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -143,7 +143,7 @@ public final class RocksDbStore implements KeyValueStore {
 
     /** RocksDB's iterator has an implicit snapshot, however long it stays open. */
     @Override
-    public FrozenRows freeze(SlotSet slots) {
+    public RowSnapshot snapshot(SlotSet slots) {
         return new SlotFilterCursor(
                 cursor(RowKeys.begin(RowSpace.DATA, 0, null), RowKeys.end(RowSpace.DATA), false),
                 slots);

@@ -1,6 +1,6 @@
 package io.ringkv.node.store.rocksdb;
 
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.RowKeys;
 import io.ringkv.protocol.view.SlotSet;
@@ -8,7 +8,7 @@ import io.ringkv.protocol.view.SlotSet;
 import java.util.BitSet;
 
 /** Filters a cursor over all slots down to some of them. It seeks past the other slots, which may be the majority. */
-final class SlotFilterCursor implements FrozenRows {
+final class SlotFilterCursor implements RowSnapshot {
     private final RocksDbCursor all;
     private final BitSet slots = new BitSet(SlotSet.SLOTS);
     private boolean isOnRow;

@@ -26,7 +26,7 @@ import java.util.List;
 
 /** n1 has a row of a slot that moved to n2 and n3 in term 6. */
 class MovedSlotCleanupTest {
-    private final ScriptedNode node = new ScriptedNode(StoreHealth.WHOLE);
+    private final ScriptedNode node = new ScriptedNode(StoreHealth.INTACT);
 
     @BeforeEach
     void moveSlotAway() {
@@ -94,7 +94,7 @@ class MovedSlotCleanupTest {
 
     @Test
     void an_empty_slot_is_no_longer_suspect_once_its_prior_replica_set_is_released() {
-        ScriptedNode suspect = new ScriptedNode(StoreHealth.DOUBTFUL);
+        ScriptedNode suspect = new ScriptedNode(StoreHealth.SUSPECT);
         suspect.joined(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2", "n3"))));
         suspect.seconds(1.5);
         assertThat(suspect.core.suspectSlotCount()).isPositive();

@@ -29,7 +29,7 @@ import java.util.List;
 
 /** n1 restarts after a power cut, with a suspect store that may have lost its newest writes. */
 class SuspectSlotsTest {
-    private final ScriptedNode node = new ScriptedNode(StoreHealth.DOUBTFUL);
+    private final ScriptedNode node = new ScriptedNode(StoreHealth.SUSPECT);
 
     /** Returns the view with the slot's term forced, so that suspect stores count. */
     private static View forced(View view, MemberState stateOfN3) {
@@ -135,7 +135,7 @@ class SuspectSlotsTest {
 
     @Test
     void an_older_copy_of_a_disk_is_suspect_as_soon_as_the_coordinator_says_so() {
-        ScriptedNode copy = new ScriptedNode(StoreHealth.WHOLE);
+        ScriptedNode copy = new ScriptedNode(StoreHealth.INTACT);
         assertThat(copy.core.suspectSlotCount()).isZero();
         copy.registerAs("doubtful", 5);
         assertThat(copy.markedSuspect()).isTrue();

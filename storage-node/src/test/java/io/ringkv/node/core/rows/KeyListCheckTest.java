@@ -31,14 +31,14 @@ class KeyListCheckTest {
                     : Row.put(slot, key, new Version(1, 1), null, key);
             batch.put(RowSpace.DATA, slot, key, row.bytes());
             if (listed) {
-                batch.list(slot, key);
+                batch.addToKeyList(slot, key);
             }
         }
         store.write(batch);
     }
 
     private List<String> listedAfterStart() {
-        SlotTable unused = SlotTable.load(store, StoreHealth.WHOLE);
+        SlotTable unused = SlotTable.load(store, StoreHealth.INTACT);
         List<String> keys = new ArrayList<>();
         for (int database = 0; database < Slots.DATABASES; database++) {
             try (KeyCursor listed = store.listed(database, null, false)) {

@@ -32,7 +32,7 @@ class TombstoneIndexTest {
     }
 
     private Rows restart() {
-        SlotTable unused = SlotTable.load(store, StoreHealth.WHOLE);
+        SlotTable unused = SlotTable.load(store, StoreHealth.INTACT);
         return new Rows(store, 0);
     }
 

@@ -78,7 +78,7 @@ class SlotBytesTest {
         apply(KEY, tombstone, new Version(5, 3), put(KEY, 3, 1_000).bytes().length);
         assertThat(slot.bytes()).isEqualTo(stored()).isBetween(301L, 400L);
         assertThat(table.bytes().sum()).isEqualTo(slot.bytes());
-        assertThat(SlotTable.load(store, StoreHealth.WHOLE).bytes().sum()).isEqualTo(slot.bytes());
+        assertThat(SlotTable.load(store, StoreHealth.INTACT).bytes().sum()).isEqualTo(slot.bytes());
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -34,7 +34,7 @@ class SlotStatesTest {
 
     private final MemoryStore memory = new MemoryStore();
     private final Store store = new Store();
-    private SlotTable slots = SlotTable.load(store, StoreHealth.WHOLE);
+    private SlotTable slots = SlotTable.load(store, StoreHealth.INTACT);
     private Rows rows = newRows();
     private int reads;
 
@@ -80,8 +80,8 @@ class SlotStatesTest {
         }
 
         @Override
-        public FrozenRows freeze(SlotSet slots) {
-            return memory.freeze(slots);
+        public RowSnapshot snapshot(SlotSet slots) {
+            return memory.snapshot(slots);
         }
 
         @Override
@@ -112,7 +112,7 @@ class SlotStatesTest {
     }
 
     private void requireStatesMatchRows() {
-        SlotTable loaded = SlotTable.load(store, StoreHealth.WHOLE);
+        SlotTable loaded = SlotTable.load(store, StoreHealth.INTACT);
         for (int number : SLOTS) {
             Slot slot = loaded.get(number);
             SlotScan scan = new SlotScan(new Rows(memory, 0), slot).readAll();
@@ -212,7 +212,7 @@ class SlotStatesTest {
     void a_start_restores_the_states_and_reads_no_rows() {
         writeRandomRecords();
         reads = 0;
-        SlotTable restored = SlotTable.load(store, StoreHealth.WHOLE);
+        SlotTable restored = SlotTable.load(store, StoreHealth.INTACT);
         assertThat(reads).isZero();
         SLOTS.forEach(number ->
                 assertThat(known(restored.get(number))).isEqualTo(known(slots.get(number))));
@@ -230,14 +230,14 @@ class SlotStatesTest {
         }
         store.lacksRows = true;
         long before = slots.get(7).digest();
-        assertThat(SlotTable.load(store, StoreHealth.WHOLE).get(7).digest()).isEqualTo(before);
-        slots = SlotTable.load(store, StoreHealth.DOUBTFUL);
+        assertThat(SlotTable.load(store, StoreHealth.INTACT).get(7).digest()).isEqualTo(before);
+        slots = SlotTable.load(store, StoreHealth.SUSPECT);
         assertThat(slots.get(7).digest()).isNotEqualTo(before);
         store.lacksRows = false;
         rows = newRows();
         rows.putSlotMetadata(0, slots.get(0).encodeMetadata());
         rows.flush();
-        assertThat(SlotTable.load(store, StoreHealth.WHOLE).get(7).digest())
+        assertThat(SlotTable.load(store, StoreHealth.INTACT).get(7).digest())
                 .isEqualTo(slots.get(7).digest());
     }
 
@@ -245,16 +245,16 @@ class SlotStatesTest {
     void states_that_another_kind_of_store_did_not_maintain_are_not_trusted() {
         writeRandomRecords();
         store.keepsStates = false;
-        SlotTable unused = SlotTable.load(store, StoreHealth.WHOLE);
+        SlotTable unused = SlotTable.load(store, StoreHealth.INTACT);
         store.keepsStates = true;
         reads = 0;
-        slots = SlotTable.load(store, StoreHealth.WHOLE);
+        slots = SlotTable.load(store, StoreHealth.INTACT);
         assertThat(reads).isPositive();
         rows = newRows();
         rows.putSlotMetadata(0, slots.get(0).encodeMetadata());
         rows.flush();
         reads = 0;
-        unused = SlotTable.load(store, StoreHealth.WHOLE);
+        unused = SlotTable.load(store, StoreHealth.INTACT);
         assertThat(reads).isZero();
     }
 }

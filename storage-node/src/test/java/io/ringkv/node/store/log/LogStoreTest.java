@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.port.FrozenRows;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
@@ -59,7 +59,7 @@ class LogStoreTest extends KeyValueStoreContract {
     void a_snapshot_is_aborted_when_its_old_row_locations_need_too_much_memory() {
         LogConfig little = new LogConfig(16 << 10, 1 << 20, 2, 4 << 20);
         try (KeyValueStore small = LogStore.open(temp.resolve("small"), little);
-                FrozenRows frozen = small.freeze(SlotSet.ALL)) {
+                RowSnapshot frozen = small.snapshot(SlotSet.ALL)) {
             fill(small, 1, 0, 1_000);
             assertThat(frozen.isInvalidated()).isFalse();
             fill(small, 1, 1_000, 20_000);
@@ -92,11 +92,11 @@ class LogStoreTest extends KeyValueStoreContract {
             for (; small.bytesLeft() > 0; keys++) {
                 change(small, keys, 1, keys + 1, (batch, key) -> {
                     batch.put(RowSpace.DATA, slot, key, key);
-                    batch.list(slot, key);
+                    batch.addToKeyList(slot, key);
                 });
             }
             change(small, 0, step, keys, (batch, key) -> {
-                batch.unlist(slot, key);
+                batch.removeFromKeyList(slot, key);
                 batch.put(RowSpace.TOMBSTONE, slot, Arrays.copyOf(key, 16), key);
             });
             assertThat(small.bytesLeft()).isBetween(-little.indexBytesMax(), -1L);

@@ -58,9 +58,9 @@ class RandomUseTest {
                 one.delete(space, slot, key);
             }
             if (space == RowSpace.DATA && action % 4 == 0) {
-                one.list(slot, key);
+                one.addToKeyList(slot, key);
             } else if (space == RowSpace.DATA && action % 4 == 1) {
-                one.unlist(slot, key);
+                one.removeFromKeyList(slot, key);
             }
         }
     }
@@ -89,7 +89,7 @@ class RandomUseTest {
             try (KeyCursor keys = one.listed(Slots.databaseOf(slot), null, false)) {
                 while (keys.next()) {
                     if (keys.slot() == slot) {
-                        batch.unlist(slot, keys.key());
+                        batch.removeFromKeyList(slot, keys.key());
                     }
                 }
             }

@@ -4,7 +4,7 @@ package io.ringkv.node.port;
  * A snapshot of rows. It is read a few rows at a time, and shows none of the writes in between. Within a slot the rows
  * have no order.
  */
-public interface FrozenRows extends RowCursor {
+public interface RowSnapshot extends RowCursor {
     /**
      * Whether so many rows have changed since the snapshot that the store has discarded it. Then no row can be read any
      * more.
