@@ -176,7 +176,7 @@ public final class NodeOptions {
         return port != 0 && !redisPortIfFree && redisPort.equals(Integer.toString(port));
     }
 
-    private RedisPorts.Wanted redisPorts(Problems problems, Listen listen) {
+    private RedisPorts.Requested redisPorts(Problems problems, Listen listen) {
         int standalone = problems.number("--redis-port", redisPort, 0, Port.MAX);
         Integer cluster = clusterPort == null
                 ? null
@@ -188,7 +188,7 @@ public final class NodeOptions {
             problems.add(
                     "--redis-port=" + standalone + " is also the --cluster-port; choose another");
         }
-        return new RedisPorts.Wanted(standalone, redisPortIfFree, cluster);
+        return new RedisPorts.Requested(standalone, redisPortIfFree, cluster);
     }
 
     private GossipSettings gossipSettings(Problems problems) {

@@ -28,7 +28,7 @@ import java.util.List;
 public record NodeSettings(
         @Nullable String id,
         Listen listen,
-        RedisPorts.Wanted redisPorts,
+        RedisPorts.Requested redisPorts,
         List<NodeConfig.Endpoint> coordinators,
         String zone,
         int weight,

@@ -27,7 +27,7 @@ record RedisPorts(int standalone, int cluster) {
      * @param standaloneIfFree whether the node starts without that port if it is taken
      * @param cluster null for the default
      */
-    record Wanted(
+    record Requested(
             int standalone,
             boolean standaloneIfFree,
             @Nullable Integer cluster) {}
@@ -37,7 +37,7 @@ record RedisPorts(int standalone, int cluster) {
     }
 
     private static int openStandalone(ActorLoop loop, NodeSettings settings) throws IOException {
-        Wanted wanted = settings.redisPorts();
+        Requested wanted = settings.redisPorts();
         if (wanted.standalone() == 0) {
             return 0;
         }
