@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** The contract of every store implementation. */
-public abstract class KeyValueStoreContract extends FrozenRowsContract {
+public abstract class KeyValueStoreContract extends RowSnapshotContract {
     /** The longest row key: that of a request id under the longest key, if every byte has to be escaped. */
     private static final int KEY_BYTES_MAX = StoredRequestId.rowKey(
                     new byte[Limits.DEFAULT.keyBytesMax()], new RequestId(1, 2, 3))

@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** The contract for snapshots ({@code freeze}) of a store that is written to concurrently. */
-public abstract class FrozenRowsContract extends ScanContract {
+public abstract class RowSnapshotContract extends ScanContract {
     private static final int ROUNDS = 1_500;
     private static final int OTHER_SLOT = 9;
     private static final int[] WRITTEN = {0, 7, OTHER_SLOT, Slots.ofDatabase(1)};
