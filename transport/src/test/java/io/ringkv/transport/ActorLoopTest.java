@@ -296,7 +296,7 @@ class ActorLoopTest {
         Socket socket = connect();
         send(socket, "GET later\n".repeat(5_000));
         assertThat(read(socket, 5_000 * 14)).hasSize(70_000);
-        assertThat(actor.mostHeld.get()).isLessThanOrEqualTo(1024);
+        assertThat(actor.peakHeld.get()).isLessThanOrEqualTo(1024);
     }
 
     @Test

@@ -64,7 +64,7 @@ class OverloadTest {
     void few_requests_are_in_flight() throws IOException {
         allGet("later");
 
-        assertThat(actor.mostHeld.get())
+        assertThat(actor.peakHeld.get())
                 .isLessThanOrEqualTo(GlobalInFlightLimit.IN_FLIGHT_MAX
                         + CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE);
     }

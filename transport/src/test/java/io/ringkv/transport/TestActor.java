@@ -23,7 +23,7 @@ final class TestActor implements Actor {
     final AtomicLong abandonments = new AtomicLong();
     final AtomicLong replies = new AtomicLong();
     final AtomicLong connects = new AtomicLong();
-    final AtomicLong mostHeld = new AtomicLong();
+    final AtomicLong peakHeld = new AtomicLong();
     /** Whether the actor reports work for another event loop turn. */
     volatile boolean isBusy;
 
@@ -90,7 +90,7 @@ final class TestActor implements Actor {
         }
         if (key.startsWith("later")) {
             held.add(respond);
-            mostHeld.accumulateAndGet(held.size(), Math::max);
+            peakHeld.accumulateAndGet(held.size(), Math::max);
         } else {
             respond.run();
         }
