@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /** Some libraries log a fatal error and then exit the process. That log line must not be lost. */
 @Timeout(60)
-class LastWordsTest {
+class FatalErrorReportTest {
     private static final long SLOW_NANOS = 200_000_000L;
 
     @Test
@@ -54,7 +54,7 @@ class LastWordsTest {
         @Override
         public Running start(Consumer<Throwable> onFailure) {
             LogSetup.startAsync(LogFormat.TEXT);
-            LoggerFactory.getLogger(LastWordsTest.class).error("the port was lost");
+            LoggerFactory.getLogger(FatalErrorReportTest.class).error("the port was lost");
             System.exit(3);
             throw new AssertionError("it goes on");
         }
