@@ -23,7 +23,7 @@ record BadLine(
         /**
          * A placeholder row: no contradictory line exists, because the option can be combined with every other option.
          */
-        ALONE
+        NO_CONFLICTS
     }
 
     static BadLine derived(String subject, Kind kind, List<String> words, String... expectedParts) {

@@ -111,7 +111,7 @@ class KvBadInputTest {
                 .forEach((name, command) -> all.addAll(
                         new SpecLines(command, name, option -> validArguments(name, command))
                                 .all()));
-        return all.stream().filter(line -> line.kind() != BadLine.Kind.ALONE);
+        return all.stream().filter(line -> line.kind() != BadLine.Kind.NO_CONFLICTS);
     }
 
     private static void assertRejected(BadLine line, String server) throws IOException {

@@ -111,7 +111,7 @@ class ServerBadInputTest {
     }
 
     static Stream<BadLine> listed() {
-        return table().stream().filter(line -> line.kind() != BadLine.Kind.ALONE);
+        return table().stream().filter(line -> line.kind() != BadLine.Kind.NO_CONFLICTS);
     }
 
     static Stream<BadLine> derived() {

@@ -25,7 +25,7 @@ class SimBadInputTest {
     private static final List<BadLine> TABLE = BadLines.read("sim.txt");
 
     static Stream<BadLine> lines() {
-        return TABLE.stream().filter(line -> line.kind() != BadLine.Kind.ALONE);
+        return TABLE.stream().filter(line -> line.kind() != BadLine.Kind.NO_CONFLICTS);
     }
 
     @ParameterizedTest(name = "{0}")

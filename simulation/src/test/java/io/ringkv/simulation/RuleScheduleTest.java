@@ -87,7 +87,7 @@ class RuleScheduleTest {
             stage.script.violated("replicas of slot " + differing + " differ, though in sync");
         }
         if (stage.cluster().mismatches() > 0) {
-            stage.script.violated("a copy replaced what was whole");
+            stage.script.violated("intact replicas were found to differ");
         }
         if (enabled) {
             assertThat(stage.script.violations()).isEmpty();

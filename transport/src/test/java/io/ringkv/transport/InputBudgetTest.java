@@ -176,17 +176,17 @@ class InputBudgetTest {
         assertThat(line(whole)).isEqualTo("PONG");
     }
 
-    private static String mget(String key, int times) {
-        return "*" + (times + 1) + "\r\n$4\r\nMGET\r\n"
-                + ("$" + key.length() + "\r\n" + key + "\r\n").repeat(times);
+    /** Returns an MGET whose keys lie in many slots, so that the actor gets a GET for each. */
+    private static String mget(String firstKey, int keys) {
+        return "*" + (keys + 1) + "\r\n$4\r\nMGET\r\n$5\r\n" + firstKey + "\r\n"
+                + IntStream.range(10_001, 10_000 + keys)
+                        .mapToObj(key -> "$5\r\n" + key + "\r\n")
+                        .collect(Collectors.joining());
     }
 
     @Test
     void largeCommandsCountUntilTheirReply() throws IOException {
-        String command = "*5001\r\n$4\r\nMGET\r\n$5\r\nnever\r\n"
-                + IntStream.range(10_001, 15_000)
-                        .mapToObj(key -> "$5\r\n" + key + "\r\n")
-                        .collect(Collectors.joining());
+        String command = mget("never", 5_000);
         send(connect(), command);
         awaitHeld(1_200_000);
         send(connect(), command);
@@ -194,14 +194,14 @@ class InputBudgetTest {
         Socket third = connect();
         send(third, command);
         assertThat(line(third)).startsWith("-TRYAGAIN large commands");
-        send(third, mget("a", 1));
-        assertThat(line(third)).isEqualTo("*1");
+        send(third, mget("first", 2));
+        assertThat(line(third)).isEqualTo("*2");
     }
 
     @Test
     void aCompletedCommandHoldsNothing() throws IOException {
         Socket one = connect();
-        send(one, mget("a", 4_000));
+        send(one, mget("first", 4_000));
         assertThat(line(one)).isEqualTo("*4000");
         actor.awaitReads();
         assertThat(current.get()).isZero();

@@ -37,11 +37,11 @@ public final class Linearizability {
         public String toString() {
             StringBuilder text = new StringBuilder("key " + Texts.quoted(key)
                     + " is not linearizable: no order explains\n  " + Texts.describe(unexplained)
-                    + "\n  possible then: ");
+                    + "\n  possible values: ");
             possible.forEach(value -> text.append(Texts.quoted(value)).append(", "));
             boolean none = possible.isEmpty();
             text.append(
-                    more ? none ? "too much to say, " : "and others, " : none ? "nothing, " : "");
+                    more ? none ? "unknown (search limit exceeded), " : "and others, " : none ? "nothing, " : "");
             text.setLength(text.length() - 2);
             text.append(around.isEmpty() ? "\n" : "\n  around it:\n");
             around.stream()

@@ -111,9 +111,9 @@ class LinearizabilityTest {
 
     @Test
     void the_report_lists_the_possible_values_as_far_as_they_are_known() {
-        assertThat(report(List.of(), false)).contains("possible then: nothing\n");
-        assertThat(report(List.of(), true)).contains("possible then: too much to say\n");
-        assertThat(report(List.of("a"), false)).contains("possible then: \"a\"\n");
-        assertThat(report(List.of("a"), true)).contains("possible then: \"a\", and others\n");
+        assertThat(report(List.of(), false)).contains("possible values: nothing\n");
+        assertThat(report(List.of(), true)).contains("possible values: unknown (search limit exceeded)\n");
+        assertThat(report(List.of("a"), false)).contains("possible values: \"a\"\n");
+        assertThat(report(List.of("a"), true)).contains("possible values: \"a\", and others\n");
     }
 }

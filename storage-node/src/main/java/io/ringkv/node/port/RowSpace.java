@@ -6,7 +6,7 @@ public enum RowSpace {
     DATA,
     /** request id -> result, after the record with the id was overwritten. */
     REQUEST,
-    /** a slot's label: synced term, position, and the watermarks for request ids and tombstones. */
+    /** a slot's metadata: synced term, position, and the watermarks for request ids and tombstones. */
     SLOT,
     /** a tombstone's version -> its key, so that the oldest ones are found without reading the slot. */
     TOMBSTONE,

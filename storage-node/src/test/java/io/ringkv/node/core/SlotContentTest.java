@@ -191,12 +191,12 @@ class SlotContentTest {
     }
 
     @Test
-    void a_slot_label_from_before_purges_existed_is_read() {
+    void slot_metadata_from_before_purges_existed_is_read() {
         inSyncInTerm5();
         apply(floor(1, 2000));
-        byte[] label = slot.encodeMetadata();
+        byte[] metadata = slot.encodeMetadata();
         Slot read = new Slot(SLOT, new DirtySlots(), new StoredBytes());
-        read.restoreMetadata(Arrays.copyOf(label, 25));
+        read.restoreMetadata(Arrays.copyOf(metadata, 25));
         assertThat(read.watermarks()).isEqualTo(new SlotWatermarks(2000, Version.NONE));
         assertThat(read.position()).isEqualTo(1);
     }

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 
 /**
  * The cluster's wall-clock time. It is the median of the nodes' clocks, so a single wrong clock does not move it. With
- * fewer than three nodes it is the earlier of this node's clock and the coordinator's. Stored and read data do not
- * depend on it. It only decides whether the request ids of a session are still remembered.
+ * fewer than three nodes it is the earlier of this node's clock and the coordinator's. It decides when keys expire,
+ * and how long the request ids of a session are kept.
  */
 public final class ClusterClock {
     /** A day. Clocks that an operator maintains never differ that much. */

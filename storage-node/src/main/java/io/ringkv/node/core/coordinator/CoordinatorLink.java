@@ -192,7 +192,7 @@ public final class CoordinatorLink {
         Request.Builder register = fromThisIncarnation(Verb.REGISTER_NODE)
                 .option(Option.PREVIOUS, config.previous())
                 .option(Option.DATA_ID, config.dataId())
-                .option(Option.STORE, config.health().name().toLowerCase(java.util.Locale.ROOT))
+                .option(Option.STORE, config.health().wireName())
                 .option(Option.EPOCH, Math.max(config.savedEpoch(), views.epoch()))
                 .option(Option.WEIGHT, config.weight());
         if (!config.zone().isEmpty()) {

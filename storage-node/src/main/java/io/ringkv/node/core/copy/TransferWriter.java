@@ -26,9 +26,9 @@ import java.util.List;
 
 /**
  * Applies a slot transfer. The transfer replaces the old content and never merges with it (rule T8): local rows that
- * the transfer lacks were left by writes that no recovery found. The slot's label (synced term and position) changes
+ * the transfer lacks were left by writes that no recovery found. The slot's metadata (synced term and position) changes
  * only after the last chunk is stored, when the caller advances it (rule T2). An incomplete transfer loses nothing that
- * the label promises. Each key has either its old state or the sender's, with the ids of all requests that led to that
+ * the metadata promises. Each key has either its old state or the sender's, with the ids of all requests that led to that
  * state (rule I1).
  */
 public final class TransferWriter {

@@ -153,7 +153,7 @@ public final class MovedSlotCleanup {
         int deleted = rows.drop(slot.number(), rowsMax);
         if (deleted < rowsMax) {
             slot.reset();
-            rows.dropLabel(slot.number());
+            rows.dropSlotMetadata(slot.number());
         }
         return deleted + 1;
     }

@@ -30,10 +30,10 @@ import java.util.function.Consumer;
  * the batch has a key's newest row, the batch is flushed before the key is read.
  */
 public final class Rows {
-    /** The key of a slot's label (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
-    private static final byte[] LABEL_KEY = {'l'};
+    /** The key of a slot's metadata (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
+    private static final byte[] METADATA_KEY = {'l'};
 
-    /** Everything of a slot but its label. */
+    /** Everything of a slot but its metadata. */
     private static final List<RowSpace> CONTENT =
             List.of(RowSpace.DATA, RowSpace.REQUEST, RowSpace.TOMBSTONE, RowSpace.COPY);
 
@@ -205,13 +205,13 @@ public final class Rows {
         return stored == null ? null : StoredRequestId.decode(stored);
     }
 
-    /** Whether a key of {@code RowSpace.SLOT} is the key of a label. */
+    /** Whether a key of {@code RowSpace.SLOT} is the key of a slot's metadata. */
     public static boolean isSlotMetadata(byte[] key) {
-        return Arrays.equals(key, LABEL_KEY);
+        return Arrays.equals(key, METADATA_KEY);
     }
 
-    public static byte[] labelKey() {
-        return LABEL_KEY.clone();
+    public static byte[] metadataKey() {
+        return METADATA_KEY.clone();
     }
 
     /** @param addition runs before each batch is written, and may add rows that must be stored atomically with it */
@@ -219,9 +219,9 @@ public final class Rows {
         beforeWriting = addition;
     }
 
-    /** Adds a slot's label to this turn's batch. */
-    public void putSlotMetadata(int slot, byte[] label) {
-        batch.put(RowSpace.SLOT, slot, LABEL_KEY, label);
+    /** Adds a slot's metadata to this turn's batch. */
+    public void putSlotMetadata(int slot, byte[] metadata) {
+        batch.put(RowSpace.SLOT, slot, METADATA_KEY, metadata);
     }
 
     /**
@@ -259,8 +259,8 @@ public final class Rows {
         return deleted;
     }
 
-    public void dropLabel(int slot) {
-        batch.delete(RowSpace.SLOT, slot, LABEL_KEY);
+    public void dropSlotMetadata(int slot) {
+        batch.delete(RowSpace.SLOT, slot, METADATA_KEY);
     }
 
     /** Returns the stored rows, this turn's included. */

@@ -7,16 +7,16 @@ import java.util.function.IntConsumer;
 
 /** Tracks the numbers of the slots that have changed, until a consumer takes them. */
 public final class DirtySlots {
-    private final BitSet relabelled = new BitSet(SlotSet.SLOTS);
+    private final BitSet metadataChanged = new BitSet(SlotSet.SLOTS);
     private final BitSet unsaved = new BitSet(SlotSet.SLOTS);
     /** The same slots as a list, because a batch changes few of them. */
     private final int[] unsavedList = new int[SlotSet.SLOTS];
 
     private int count;
 
-    /** Records that the slot's label (synced term, position and watermarks) has changed. */
-    void relabelled(int slot) {
-        relabelled.set(slot);
+    /** Records that the slot's metadata (synced term, position and watermarks) has changed. */
+    void metadataChanged(int slot) {
+        metadataChanged.set(slot);
         changed(slot);
     }
 
@@ -28,10 +28,10 @@ public final class DirtySlots {
         }
     }
 
-    /** Returns the slots whose labels may have changed since the last call. */
-    SlotSet takeRelabelled() {
-        SlotSet taken = SlotSet.of(relabelled);
-        relabelled.clear();
+    /** Returns the slots whose metadata may have changed since the last call. */
+    SlotSet takeMetadataChanges() {
+        SlotSet taken = SlotSet.of(metadataChanged);
+        metadataChanged.clear();
         return taken;
     }
 

@@ -23,7 +23,7 @@ public final class LaggingSlots {
     }
 
     public SlotSet in(View view) {
-        SlotSet changed = slots.takeRelabelled().union(view.changedSince(checkedView));
+        SlotSet changed = slots.takeMetadataChanges().union(view.changedSince(checkedView));
         checkedView = view;
         changed.removeFrom(lagging);
         changed.forEach(number -> held.set(number, slots.get(number).syncedTerm() > 0));

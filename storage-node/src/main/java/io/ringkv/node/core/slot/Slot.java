@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The state of one slot on this disk, whatever the node's role: its label, digest and watermarks. The label is the last
- * term in which the slot was in sync, and its log position in that term. The label is stored only when a term starts, a
+ * The state of one slot on this disk, whatever the node's role: its metadata, digest and watermarks. The metadata is the last
+ * term in which the slot was in sync, and its log position in that term. The metadata is stored only when a term starts, a
  * slot transfer starts or finishes, or a watermark rises. In between, the newest row of the term gives the position, so
  * that a put writes a single row.
  */
@@ -24,8 +24,8 @@ public final class Slot {
     private static final long EMPTY_DIGEST = SlotDigest.of(SlotWatermarks.NONE);
     private static final StoredSessions NO_SESSIONS = new StoredSessions();
 
-    private static final int MARKS_AT = 17;
-    private static final int LABEL_BYTES = MARKS_AT + SlotWatermarks.BYTES;
+    private static final int WATERMARKS_AT = 17;
+    private static final int METADATA_BYTES = WATERMARKS_AT + SlotWatermarks.BYTES;
     private static final byte COPYING = 1;
     private static final byte REPLACED = 2;
 
@@ -81,7 +81,7 @@ public final class Slot {
         transferTerm = 0;
         installing = false;
         suspect = false;
-        changes.relabelled(number);
+        changes.metadataChanged(number);
     }
 
     /** Returns a set that collects each key that a record changes from now on, until {@link #endCollecting}. */
@@ -128,7 +128,7 @@ public final class Slot {
         watermarks = SlotWatermarks.NONE;
         sessions = null;
         digest = SlotDigest.of(watermarks);
-        changes.relabelled(number);
+        changes.metadataChanged(number);
     }
 
     /**
@@ -174,7 +174,7 @@ public final class Slot {
     public void startTransfer(long term) {
         transferring = true;
         transferTerm = term;
-        changes.relabelled(number);
+        changes.metadataChanged(number);
     }
 
     /** Expects a transfer from this term's primary that is staged apart from the slot until it is complete. */
@@ -193,7 +193,7 @@ public final class Slot {
     public void startInstalling() {
         transferring = true;
         installing = true;
-        changes.relabelled(number);
+        changes.metadataChanged(number);
     }
 
     /** Abandons the installation, which leaves the slot like any other with a partial transfer. */
@@ -211,13 +211,13 @@ public final class Slot {
 
     public void markSuspect() {
         suspect = true;
-        changes.relabelled(number);
+        changes.metadataChanged(number);
     }
 
     /** Counts this slot for quorums although it may lack writes, because too few trustworthy replicas are left. */
     public void acceptSuspect() {
         suspect = false;
-        changes.relabelled(number);
+        changes.metadataChanged(number);
     }
 
     public long digest() {
@@ -333,11 +333,11 @@ public final class Slot {
     }
 
     public byte[] encodeMetadata() {
-        byte[] row = new byte[LABEL_BYTES];
+        byte[] row = new byte[METADATA_BYTES];
         Bytes.putLong(row, 0, syncedTerm);
         Bytes.putLong(row, 8, position);
         row[16] = installing ? REPLACED : transferring ? COPYING : 0;
-        watermarks.encode(row, MARKS_AT);
+        watermarks.encode(row, WATERMARKS_AT);
         return row;
     }
 
@@ -346,9 +346,9 @@ public final class Slot {
         position = Bytes.getLong(row, 8);
         installing = row[16] == REPLACED;
         transferring = installing || row[16] == COPYING;
-        // A label of an earlier version ends after the session floor and has no purge watermark.
-        watermarks = SlotWatermarks.decode(Arrays.copyOf(row, LABEL_BYTES), MARKS_AT);
+        // Metadata of an earlier version ends after the session floor and has no purge watermark.
+        watermarks = SlotWatermarks.decode(Arrays.copyOf(row, METADATA_BYTES), WATERMARKS_AT);
         digest = SlotDigest.of(watermarks);
-        changes.relabelled(number);
+        changes.metadataChanged(number);
     }
 }

@@ -5,11 +5,11 @@ import io.ringkv.protocol.record.Bytes;
 import java.util.Arrays;
 
 /**
- * The row that persists a slot's state other than its label (synced term, position and watermarks). Most numbers are
+ * The row that persists a slot's state other than its metadata (synced term, position and watermarks). Most numbers are
  * small, so all but the digest are encoded as varints.
  *
  * @param term the last term in which the slot was in sync; the position belongs to it
- * @param digest the slot's digest without the contribution of its watermarks, which are in the label
+ * @param digest the slot's digest without the contribution of its watermarks, which are in the metadata
  * @param firstExpiryMs 0 if no value expires
  * @param oldestSessionMs when the oldest session with a stored request id started
  * @param sessionsEndMs 1 ms after the newest of these sessions started; 0 if no request id is stored

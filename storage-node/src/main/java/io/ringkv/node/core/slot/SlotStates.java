@@ -27,7 +27,7 @@ final class SlotStates {
         this.changes = changes;
     }
 
-    /** Restores labels and states. Returns false if the store does not have all of them. */
+    /** Restores metadata and states. Returns false if the store does not have all of them. */
     boolean restore(KeyValueStore store) {
         isComplete = store.get(RowSpace.SLOT, 0, COMPLETE_KEY) != null;
         if (isComplete && !store.keepsSlotStates()) {
@@ -40,9 +40,9 @@ final class SlotStates {
             isComplete = false;
         }
         for (int i = 0; isComplete && i < slots.length; i++) {
-            byte[] label = store.get(RowSpace.SLOT, i, Rows.labelKey());
-            if (label != null) {
-                slots[i].restoreMetadata(label);
+            byte[] metadata = store.get(RowSpace.SLOT, i, Rows.metadataKey());
+            if (metadata != null) {
+                slots[i].restoreMetadata(metadata);
             }
             byte[] state = store.get(RowSpace.SLOT, i, STATE_KEY);
             if (state != null) {

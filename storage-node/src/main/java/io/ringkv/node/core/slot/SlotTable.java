@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** All slots of a node. At startup it restores their labels (synced term, position and watermarks) and states. */
+/** All slots of a node. At startup it restores their metadata (synced term, position and watermarks) and states. */
 public final class SlotTable {
     private final Slot[] slots = new Slot[SlotSet.SLOTS];
     private final DirtySlots changes = new DirtySlots();
@@ -48,10 +48,10 @@ public final class SlotTable {
     }
 
     private void readAll(KeyValueStore store) {
-        try (RowCursor labels = store.scanAll(RowSpace.SLOT)) {
-            while (labels.next()) {
-                if (Rows.isSlotMetadata(labels.key())) {
-                    slots[labels.slot()].restoreMetadata(labels.row());
+        try (RowCursor metadataRows = store.scanAll(RowSpace.SLOT)) {
+            while (metadataRows.next()) {
+                if (Rows.isSlotMetadata(metadataRows.key())) {
+                    slots[metadataRows.slot()].restoreMetadata(metadataRows.row());
                 }
             }
         }
@@ -102,7 +102,7 @@ public final class SlotTable {
         advance(slot, remembered.version().term(), remembered.version().sequence());
     }
 
-    /** Raises the position. Everything applied after the label was stored has left its version in some row. */
+    /** Raises the position. Everything applied after the metadata was stored has left its version in some row. */
     private static void advance(Slot slot, long term, long sequence) {
         if (!slot.transferring() && term == slot.syncedTerm() && sequence > slot.position()) {
             slot.applied(sequence);
@@ -133,9 +133,9 @@ public final class SlotTable {
         return found;
     }
 
-    /** Returns the slots whose labels may have changed since the last call. There is only one caller. */
-    SlotSet takeRelabelled() {
-        return changes.takeRelabelled();
+    /** Returns the slots whose metadata may have changed since the last call. There is only one caller. */
+    SlotSet takeMetadataChanges() {
+        return changes.takeMetadataChanges();
     }
 
     /** Adds the states of changed slots to a batch, for a store that persists them. */

@@ -45,7 +45,7 @@ public final class WatermarkCleanup {
     public static void dropBelow(Rows rows, Slot slot, Version before) {
         boolean anyPurged = slot.counts().tombstones() > slot.counts().unpurged()
                 || !slot.watermarks().purged().equals(before);
-        // Opening the cursors flushes the earlier changes of this event loop turn. The label (which
+        // Opening the cursors flushes the earlier changes of this event loop turn. The metadata (which
         // has the watermarks) and the deletes are then stored atomically. A crash between them
         // would keep rows that no other replica has, or make an old request look new.
         try (RowCursor ids = rows.scan(RowSpace.REQUEST, slot.number(), null);
