@@ -32,7 +32,8 @@ final class BadLines {
 
     private static BadLine parse(String line) {
         String[] columns = line.strip().split(" {2,}", -1);
-        BadLine.Kind kind = BadLine.Kind.valueOf(columns[1].toUpperCase(Locale.ROOT).replace('-', '_'));
+        BadLine.Kind kind =
+                BadLine.Kind.valueOf(columns[1].toUpperCase(Locale.ROOT).replace('-', '_'));
         if (kind == BadLine.Kind.NO_CONFLICTS) {
             return new BadLine(columns[0], kind, 0, List.of(), List.of());
         }

@@ -25,7 +25,8 @@ final class Completeness {
             if (isNumber(option)) {
                 requireRow(subject, table, missing, BadLine.Kind.RANGE);
             }
-            requireRow(subject, table, missing, BadLine.Kind.CONTRADICTORY, BadLine.Kind.NO_CONFLICTS);
+            requireRow(
+                    subject, table, missing, BadLine.Kind.CONTRADICTORY, BadLine.Kind.NO_CONFLICTS);
         }
         for (PositionalParamSpec word : command.positionalParameters()) {
             requireRow(name + " " + word.paramLabel(), table, missing, BadLine.Kind.MALFORMED);

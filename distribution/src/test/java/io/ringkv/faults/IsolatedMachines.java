@@ -1,7 +1,7 @@
 package io.ringkv.faults;
 
-import io.ringkv.process.SimulatedMachines;
 import io.ringkv.process.RealCluster;
+import io.ringkv.process.SimulatedMachines;
 
 import java.io.IOException;
 import java.nio.file.Path;

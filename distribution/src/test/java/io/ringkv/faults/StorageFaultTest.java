@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.process.Await;
 import io.ringkv.process.DiskImage;
-import io.ringkv.process.SimulatedMachines;
 import io.ringkv.process.RealServer;
+import io.ringkv.process.SimulatedMachines;
 import io.ringkv.process.StoreFiles;
 import io.ringkv.process.Tool;
 import io.ringkv.process.Writers;

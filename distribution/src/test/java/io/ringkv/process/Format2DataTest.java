@@ -22,8 +22,8 @@ class Format2DataTest {
 
     @Test
     void the_data_directories_have_every_key_and_user() throws IOException {
-        try (RealCluster cluster =
-                RealCluster.start(3, RealCluster.Options.NONE, Release.V0_2_0.installDataDirectories())) {
+        try (RealCluster cluster = RealCluster.start(
+                3, RealCluster.Options.NONE, Release.V0_2_0.installDataDirectories())) {
             for (RealServer node : cluster.nodes()) {
                 assertThat(cluster.dir().resolve(node.name()).resolve("quarantine"))
                         .doesNotExist();

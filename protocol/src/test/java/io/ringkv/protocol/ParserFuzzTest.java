@@ -106,7 +106,11 @@ class ParserFuzzTest {
                 new Parser("slots", "0-99,200,16000-16383", SlotSet::parse),
                 new Parser(
                         "term list",
-                        ViewCodecTest.view().assignment(1).priorReplicaSets().get(1).toString(),
+                        ViewCodecTest.view()
+                                .assignment(1)
+                                .priorReplicaSets()
+                                .get(1)
+                                .toString(),
                         TermReplicaSet::parse),
                 new Parser("version", "12.345", Version::parse),
                 new Parser("request id", new RequestId(1, 2, 3).toString(), RequestId::parse));

@@ -50,7 +50,8 @@ class RuleScheduleTest {
     }
 
     private static void runSchedule(Rule rule, boolean enabled) {
-        RuleFixture stage = new RuleFixture(settings(rule, enabled ? Rules.ALL : Rules.without(rule)));
+        RuleFixture stage =
+                new RuleFixture(settings(rule, enabled ? Rules.ALL : Rules.without(rule)));
         switch (rule) {
             case E2 -> aPrimaryRestartsAndReusesLogPositions(stage);
             case E3 -> aReplicaForgetsWhatItPromised(stage);

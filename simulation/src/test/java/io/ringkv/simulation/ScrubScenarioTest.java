@@ -135,7 +135,8 @@ class ScrubScenarioTest extends Scenario {
         SimHost damaged = replicas.get(2);
         replicas.forEach(script.cluster()::kill);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
-        replicas.subList(1, 3).forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
+        replicas.subList(1, 3)
+                .forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.seconds(0.6);
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));

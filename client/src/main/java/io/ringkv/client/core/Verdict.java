@@ -33,7 +33,8 @@ enum Verdict {
             case RETRY, BUSY -> RETRY;
             case REDIRECT -> REDIRECT;
             case FATAL, AUTH -> mayBeApplied ? UNKNOWN : FINAL;
-            case UNKNOWN -> reply.isError(ErrorCode.TOO_OLD) && isWrite(request) ? UNKNOWN : RETRY_IF_SAFE;
+            case UNKNOWN ->
+                reply.isError(ErrorCode.TOO_OLD) && isWrite(request) ? UNKNOWN : RETRY_IF_SAFE;
         };
     }
 

@@ -180,7 +180,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
     }
 
     private void enforceUsers() {
-        parts.enforcedUsers.metadataChanged(parts.proposals.leading() && parts.rebuilding() == null);
+        parts.enforcedUsers.metadataChanged(
+                parts.proposals.leading() && parts.rebuilding() == null);
     }
 
     private void publishChange(View before) {

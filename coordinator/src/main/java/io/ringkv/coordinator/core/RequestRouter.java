@@ -44,7 +44,9 @@ final class RequestRouter {
                 parts.network.sendReply(connection, sequence, parts.queries.handle(request));
             case LIST_USERS ->
                 parts.network.sendReply(
-                        connection, sequence, UserReplies.list(parts.enforcedUsers.users(), request));
+                        connection,
+                        sequence,
+                        UserReplies.list(parts.enforcedUsers.users(), request));
             case GET_USERS ->
                 parts.network.sendReply(
                         connection,

@@ -46,7 +46,9 @@ public record CoordinatorSettings(
                 cluster.removeAfterNanos(),
                 cluster.manualMoves(),
                 cluster.secret(),
-                new SecureRandom().nextLong(CoordinatorConfig.EPOCH_JUMP_MIN, CoordinatorConfig.EPOCH_JUMP_MAX),
+                new SecureRandom()
+                        .nextLong(
+                                CoordinatorConfig.EPOCH_JUMP_MIN, CoordinatorConfig.EPOCH_JUMP_MAX),
                 cluster.slots());
     }
 }

@@ -101,16 +101,7 @@ public record ReplicatedRecord(
     /** Returns a copy that also deletes these request ids of its key. */
     public ReplicatedRecord forgetting(List<StoredRequestId> ids) {
         return new ReplicatedRecord(
-                slot,
-                term,
-                previous,
-                replacesLive,
-                key,
-                row,
-                storedId,
-                replacedBytes,
-                joined,
-                ids);
+                slot, term, previous, replacesLive, key, row, storedId, replacedBytes, joined, ids);
     }
 
     /** Returns the number of bytes on the wire. */

@@ -61,7 +61,8 @@ public record Assignment(
 
     /** Returns the same term with another pending replica set. */
     public Assignment withNext(List<Disk> list) {
-        return new Assignment(term, primary, primaryIncarnation, voters, list, forced, priorReplicaSets);
+        return new Assignment(
+                term, primary, primaryIncarnation, voters, list, forced, priorReplicaSets);
     }
 
     /** Returns the pending replicas. They get a slot transfer and every write, but are in no quorum (rule T4). */

@@ -33,7 +33,8 @@ final class Assignments {
     /** For each assignment, its index in {@code shares}. */
     private final Map<Assignment, Short> numberOf;
 
-    private Assignments(List<View.AssignedSlots> shares, short[] numbers, Map<Assignment, Short> numberOf) {
+    private Assignments(
+            List<View.AssignedSlots> shares, short[] numbers, Map<Assignment, Short> numberOf) {
         this.shares = shares;
         this.numbers = numbers;
         this.numberOf = numberOf;
@@ -99,7 +100,8 @@ final class Assignments {
         return duplicate;
     }
 
-    private List<View.AssignedSlots> sharesAfter(SlotSet affected, List<View.AssignedSlots> changed) {
+    private List<View.AssignedSlots> sharesAfter(
+            SlotSet affected, List<View.AssignedSlots> changed) {
         boolean[] losesSlots = new boolean[shares.size()];
         affected.forEach(slot -> {
             if (numbers[slot] != UNASSIGNED) {

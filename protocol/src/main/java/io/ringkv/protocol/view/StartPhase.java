@@ -19,8 +19,8 @@ public enum StartPhase {
         boolean canSync =
                 view.members().stream().noneMatch(other -> other.state() == MemberState.DOWN);
         boolean isLagging = view.shares().stream()
-                .anyMatch(share ->
-                        share.assignment().countsInRecovery(self) && share.slots().intersects(behind));
+                .anyMatch(share -> share.assignment().countsInRecovery(self)
+                        && share.slots().intersects(behind));
         return canSync && isLagging ? SYNCING : SERVING;
     }
 }

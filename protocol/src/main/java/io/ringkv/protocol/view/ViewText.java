@@ -50,7 +50,8 @@ final class ViewText {
             case "gone" -> gone.add(ViewLines.fields(line, 2)[1]);
             case "slots" -> {
                 String[] fields = ViewLines.fields(line, 8);
-                shares.add(new View.AssignedSlots(ViewLines.assignment(fields), SlotSet.parse(fields[1])));
+                shares.add(new View.AssignedSlots(
+                        ViewLines.assignment(fields), SlotSet.parse(fields[1])));
             }
             case "unassigned" -> unassigned = SlotSet.parse(ViewLines.fields(line, 2)[1]);
             default -> throw new IllegalArgumentException("not a line of a view: " + line);

@@ -62,7 +62,8 @@ class RecordTest {
 
     @Test
     void replicated_records_are_decoded_in_sequence() {
-        StoredRequestId displaced = new StoredRequestId(ID, new Version(3, 1), RequestResult.DELETED);
+        StoredRequestId displaced =
+                new StoredRequestId(ID, new Version(3, 1), RequestResult.DELETED);
         ReplicatedRecord one = new ReplicatedRecord(
                 9,
                 3,
@@ -128,7 +129,8 @@ class RecordTest {
     void a_remembered_id_is_found_by_the_users_key_and_the_id() {
         byte[] rowKey = StoredRequestId.rowKey(KEY, ID);
         assertThat(StoredRequestId.userKey(rowKey)).isEqualTo(KEY);
-        StoredRequestId displaced = new StoredRequestId(ID, new Version(3, 1), RequestResult.DELETED);
+        StoredRequestId displaced =
+                new StoredRequestId(ID, new Version(3, 1), RequestResult.DELETED);
         assertThat(StoredRequestId.decode(displaced.encode())).isEqualTo(displaced);
         assertThatThrownBy(() -> StoredRequestId.decode(new byte[3]))
                 .isInstanceOf(IllegalArgumentException.class);

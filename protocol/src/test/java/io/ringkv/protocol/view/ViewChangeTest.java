@@ -115,7 +115,8 @@ class ViewChangeTest {
                 new View.AssignedSlots(ON_N1, SlotSet.parse("0-3")),
                 new View.AssignedSlots(on("n1", 1), SlotSet.parse("7-9")));
         View view = new View("c", "", 8, 1, 100, BEFORE.members(), shares, EpochGaps.NONE);
-        assertThat(view.shares()).containsExactly(new View.AssignedSlots(ON_N1, SlotSet.parse("0-3,7-9")));
+        assertThat(view.shares())
+                .containsExactly(new View.AssignedSlots(ON_N1, SlotSet.parse("0-3,7-9")));
         assertThat(view.changedSince(BEFORE)).isEqualTo(SlotSet.parse("4-6,10-19"));
     }
 

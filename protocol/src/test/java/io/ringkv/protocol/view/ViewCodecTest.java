@@ -24,7 +24,9 @@ public class ViewCodecTest {
                 List.of(N2),
                 List.of(N1),
                 true,
-                List.of(new TermReplicaSet(3, List.of(N1)), new TermReplicaSet(5, List.of(N1, N2))));
+                List.of(
+                        new TermReplicaSet(3, List.of(N1)),
+                        new TermReplicaSet(5, List.of(N1, N2))));
         BitSet evenSlots = new BitSet();
         BitSet oddSlots = new BitSet();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {

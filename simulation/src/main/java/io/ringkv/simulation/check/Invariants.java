@@ -101,7 +101,8 @@ public final class Invariants {
         for (View.AssignedSlots share : now.shares()) {
             SlotSet changedSlots = share.slots().intersection(changed);
             if (!changedSlots.isEmpty()) {
-                View.AssignedSlots changedShare = new View.AssignedSlots(share.assignment(), changedSlots);
+                View.AssignedSlots changedShare =
+                        new View.AssignedSlots(share.assignment(), changedSlots);
                 dispatch(invariant -> invariant.assigned(changedShare));
             }
         }

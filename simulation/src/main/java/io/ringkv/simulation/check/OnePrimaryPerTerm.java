@@ -22,7 +22,8 @@ final class OnePrimaryPerTerm extends Invariant {
     @Override
     void assigned(View.AssignedSlots share) {
         Assignment now = share.assignment();
-        List<View.AssignedSlots> ofTerm = assigned.computeIfAbsent(now.term(), term -> new ArrayList<>());
+        List<View.AssignedSlots> ofTerm =
+                assigned.computeIfAbsent(now.term(), term -> new ArrayList<>());
         for (View.AssignedSlots before : ofTerm) {
             SlotSet both = before.slots().intersection(share.slots());
             if (!isSame(before.assignment(), now) && !both.isEmpty()) {

@@ -57,8 +57,8 @@ public final class SimCoordinators {
         this.network = network;
         this.invariants = invariants;
         this.trace = trace;
-        this.epochSkips = () ->
-                world.machines().nextLong(CoordinatorConfig.EPOCH_JUMP_MIN, CoordinatorConfig.EPOCH_JUMP_MAX);
+        this.epochSkips = () -> world.machines()
+                .nextLong(CoordinatorConfig.EPOCH_JUMP_MIN, CoordinatorConfig.EPOCH_JUMP_MAX);
         this.log = new SimLog(world, settings, network.cuts()::isCut);
         this.slots = settings.cluster().slotSet();
         for (int i = 1; i <= settings.cluster().coordinators(); i++) {

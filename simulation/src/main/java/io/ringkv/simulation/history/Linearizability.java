@@ -41,7 +41,9 @@ public final class Linearizability {
             possible.forEach(value -> text.append(Texts.quoted(value)).append(", "));
             boolean none = possible.isEmpty();
             text.append(
-                    more ? none ? "unknown (search limit exceeded), " : "and others, " : none ? "nothing, " : "");
+                    more
+                            ? none ? "unknown (search limit exceeded), " : "and others, "
+                            : none ? "nothing, " : "");
             text.setLength(text.length() - 2);
             text.append(around.isEmpty() ? "\n" : "\n  around it:\n");
             around.stream()

@@ -112,7 +112,8 @@ class LinearizabilityTest {
     @Test
     void the_report_lists_the_possible_values_as_far_as_they_are_known() {
         assertThat(report(List.of(), false)).contains("possible values: nothing\n");
-        assertThat(report(List.of(), true)).contains("possible values: unknown (search limit exceeded)\n");
+        assertThat(report(List.of(), true))
+                .contains("possible values: unknown (search limit exceeded)\n");
         assertThat(report(List.of("a"), false)).contains("possible values: \"a\"\n");
         assertThat(report(List.of("a"), true)).contains("possible values: \"a\", and others\n");
     }

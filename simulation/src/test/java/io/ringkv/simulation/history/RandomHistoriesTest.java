@@ -42,7 +42,8 @@ class RandomHistoriesTest {
             assertThat(LinearizationSearch.findViolation(key, Budget.standard()) == null)
                     .as(() -> drawn.toString())
                     .isEqualTo(linearizable);
-            assertThat(new LinearizationSearch(key, Effort.EXHAUSTIVE, Budget.standard()).findViolation()
+            assertThat(new LinearizationSearch(key, Effort.EXHAUSTIVE, Budget.standard())
+                                    .findViolation()
                             == null)
                     .as(() -> "all of " + drawn)
                     .isEqualTo(linearizable);

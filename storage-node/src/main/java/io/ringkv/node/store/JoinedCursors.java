@@ -1,7 +1,7 @@
 package io.ringkv.node.store;
 
-import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowCursor;
+import io.ringkv.node.port.RowSnapshot;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -23,10 +23,10 @@ import io.ringkv.node.core.slot.StoredBytes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -204,10 +204,11 @@ class RandomCopiesTest {
             if (previous != null && previous.requestId() != null && random.nextInt(3) == 0) {
                 acknowledged.add(previous.requestId());
             }
-            StoredRequestId displaced = previous == null || acknowledged.contains(previous.requestId())
-                    ? null
-                    : RequestIds.rowForOverwrittenOnReplica(
-                            previous, primary.slot.watermarks().floorMs());
+            StoredRequestId displaced =
+                    previous == null || acknowledged.contains(previous.requestId())
+                            ? null
+                            : RequestIds.rowForOverwrittenOnReplica(
+                                    previous, primary.slot.watermarks().floorMs());
             return new ReplicatedRecord(
                     SLOT,
                     term,
@@ -219,7 +220,8 @@ class RandomCopiesTest {
         }
 
         private RequestId newId(Replica primary) {
-            long sessionMs = Math.max(SESSIONS_BEGIN_MS, primary.slot.watermarks().floorMs());
+            long sessionMs =
+                    Math.max(SESSIONS_BEGIN_MS, primary.slot.watermarks().floorMs());
             long random48 = primary == target ? 2 : term;
             RequestId id = new RequestId(sessionMs + random.nextInt(6), random48, sequence);
             requests.add(id);

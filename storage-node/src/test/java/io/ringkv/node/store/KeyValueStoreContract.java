@@ -14,8 +14,8 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.StoredRequestId;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package io.ringkv.transport.process;
 
-import io.ringkv.protocol.EditDistance;
 import io.ringkv.protocol.CommandSynonyms;
+import io.ringkv.protocol.EditDistance;
 
 import org.jspecify.annotations.Nullable;
 

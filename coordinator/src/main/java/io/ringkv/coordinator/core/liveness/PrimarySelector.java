@@ -102,7 +102,8 @@ public final class PrimarySelector {
                         .toList();
                 distribute(affected, intact, best(view, assignment, intact), bySuccessor);
                 if (intact.isEmpty()) {
-                    distributeInSync(new View.AssignedSlots(assignment, affected), alive, bySuccessor);
+                    distributeInSync(
+                            new View.AssignedSlots(assignment, affected), alive, bySuccessor);
                 }
             }
         }
@@ -199,7 +200,9 @@ public final class PrimarySelector {
      * suspect in other slots may be complete here.
      */
     private void distributeInSync(
-            View.AssignedSlots share, List<Member> suspectMembers, Map<String, BitSet> bySuccessor) {
+            View.AssignedSlots share,
+            List<Member> suspectMembers,
+            Map<String, BitSet> bySuccessor) {
         SlotSet rest = share.slots();
         for (Member member : suspectMembers) {
             SlotSet suspectSlots = nodeStates.suspectSlots(member, share);

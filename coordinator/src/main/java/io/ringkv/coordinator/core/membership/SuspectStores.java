@@ -99,8 +99,10 @@ public final class SuspectStores {
     }
 
     private boolean countsInEarlierReplicaSets(Disk disk) {
-        SlotSet slots = metadata.slotsWhere(state -> !state.assignment().voters().contains(disk)
-                && state.replicaSets().stream().anyMatch(replicaSet -> replicaSet.contains(disk)));
+        SlotSet slots =
+                metadata.slotsWhere(state -> !state.assignment().voters().contains(disk)
+                        && state.replicaSets().stream()
+                                .anyMatch(replicaSet -> replicaSet.contains(disk)));
         return !slots.isEmpty();
     }
 }

@@ -128,7 +128,8 @@ public final class Metadata implements MetadataRecord.Handler {
     private void publish() {
         List<View.AssignedSlots> shares = new ArrayList<>();
         slots.groups(SlotState::assignment)
-                .forEach((assignment, slotSet) -> shares.add(new View.AssignedSlots(assignment, slotSet)));
+                .forEach((assignment, slotSet) ->
+                        shares.add(new View.AssignedSlots(assignment, slotSet)));
         view = new View(
                         clusterId,
                         clusterName,
@@ -193,8 +194,7 @@ public final class Metadata implements MetadataRecord.Handler {
 
     @Override
     public void doubt(MetadataRecord.SuspectStoreChanged record) {
-        members.computeIfPresent(
-                record.id(), (id, member) -> member.withSuspect(record.suspect()));
+        members.computeIfPresent(record.id(), (id, member) -> member.withSuspect(record.suspect()));
     }
 
     @Override

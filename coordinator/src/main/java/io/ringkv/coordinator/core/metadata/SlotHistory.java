@@ -35,7 +35,9 @@ public record SlotHistory(long active, List<TermReplicaSet> replicaSets) {
     static SlotHistory requiringEach(long term, List<Disk> stores) {
         return new SlotHistory(
                 0,
-                stores.stream().map(store -> new TermReplicaSet(term, List.of(store))).toList());
+                stores.stream()
+                        .map(store -> new TermReplicaSet(term, List.of(store)))
+                        .toList());
     }
 
     /**

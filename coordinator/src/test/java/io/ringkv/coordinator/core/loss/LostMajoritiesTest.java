@@ -78,7 +78,9 @@ class LostMajoritiesTest {
         assertThat(fresh.primary()).isEqualTo("n3");
         assertThat(fresh.voters())
                 .containsExactlyInAnyOrder(new Disk("n1", "e1"), new Disk("n2", "e2"), N3);
-        assertThat(fresh.priorReplicaSets()).extracting(TermReplicaSet::voters).containsExactly(List.of(N3));
+        assertThat(fresh.priorReplicaSets())
+                .extracting(TermReplicaSet::voters)
+                .containsExactly(List.of(N3));
         assertThat(fresh.forced()).isTrue();
         assertThat(cluster.metadata.loss().slots().size()).isEqualTo(SlotSet.SLOTS);
         assertThat(lost.slots().isEmpty()).isTrue();

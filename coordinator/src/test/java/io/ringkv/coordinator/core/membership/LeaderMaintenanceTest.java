@@ -265,7 +265,8 @@ class LeaderMaintenanceTest {
         cluster.apply(tick(79.9));
         assertThat(cluster.slotsWhere(Assignment::forced).isEmpty()).isTrue();
         cluster.apply(tick(80));
-        assertThat(cluster.slotsWhere(Assignment::forced).size()).isEqualTo(SlotSet.HASH_SLOTS.size());
+        assertThat(cluster.slotsWhere(Assignment::forced).size())
+                .isEqualTo(SlotSet.HASH_SLOTS.size());
     }
 
     @Test
@@ -344,7 +345,8 @@ class LeaderMaintenanceTest {
         cluster.apply(tick(10));
         List<MetadataRecord> accepted = tick(70);
         cluster.apply(accepted.isEmpty() ? tick(71) : accepted);
-        assertThat(cluster.slotsWhere(Assignment::forced).size()).isEqualTo(SlotSet.HASH_SLOTS.size());
+        assertThat(cluster.slotsWhere(Assignment::forced).size())
+                .isEqualTo(SlotSet.HASH_SLOTS.size());
         assertThat(cluster.primariesOf("n1").isEmpty()).isTrue();
     }
 

@@ -143,12 +143,15 @@ class MetadataTest {
         SlotHistory history =
                 SlotHistory.NONE.with(3, List.of(a)).with(5, List.of(a, b)).with(7, List.of(b));
         assertThat(history.othersThan(List.of(b)))
-                .containsExactly(new TermReplicaSet(3, List.of(a)), new TermReplicaSet(5, List.of(a, b)));
+                .containsExactly(
+                        new TermReplicaSet(3, List.of(a)), new TermReplicaSet(5, List.of(a, b)));
         assertThat(history.with(8, List.of(a)).othersThan(List.of(b)))
                 .as("the newest term that had it")
-                .containsExactly(new TermReplicaSet(5, List.of(a, b)), new TermReplicaSet(8, List.of(a)));
+                .containsExactly(
+                        new TermReplicaSet(5, List.of(a, b)), new TermReplicaSet(8, List.of(a)));
         SlotHistory late = history.activated(5);
-        assertThat(late.othersThan(List.of(b))).containsExactly(new TermReplicaSet(5, List.of(a, b)));
+        assertThat(late.othersThan(List.of(b)))
+                .containsExactly(new TermReplicaSet(5, List.of(a, b)));
         assertThat(late.activated(3)).isEqualTo(late);
         assertThat(late.activated(6)).isEqualTo(late);
     }

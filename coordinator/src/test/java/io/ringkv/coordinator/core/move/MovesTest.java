@@ -213,8 +213,8 @@ class MovesTest {
         Assignment now = cluster.assignment(slot);
         now.next().stream()
                 .filter(voter -> !voter.node().equals(now.primary()))
-                .forEach(voter ->
-                        cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(voter.node(), true))));
+                .forEach(voter -> cluster.apply(
+                        List.of(new MetadataRecord.SuspectStoreChanged(voter.node(), true))));
         assertThat(cluster.promote(slot).records()).isEmpty();
     }
 

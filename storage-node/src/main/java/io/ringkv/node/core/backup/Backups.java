@@ -1,8 +1,8 @@
 package io.ringkv.node.core.backup;
 
 import io.ringkv.node.core.cluster.ClusterClock;
-import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.RoleTable;

@@ -2,8 +2,8 @@ package io.ringkv.node.core.coordinator;
 
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
-import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.RefusedByCluster;
 import io.ringkv.node.core.copy.MoveThrottle;

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 /** Collects what this node reports in its heartbeats. {@link CoordinatorLink} decides when they are sent. */
 public final class HeartbeatContent {
     /** The state of this node in a heartbeat. */
-    public record Health(long writes, SuspectScope suspectScope, boolean diskFull, byte[] laggingSlots) {}
+    public record Health(
+            long writes, SuspectScope suspectScope, boolean diskFull, byte[] laggingSlots) {}
 
     private final NodeConfig config;
     private final DurableView views;

@@ -6,8 +6,8 @@ import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

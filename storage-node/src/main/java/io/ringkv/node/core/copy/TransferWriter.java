@@ -13,8 +13,8 @@ import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.TransferAccounting;
 import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -187,8 +187,8 @@ public final class TransferWriter {
             orphanRowsDropped++;
         }
         for (byte[] id : local.ids()) {
-            byte[] rowKey =
-                    StoredRequestId.rowKey(local.key(), StoredRequestId.decode(id).id());
+            byte[] rowKey = StoredRequestId.rowKey(
+                    local.key(), StoredRequestId.decode(id).id());
             rows.batch().delete(RowSpace.REQUEST, slot.number(), rowKey);
         }
     }

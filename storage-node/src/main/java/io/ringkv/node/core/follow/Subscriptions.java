@@ -1,7 +1,7 @@
 package io.ringkv.node.core.follow;
 
-import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;

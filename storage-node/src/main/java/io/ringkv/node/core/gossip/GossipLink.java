@@ -1,10 +1,10 @@
 package io.ringkv.node.core.gossip;
 
 import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewFetch;
-import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.protocol.ErrorCode;

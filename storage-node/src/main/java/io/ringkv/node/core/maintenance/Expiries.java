@@ -48,7 +48,11 @@ public final class Expiries implements StatsSource {
     private boolean paused;
 
     public Expiries(
-            PrimaryRoles roleKeeper, Rows rows, Writes writes, ClusterClock clock, NodeConfig config) {
+            PrimaryRoles roleKeeper,
+            Rows rows,
+            Writes writes,
+            ClusterClock clock,
+            NodeConfig config) {
         this.passes =
                 new RolePasses(roleKeeper, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roleKeeper);

@@ -235,7 +235,8 @@ public final class CatchUp implements StatsSource {
             for (Follower follower : followers) {
                 Slot slot = slots.get(follower.role().slot().number());
                 SlotReport report = reports.get(slot.number());
-                if (follower.role().hasEnded() || follower.state() != Follower.State.REPORT_REQUESTED) {
+                if (follower.role().hasEnded()
+                        || follower.state() != Follower.State.REPORT_REQUESTED) {
                     continue;
                 }
                 if (report == null) {

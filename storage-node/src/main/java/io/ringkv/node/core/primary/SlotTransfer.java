@@ -86,7 +86,9 @@ final class SlotTransfer {
             return reader.begin(slot, after, synced);
         }
         SyncedRange tail = synced == null || synced.through() == null ? synced : null;
-        return after == null ? reader.beginSingleChunk(slot, tail) : reader.begin(slot, after, tail);
+        return after == null
+                ? reader.beginSingleChunk(slot, tail)
+                : reader.begin(slot, after, tail);
     }
 
     boolean isChunkReady() {

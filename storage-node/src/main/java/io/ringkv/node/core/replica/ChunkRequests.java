@@ -65,7 +65,8 @@ public final class ChunkRequests {
         }
         Version held = newerThan == null ? null : Version.parse(newerThan);
         SyncedRange synced = held == null ? null : new SyncedRange(null, held);
-        boolean isWhole = after == null && TransferReader.SINGLE_CHUNK.equals(request.option(Option.MODE));
+        boolean isWhole =
+                after == null && TransferReader.SINGLE_CHUNK.equals(request.option(Option.MODE));
         ChunkReader chunkReader =
                 isWhole ? reader.beginSingleChunk(slot, synced) : reader.begin(slot, after, synced);
         pending.add(new PendingFetch(from, sequence, slot, term, chunkReader));

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.replica;
 
-import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.protocol.view.Member;

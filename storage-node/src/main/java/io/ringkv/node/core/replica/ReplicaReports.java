@@ -1,8 +1,8 @@
 package io.ringkv.node.core.replica;
 
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.cluster.PeerSyncs;
-import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotTable;

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.replica;
 
-import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotScan;

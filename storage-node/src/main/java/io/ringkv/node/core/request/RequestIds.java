@@ -9,10 +9,10 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -110,7 +110,8 @@ public final class RequestIds {
      * Returns the same row on a replica, which does not know which requests clients have acknowledged; null if the
      * record has no id, or its session has expired.
      */
-    public static @Nullable StoredRequestId rowForOverwrittenOnReplica(Row overwritten, long floorMs) {
+    public static @Nullable StoredRequestId rowForOverwrittenOnReplica(
+            Row overwritten, long floorMs) {
         RequestId id = overwritten.requestId();
         return id == null || id.sessionCreatedMs() < floorMs
                 ? null

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.request;
 
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,8 @@ public final class StoredRequestIds {
     }
 
     /** Removes and returns some of the key's acknowledged ids, whose rows are no longer needed. */
-    public List<StoredRequestId> takeAcknowledged(Key key, Predicate<StoredRequestId> isAcknowledged) {
+    public List<StoredRequestId> takeAcknowledged(
+            Key key, Predicate<StoredRequestId> isAcknowledged) {
         Deque<StoredRequestId> stored = count == 0 ? null : idsByKey.get(key);
         if (stored == null) {
             return List.of();

@@ -1,15 +1,15 @@
 package io.ringkv.node.core.rows;
 
-import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.rows;
 
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 

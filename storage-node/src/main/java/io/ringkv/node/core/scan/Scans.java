@@ -1,8 +1,8 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.node.core.cluster.ClusterClock;
-import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.forward.FrameSender;

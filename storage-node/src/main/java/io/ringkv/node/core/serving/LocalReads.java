@@ -91,10 +91,10 @@ final class LocalReads {
     private void watch(Operation operation, PrimaryRole role, @Nullable Row row) {
         Version position = new Version(role.term(), role.lastSequence());
         Version since = WatchPosition.of(operation.request());
-        Reply reply =
-                since == null || WatchPosition.isUnchanged(role.slot().watermarks().purged(), row, since)
-                        ? Reply.ok()
-                        : Reply.conflict();
+        Reply reply = since == null
+                        || WatchPosition.isUnchanged(role.slot().watermarks().purged(), row, since)
+                ? Reply.ok()
+                : Reply.conflict();
         reads.add(operation, role, position.sequence(), reply.with("place", position));
     }
 

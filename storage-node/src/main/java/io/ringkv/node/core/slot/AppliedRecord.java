@@ -2,9 +2,9 @@ package io.ringkv.node.core.slot;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 
 /** Applies one record to the rows and the digest of a slot, with the same steps on the primary and on a replica. */
 public final class AppliedRecord {

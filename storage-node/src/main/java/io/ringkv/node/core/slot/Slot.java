@@ -328,8 +328,7 @@ public final class Slot {
         digest += state.digest();
         changeBytes(state.bytes());
         counts = SlotCounts.of(state);
-        sessions =
-                state.ids() > 0 || state.sessionsEndMs() > 0 ? StoredSessions.of(state) : null;
+        sessions = state.ids() > 0 || state.sessionsEndMs() > 0 ? StoredSessions.of(state) : null;
     }
 
     public byte[] encodeMetadata() {

@@ -4,8 +4,8 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 
 /**
  * Recomputes the digest of one slot from the rows on disk. It reads a snapshot taken at its creation, so it can run

@@ -10,8 +10,8 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.view.SlotSet;
 
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.ringkv.node.core.slot;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.StoredKey;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 
 /**
  * Maintains a slot's digest, counts and size while a slot transfer replaces its rows. The end of a transfer then needs

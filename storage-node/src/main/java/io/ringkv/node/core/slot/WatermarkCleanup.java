@@ -5,9 +5,9 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 /**
@@ -45,14 +45,16 @@ public final class WatermarkCleanup {
     public static void dropBelow(Rows rows, Slot slot, Version before) {
         boolean anyPurged = slot.counts().tombstones() > slot.counts().unpurged()
                 || !slot.watermarks().purged().equals(before);
-        // Opening the cursors flushes the earlier changes of this event loop turn. The metadata (which
+        // Opening the cursors flushes the earlier changes of this event loop turn. The metadata
+        // (which
         // has the watermarks) and the deletes are then stored atomically. A crash between them
         // would keep rows that no other replica has, or make an old request look new.
         try (RowCursor ids = rows.scan(RowSpace.REQUEST, slot.number(), null);
                 RowCursor tombstones =
                         anyPurged ? rows.scan(RowSpace.TOMBSTONE, slot.number(), null) : null) {
             rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
-            slot.sessions().forgetBelow(slot.watermarks().floorMs(), slot.counts().tombstones());
+            slot.sessions()
+                    .forgetBelow(slot.watermarks().floorMs(), slot.counts().tombstones());
             dropIds(rows, slot, ids);
             if (tombstones != null) {
                 dropTombstones(rows, slot, tombstones, before);

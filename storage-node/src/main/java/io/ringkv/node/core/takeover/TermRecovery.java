@@ -1,8 +1,8 @@
 package io.ringkv.node.core.takeover;
 
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;

@@ -9,11 +9,11 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -128,7 +128,8 @@ final class NoOpWrites {
      */
     private Version storeConflictingVersion(
             Operation operation, PrimaryRole role, RequestId id, Version conflictingVersion) {
-        StoredRequestId original = requestIds.findConflictRow(operation.slot(), operation.key(), id);
+        StoredRequestId original =
+                requestIds.findConflictRow(operation.slot(), operation.key(), id);
         if (original != null) {
             return original.version();
         }

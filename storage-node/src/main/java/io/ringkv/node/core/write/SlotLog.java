@@ -1,7 +1,7 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.RequestIds;
@@ -9,9 +9,9 @@ import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 

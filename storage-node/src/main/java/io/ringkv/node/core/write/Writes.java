@@ -25,11 +25,11 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -129,8 +129,8 @@ public final class Writes {
         }
         Row previous = newest(now, operation, role);
         RequestId id = RequestIds.of(operation.request());
-        Reply refusal =
-                requestIds.refusal(operation.request(), id, role.slot().watermarks().floorMs());
+        Reply refusal = requestIds.refusal(
+                operation.request(), id, role.slot().watermarks().floorMs());
         if (refusal == null && id != null) {
             if (noOps.replyIfDuplicate(operation, role, previous, id)) {
                 return;
@@ -226,7 +226,8 @@ public final class Writes {
             Change change) {
         StoredRequestId overwrittenId = previous == null
                 ? null
-                : requestIds.rowForOverwritten(previous, role.slot().watermarks().floorMs());
+                : requestIds.rowForOverwritten(
+                        previous, role.slot().watermarks().floorMs());
         // When a value expires, its request id gets a separate row, and at that time there is no
         // request to refuse. The limit is therefore checked on the write that sets the expiry.
         boolean idOutlivesValue = id != null && change.expiryMs() != Row.NEVER;

@@ -1,7 +1,7 @@
 package io.ringkv.node.store.log;
 
-import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowCursor;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.SlotIndex;

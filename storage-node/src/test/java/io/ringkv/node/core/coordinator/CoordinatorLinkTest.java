@@ -127,7 +127,8 @@ class CoordinatorLinkTest {
     /** Returns a view in which every slot is assigned. */
     private static View formed() {
         View one = TestViews.view(7, 1, "n1", "n1");
-        View.AssignedSlots all = new View.AssignedSlots(one.shares().get(0).assignment(), SlotSet.parse("0-16383"));
+        View.AssignedSlots all =
+                new View.AssignedSlots(one.shares().get(0).assignment(), SlotSet.parse("0-16383"));
         return new View("c", "", 7, 3, 100, one.members(), List.of(all), EpochGaps.NONE);
     }
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

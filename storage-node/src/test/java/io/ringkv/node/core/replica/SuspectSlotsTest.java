@@ -34,7 +34,8 @@ class SuspectSlotsTest {
     /** Returns the view with the slot's term forced, so that suspect stores count. */
     private static View forced(View view, MemberState stateOfN3) {
         Assignment accepted = view.assignment(SLOT).withForced(true);
-        List<View.AssignedSlots> shares = List.of(new View.AssignedSlots(accepted, SlotSet.parse("" + SLOT)));
+        List<View.AssignedSlots> shares =
+                List.of(new View.AssignedSlots(accepted, SlotSet.parse("" + SLOT)));
         List<Member> members = List.of(
                 TestViews.member("n1"),
                 TestViews.member("n2"),

@@ -19,8 +19,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.StoredRequestId;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

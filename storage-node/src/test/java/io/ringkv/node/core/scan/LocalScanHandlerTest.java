@@ -80,7 +80,8 @@ class LocalScanHandlerTest {
         for (int i = 0; i < 10; i++) {
             primary.execute("PUT" + KEY + i + "a".repeat(1_000) + " v");
         }
-        assertThat(PartialScan.of(primary.execute(SCAN + " --match=*ab")).lastScannedKey()).isNull();
+        assertThat(PartialScan.of(primary.execute(SCAN + " --match=*ab")).lastScannedKey())
+                .isNull();
         Reply part = primary.execute(SCAN + " --match=*" + "a".repeat(500) + "b");
         assertThat(PartialScan.of(part).lastScannedKey()).isNotNull();
     }

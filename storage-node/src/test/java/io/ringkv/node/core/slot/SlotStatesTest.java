@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 
@@ -202,7 +202,8 @@ class SlotStatesTest {
     }
 
     private static List<Object> known(Slot slot) {
-        List<Object> known = new ArrayList<>(List.of(slot.report(), slot.watermarks(), slot.bytes()));
+        List<Object> known =
+                new ArrayList<>(List.of(slot.report(), slot.watermarks(), slot.bytes()));
         known.add(slot.counts().keys());
         known.add(slot.counts().unpurged());
         return known;
