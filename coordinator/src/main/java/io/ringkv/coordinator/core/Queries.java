@@ -61,7 +61,7 @@ final class Queries {
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();
             default ->
-                request.verb().isData()
+                request.verb().isData() && request.hasKey()
                         ? redirectToPrimary(view, request.slot())
                         : notServedHere(view, request.verb());
         };

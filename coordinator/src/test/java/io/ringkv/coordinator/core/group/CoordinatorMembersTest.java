@@ -186,7 +186,7 @@ class CoordinatorMembersTest {
         send(add("c3", "h3"));
         coordinator.core.membersChanged(coordinator.now(), 1, "it makes no progress");
         assertThat(replies().get(0).isError(ErrorCode.UNAVAILABLE)).isTrue();
-        assertThat(replies().get(0).text()).contains("c3 answers", "Can the other", "6000");
+        assertThat(replies().get(0).text()).contains("c3 responds", "Can the other", "6000");
     }
 
     @Test
