@@ -147,7 +147,9 @@ class HandoffScenarioTest extends Scenario {
 
     @Test
     void a_rejected_handoff_leaves_the_primary_unchanged() {
-        replicas.forEach(node -> script.cluster().core(node).diskFull(true));
+        replicas.subList(1, 3).forEach(node -> script.cluster().core(node).diskFull(true));
+        script.seconds(1);
+        script.cluster().core(replicas.get(0)).diskFull(true);
         script.seconds(5);
         assertThat(script.primaryOf(KEY)).isEqualTo(replicas.get(0));
         replicas.forEach(node -> script.cluster().core(node).diskFull(false));

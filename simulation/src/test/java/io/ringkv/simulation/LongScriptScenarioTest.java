@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
@@ -18,10 +19,11 @@ import io.ringkv.simulation.world.SimHost;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A script that takes about a second delays only its own slot, and is executed atomically. */
@@ -155,9 +157,10 @@ class LongScriptScenarioTest extends Scenario {
     @Test
     void a_node_rejects_scripts_beyond_its_queue_limit_and_replies_to_all() {
         SimHost node = replicas.get(0);
-        List<Supplier<@Nullable Reply>> pending = IntStream.range(0, 1_000)
-                .mapToObj(number -> "key" + number)
+        Set<Integer> slots = new HashSet<>();
+        List<Supplier<@Nullable Reply>> pending = script.keys("key")
                 .filter(key -> script.primaryOf(key) == node)
+                .filter(key -> slots.add(Slots.of(key.getBytes(UTF_8))))
                 .limit(70)
                 .map(key -> script.begin(node, eval("while true do end", key)))
                 .toList();

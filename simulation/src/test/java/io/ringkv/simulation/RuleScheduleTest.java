@@ -45,7 +45,7 @@ class RuleScheduleTest {
         return Arrays.stream(Rule.values())
                 .flatMap(rule -> Stream.of(true, false)
                         .map(enabled -> DynamicTest.dynamicTest(
-                                rule + (enabled ? ": " : " left out: ") + rule.meaning(),
+                                rule + (enabled ? ": " : " disabled: ") + rule.meaning(),
                                 () -> runSchedule(rule, enabled))));
     }
 

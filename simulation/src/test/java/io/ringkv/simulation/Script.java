@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Drives a simulated cluster through a fixed schedule: three nodes, no random faults, and every step chosen by the
@@ -73,13 +73,18 @@ final class Script {
 
     /** Returns keys that start with the prefix and belong to slots of the cluster. */
     List<String> keys(String prefix, int count) {
-        return IntStream.iterate(0, i -> i + 1)
-                .mapToObj(i -> prefix + i)
-                .filter(key -> cluster.coordinators()
-                        .slots()
-                        .contains(Slots.of(key.getBytes(StandardCharsets.UTF_8))))
-                .limit(count)
-                .toList();
+        return keys(prefix).limit(count).toList();
+    }
+
+    /** Returns such keys without end. */
+    Stream<String> keys(String prefix) {
+        return Stream.iterate(0, i -> i + 1)
+                .map(i -> prefix + i)
+                .filter(key -> hasSlot(Slots.of(key.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    private boolean hasSlot(int slot) {
+        return cluster.coordinators().slots().contains(slot);
     }
 
     Script(SimSettings settings) {
@@ -134,11 +139,7 @@ final class Script {
 
     /** Returns a key whose primary is this node. */
     String keyOf(SimHost node) {
-        int number = 0;
-        while (primaryOf("key" + number) != node) {
-            number++;
-        }
-        return "key" + number;
+        return keys("key").filter(key -> primaryOf(key) == node).findFirst().orElseThrow();
     }
 
     /** Whether this node is the primary of every slot that prefers it. */
@@ -288,6 +289,11 @@ final class Script {
 
     /** Sends a request to one node without waiting. The returned supplier yields null until the reply has arrived. */
     Supplier<@Nullable Reply> begin(SimHost node, Request request) {
+        if (request.verb().isData() && request.hasKey() && !hasSlot(request.slot())) {
+            // The request would fail, and a scenario that ignores its reply would prove nothing.
+            throw new IllegalArgumentException(
+                    "the cluster lacks the slot of " + request + "; use keys()");
+        }
         Connection connection = connect(node);
         connection.send(request);
         return () -> connection.replies.isEmpty() ? null : connection.replies.get(0);

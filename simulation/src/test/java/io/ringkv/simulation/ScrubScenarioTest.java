@@ -61,9 +61,7 @@ class ScrubScenarioTest extends Scenario {
 
     @Test
     void intact_data_matches_at_every_replica() {
-        for (int i = 0; i < 100; i++) {
-            script.put(replicas.get(0), "key" + i, "v" + i);
-        }
+        script.keys("key", 100).forEach(key -> script.put(replicas.get(0), key, "v" + key));
         awaitEverywhere();
         replicas.forEach(node -> assertScrubRepairs(node, 0));
     }
@@ -78,9 +76,10 @@ class ScrubScenarioTest extends Scenario {
                 .as("nobody has noticed")
                 .isNegative();
         repair(replicas.get(0), "START");
-        for (int i = 0; i < 100; i++) {
-            String other = "key" + i;
-            assertThat(script.put(replicas.get(i % 3), other, "v" + i).isOk()).isTrue();
+        List<String> others = script.keys("key", 100);
+        for (int i = 0; i < others.size(); i++) {
+            assertThat(script.put(replicas.get(i % 3), others.get(i), "v" + i).isOk())
+                    .isTrue();
         }
         script.waitFor(
                 "the sweep to end",

@@ -56,7 +56,7 @@ class UsersScenarioTest {
     }
 
     private boolean requiresLogin(SimHost from) {
-        return script.get(from, "a").isError(ErrorCode.NOT_LOGGED_IN);
+        return script.get(from, Scenario.KEY).isError(ErrorCode.NOT_LOGGED_IN);
     }
 
     @Test
@@ -121,7 +121,7 @@ class UsersScenarioTest {
         assertThat(disableAnonymousAccess().isOk()).isTrue();
         replaceDisk(other);
         assertNeverServesAnonymously(
-                other, Request.builder(Verb.GET).argument("a").build());
+                other, Request.builder(Verb.GET).argument(Scenario.KEY).build());
     }
 
     @Test
