@@ -26,12 +26,12 @@ final class MultiKeySchedules {
 
     private MultiKeySchedules() {}
 
-    /** A key is renamed. The replica that becomes primary has disk space only for the delete. */
+    /** A key is renamed. The other replicas have disk space only for the delete. */
     static void aReplicaHasNoSpaceForHalfOfAnOperation(RuleFixture stage) {
         Script script = stage.script;
         stage.put(stage.primary, "first");
-        script.cut(stage.primary, stage.third);
-        stage.cluster().core(stage.successor).diskExhausted(true);
+        List<SimHost> followers = List.of(stage.successor, stage.third);
+        followers.forEach(node -> stage.cluster().core(node).diskExhausted(true));
         script.begin(
                 stage.primary,
                 batch(Request.builder(Verb.DELETE).argument(KEY), put(SAME_SLOT_KEY, "first")));
@@ -39,8 +39,7 @@ final class MultiKeySchedules {
         stage.cluster().kill(stage.primary);
         // The records that were in flight are rejected for lack of space too.
         script.seconds(0.02);
-        stage.cluster().core(stage.successor).diskExhausted(false);
-        script.heal();
+        followers.forEach(node -> stage.cluster().core(node).diskExhausted(false));
         stage.waitForPrimaryOtherThan(stage.primary);
         List<Item> both = script.call(script.primaryOf(KEY), readOfBoth()).items();
         if (both.stream().filter(one -> one.block() != null).count() != 1) {
