@@ -46,4 +46,12 @@ public record Operation(
     public boolean isWrite() {
         return request.writes();
     }
+
+    /** Whether the request is evaluated against several rows of its slot, and written as one log entry. */
+    public static boolean isMultiKey(Request request) {
+        return switch (request.verb()) {
+            case BATCH, CALL, EVAL, COPY, RENAME -> true;
+            default -> false;
+        };
+    }
 }

@@ -18,6 +18,7 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 /**
  * Deduplicates retried requests (rules I1 to I3). The id is stored in the record that the request wrote. When that
@@ -41,6 +42,9 @@ public final class RequestIds {
     private static final String INVALID_SETTLED =
             "--settled needs a number below that of this request's --request-id;"
                     + " nothing was written";
+
+    private static final String REUSED_ID =
+            "this request id was used for a different request; nothing was written now. Give each request its own id";
 
     private final Rows rows;
     private final ClusterClock clock;
@@ -135,6 +139,10 @@ public final class RequestIds {
 
     /** Builds the reply to a retry from the original result. */
     public Reply replayReply(Operation operation, StoredRequestId original, @Nullable Row newest) {
+        if (Operation.isMultiKey(operation.request())
+                != (original.result() == RequestResult.REPLIED)) {
+            return refused(REUSED_ID);
+        }
         Reply ok = Reply.ok();
         String version = original.version().toString();
         return switch (original.result()) {
@@ -142,7 +150,9 @@ public final class RequestIds {
             case DELETED -> ok.with("v", version).with("existed", "1");
             case NOTHING_TO_DELETE -> ok.with("existed", "0");
             case CONFLICT -> refused(operation, conflictingVersion(operation, original, newest));
-            case REPLIED -> StoredReply.decode(original);
+            case REPLIED ->
+                Objects.requireNonNullElse(
+                        StoredReply.forRetry(operation.request(), original), refused(REUSED_ID));
         };
     }
 

@@ -4,12 +4,22 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.script.Sha1;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** The reply of a multi-key operation, stored under its request id, since the rows cannot reproduce it (rule G5). */
 public final class StoredReply {
@@ -18,13 +28,36 @@ public final class StoredReply {
 
     private StoredReply() {}
 
-    public static byte[] encode(Reply reply) {
+    /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. */
+    public static byte[] encode(Request request, Reply reply) {
         ByteBuf bytes = Unpooled.buffer();
-        ReplyEncoder.encode(reply.withTag(null), bytes);
+        ReplyEncoder.encode(reply.withTag(fingerprint(request)), bytes);
         return ByteBufUtil.getBytes(bytes);
     }
 
-    static Reply decode(StoredRequestId remembered) {
+    /** Returns the stored reply; null if it belongs to other Redis commands than those of this request. */
+    static @Nullable Reply forRetry(Request retry, StoredRequestId stored) {
+        Reply reply = decode(stored);
+        // During an upgrade, the retry of a command may arrive as a script.
+        boolean matches = reply.tag() == null
+                || retry.verb() == Verb.EVAL
+                || reply.tag().equals(fingerprint(retry));
+        return matches ? reply.withTag(null) : null;
+    }
+
+    /** Returns a hash of the Redis commands in the request; null if it has none. */
+    private static @Nullable String fingerprint(Request request) {
+        List<byte[]> commands = new ArrayList<>();
+        for (Request part : request.parts().isEmpty() ? List.of(request) : request.parts()) {
+            Invocation command = part.invocation();
+            if (command != null) {
+                commands.add(RespArray.encode(command.words()));
+            }
+        }
+        return commands.isEmpty() ? null : Sha1.of(RespArray.encode(commands)).substring(0, 16);
+    }
+
+    private static Reply decode(StoredRequestId remembered) {
         byte[] bytes = remembered.reply();
         try {
             if (bytes != null

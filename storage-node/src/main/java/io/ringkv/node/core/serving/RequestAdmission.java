@@ -6,7 +6,6 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.script.ScriptTable;
-import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -66,7 +65,7 @@ final class RequestAdmission {
     Operation admit(long now, long connection, long sequence, Request received) {
         Request request;
         try {
-            request = MultiKeyEvaluator.isMultiKey(received)
+            request = Operation.isMultiKey(received)
                     ? scriptTable.withSources(
                             CallRequests.resolve(received, config.bounds().limits()))
                     : received;
@@ -102,7 +101,7 @@ final class RequestAdmission {
             redirects.refuseWhileStopping(operation);
             return null;
         }
-        if (MultiKeyEvaluator.isMultiKey(request) && !request.isIn(slot)) {
+        if (Operation.isMultiKey(request) && !request.isIn(slot)) {
             replies.complete(operation, CROSS_SLOT);
             return null;
         }

@@ -59,13 +59,6 @@ public final class MultiKeyEvaluator {
         this.budget = budget;
     }
 
-    public static boolean isMultiKey(Request request) {
-        return switch (request.verb()) {
-            case BATCH, CALL, EVAL, COPY, RENAME -> true;
-            default -> false;
-        };
-    }
-
     /** Throws {@link StoppedException} if the budget ran out before the evaluation finished. */
     static Decision evaluate(
             Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget) {

@@ -43,8 +43,8 @@ public final class MultiKeyWrites {
     private static final Reply REPLY_TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the reply is longer than the " + (StoredReply.BYTES_MAX >> 10)
-                    + " KiB that are kept under a request id; nothing was written. Read less, or leave out"
-                    + " --request-id");
+                    + " KiB that are kept under a request id; nothing was written. Read large values in a"
+                    + " request of their own, or leave out the request id");
 
     private final Rows rows;
     private final Writes writes;
@@ -183,7 +183,7 @@ public final class MultiKeyWrites {
             reads.add(operation, role, role.rules().isEnabled(Rule.G4) ? waitSequence : 0, reply);
             return;
         }
-        byte[] storedReply = id == null ? null : StoredReply.encode(reply);
+        byte[] storedReply = id == null ? null : StoredReply.encode(operation.request(), reply);
         if (storedReply != null && storedReply.length > StoredReply.BYTES_MAX) {
             replies.complete(operation, REPLY_TOO_LONG);
             return;

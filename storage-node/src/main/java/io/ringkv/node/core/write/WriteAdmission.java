@@ -90,7 +90,7 @@ public final class WriteAdmission {
     }
 
     private static boolean returnsValues(Request request) {
-        return request.has(Option.GET) || MultiKeyEvaluator.isMultiKey(request);
+        return request.has(Option.GET) || Operation.isMultiKey(request);
     }
 
     /** Whether the request may need more space. All requests may, except reads and deletes. */

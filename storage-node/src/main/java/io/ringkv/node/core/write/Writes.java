@@ -192,7 +192,7 @@ public final class Writes {
             @Nullable Row previous,
             @Nullable RequestId id) {
         Request request = operation.request();
-        if (MultiKeyEvaluator.isMultiKey(request)) {
+        if (Operation.isMultiKey(request)) {
             multiKey.execute(now, operation, role);
             return;
         }

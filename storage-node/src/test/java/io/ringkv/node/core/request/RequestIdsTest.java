@@ -24,6 +24,8 @@ import io.ringkv.protocol.record.StoredRequestId;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -210,5 +212,23 @@ class RequestIdsTest {
             node.confirms("n2");
             node.confirms("n3");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PUT %s user:alice 1, CALL %s DEL user:alice",
+        "CALL %s INCRBY user:alice 1, PUT %s user:alice 2",
+        "CALL %s GETEX user:alice EX 100, CALL %s SET user:alice 2 KEEPTTL",
+        "CALL %s INCRBY user:alice 1, CALL %s INCRBY user:alice 2"
+    })
+    void a_different_request_does_not_get_the_stored_reply(String first, String second) {
+        ScriptedPrimary primary = ScriptedPrimary.create();
+        String id = "--request-id=1700000000000-a-1";
+        Reply original = primary.execute(first.replace("%s", id));
+        assertThat(primary.execute(second.replace("%s", id)).text())
+                .contains("a different request");
+        Reply retried = primary.execute(first.replace("%s", id));
+        assertThat(retried.isOk()).isTrue();
+        assertThat(retried.block()).isEqualTo(original.block());
     }
 }
