@@ -323,8 +323,8 @@ final class AcceptedConnection extends PausableConnection {
 
     private void write(Reply reply) {
         Channel to = channel();
-        if (to != null) {
-            negotiator.codec().write(reply, out(to));
+        if (to != null && !negotiator.tryWrite(reply, out(to))) {
+            closeNow("its reply could not be encoded");
         }
     }
 

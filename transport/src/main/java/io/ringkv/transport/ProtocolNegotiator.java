@@ -74,6 +74,17 @@ final class ProtocolNegotiator {
         return codec;
     }
 
+    /** Encodes a reply. Returns false if the codec failed, which spoils the state of this connection and of no other. */
+    boolean tryWrite(Reply reply, ByteBuf out) {
+        try {
+            codec.write(reply, out);
+            return true;
+        } catch (RuntimeException e) {
+            LOG.error("cannot encode a reply for {}", clientAddress, e);
+            return false;
+        }
+    }
+
     boolean isResp() {
         return codec instanceof RespCodec;
     }

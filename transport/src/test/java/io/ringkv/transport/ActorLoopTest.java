@@ -392,4 +392,13 @@ class ActorLoopTest {
         assertThat(read(socket, 8)).isEqualTo("@1 PONG\n");
         assertThat(turnsWaited).hasValueLessThan(1_000);
     }
+
+    /** The actor's reply has no item for the queued command. */
+    @Test
+    void aReplyThatCannotBeEncodedClosesOnlyItsConnection() throws Exception {
+        start(0);
+        assertThat(netcat("MULTI\nSET a 1\nEXEC\n")).doesNotContain("count=");
+        assertThat(netcat("@1 PING\n")).startsWith("@1 PONG");
+        assertThat(failure).hasNullValue();
+    }
 }
