@@ -21,6 +21,10 @@ import java.util.function.Supplier;
  */
 public final class Forwarding implements ConnectionOwner {
     private static final int IN_FLIGHT_MAX = 1_000;
+
+    private static final Reply TOO_MANY = Reply.error(
+            ErrorCode.OVERLOADED,
+            "too many requests wait for the leading coordinator; nothing was changed. Try again soon");
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
     /** Adding a member takes longer, because the new member must first catch up. */
     private static final long MEMBER_CHANGE_TIMEOUT_NANOS = 10_000_000_000L;
@@ -67,7 +71,7 @@ public final class Forwarding implements ConnectionOwner {
     public void forward(long now, long connection, long sequence, Request request) {
         Coordinator leader = group.get().remoteLeader();
         if (leader == null || inFlight.size() >= IN_FLIGHT_MAX) {
-            network.sendReply(connection, sequence, noLeader());
+            network.sendReply(connection, sequence, leader == null ? noLeader() : TOO_MANY);
             return;
         }
         if (!leader.address().equals(leaderAddress)) {

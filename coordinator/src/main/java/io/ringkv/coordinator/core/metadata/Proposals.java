@@ -23,6 +23,10 @@ public final class Proposals {
 
     private static final int QUEUED_MAX = 10_000;
 
+    private static final Reply QUEUE_FULL = Reply.error(
+            ErrorCode.OVERLOADED,
+            "too many changes wait for the metadata log; nothing was changed. Try again soon");
+
     private final Metadata metadata;
     private final MetadataLog log;
     private final EpochJump leap;
@@ -58,7 +62,7 @@ public final class Proposals {
 
     public void submit(Supplier<Decision> handler, Consumer<Reply> onReply) {
         if (!leading || queue.size() >= QUEUED_MAX) {
-            onReply.accept(notLeading());
+            onReply.accept(leading ? QUEUE_FULL : notLeading());
             return;
         }
         queue.add(new Proposal(handler, onReply));

@@ -141,4 +141,12 @@ class ProposalsTest {
         proposals.propose(() -> cluster.membership.down("n3"));
         assertThat(log.appended).hasSize(1);
     }
+
+    @Test
+    void a_full_queue_is_not_reported_as_a_lost_leadership() {
+        for (int i = 0; i < 10_002 && replies.isEmpty(); i++) {
+            submitDown("n1");
+        }
+        assertThat(replies).singleElement().matches(reply -> reply.isError(ErrorCode.OVERLOADED));
+    }
 }

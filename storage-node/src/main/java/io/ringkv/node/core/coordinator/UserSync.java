@@ -92,7 +92,16 @@ public final class UserSync {
 
     /** Forwards a client's change to the leading coordinator. */
     public void change(long now, long connection, long sequence, Request request) {
-        if (!coordinator.registered() || pending.size() >= PENDING_MAX) {
+        if (pending.size() >= PENDING_MAX) {
+            network.sendReply(
+                    connection,
+                    sequence,
+                    Reply.error(
+                            ErrorCode.OVERLOADED,
+                            "too many changes of users wait for the coordinator; nothing was changed. Try again soon"));
+            return;
+        }
+        if (!coordinator.registered()) {
             network.sendReply(
                     connection,
                     sequence,
