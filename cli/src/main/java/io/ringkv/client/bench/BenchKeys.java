@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class BenchKeys {
     /** The options that identify the cluster, user and database. */
     private static final List<String> CONNECTION_OPTIONS =
-            List.of("--server=", "--user=", "--password-file=", "--database=");
+            List.of("--server=", "--user=", "--password-file=", "--database=", "--tls");
 
     /** A lower bound on a healthy cluster's delete rate, used to compute the timeout. */
     private static final int DELETES_PER_SECOND = 3_000;

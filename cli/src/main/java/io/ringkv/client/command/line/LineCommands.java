@@ -32,8 +32,17 @@ import java.util.function.ToIntFunction;
 final class LineCommands {
     private static final String HELP = "help";
     /** A command with one of these options opens its own connection, or uses its own output format. */
-    private static final List<String> UNSHARED_OPTIONS =
-            List.of("--server", "--timeout", "--output", CommonOptions.DATABASE);
+    private static final List<String> UNSHARED_OPTIONS = List.of(
+            "--server",
+            "--timeout",
+            "--output",
+            CommonOptions.DATABASE,
+            "--user",
+            "--password-file",
+            "--tls",
+            "--tls-ca",
+            "--tls-cert",
+            "--tls-key");
 
     private static final List<String> LENGTH_OPTIONS = List.of("--length", "--key-length");
 

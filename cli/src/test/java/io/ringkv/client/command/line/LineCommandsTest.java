@@ -240,4 +240,11 @@ class LineCommandsTest extends InProcessKv {
         assertThat(kvAgainst(request -> Reply.notFound())).isEqualTo(ExitCode.USAGE);
         assertThat(err()).contains("kv: line 1: 'exit soon' has no exit code");
     }
+
+    @Test
+    void aLineWithItsOwnUserDoesNotUseTheSharedLogin() throws IOException {
+        assertThat(sentRequests(
+                        "get --user bob --password-file " + dir.resolve("absent") + " k", true))
+                .isEmpty();
+    }
 }
