@@ -62,7 +62,19 @@ class TypedCommandsTest extends SharedClusterTestBase {
                 .isEqualTo("OK\nQUEUED\nQUEUED\n1) OK\n2) (integer) 2\n");
         assertThat(kv("MULTI\nDEL line:a\n", "--database=5").err())
                 .contains("ended before the EXEC");
+        assertThat(kv(
+                                "MULTI\nDEL line:a\nEXPIRE line:a 60\nEXEC\n",
+                                "--database=5",
+                                "--on-error=continue")
+                        .err())
+                .contains("EXECABORT");
         assertThat(kv("", "--database=5", "get", "line:a").out()).isEqualTo("1");
+    }
+
+    @Test
+    void kv_gets_a_large_reply_of_a_write() throws IOException {
+        assertThat(kv("", "SETRANGE", "line:large", "99999", "x").exitCode()).isZero();
+        assertThat(kv("", "GETDEL", "line:large").out()).hasSizeGreaterThan(100_000);
     }
 
     @Test

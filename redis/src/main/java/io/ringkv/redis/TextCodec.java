@@ -33,10 +33,6 @@ import java.util.function.LongPredicate;
  * {@link Session}, so that they behave as they do in RESP.
  */
 public final class TextCodec implements ClientCodec {
-    /** The options of a {@code CALL} that apply to each request that its command becomes. */
-    private static final List<Option> INHERITED =
-            List.of(Option.LEVEL, Option.TIMEOUT, Option.TRACE, Option.REQUEST_ID, Option.SETTLED);
-
     /**
      * A command in the session.
      *
@@ -91,6 +87,9 @@ public final class TextCodec implements ClientCodec {
             if (found instanceof Request request) {
                 found = accept(request);
             }
+            if (found instanceof Refusal && session != null) {
+                session.transaction().markFailed();
+            }
             if (found != null) {
                 if (isUntagged(found)) {
                     owners.add(PLAIN);
@@ -102,7 +101,9 @@ public final class TextCodec implements ClientCodec {
         if (ofCommand != null) {
             owners.add(current);
         }
-        return ofCommand instanceof Request request ? inheritOptions(request) : ofCommand;
+        return ofCommand instanceof Request request
+                ? TypedTransactions.inheritOptions(current.options, request)
+                : ofCommand;
     }
 
     private static boolean isUntagged(Inbound found) {
@@ -130,9 +131,6 @@ public final class TextCodec implements ClientCodec {
             transactions.checkVerb(request, inTransaction);
             return authorized(CallRequests.resolve(request, limits));
         } catch (RespException e) {
-            if (session != null) {
-                session.transaction().markFailed();
-            }
             return refusal(request, TextReplies.error(e.error()));
         }
     }
@@ -164,8 +162,7 @@ public final class TextCodec implements ClientCodec {
             return authorized(CallRequests.resolve(call, words, limits));
         }
         CallRequests.requireValueLengths(words, limits);
-        transactions.checkCommand(
-                command, inTransaction, inTransaction && database != client.database());
+        transactions.checkCommand(command, call, inTransaction, client.database());
         current = new TypedCommand(call.tag(), Request.of(Verb.CALL).withOptionsOf(call), raw);
         run(
                 words,
@@ -196,20 +193,6 @@ public final class TextCodec implements ClientCodec {
         if (resp3 != selectedResp3) {
             client.resp3(selectedResp3);
         }
-    }
-
-    private Request inheritOptions(Request request) {
-        if (current.options.optionCount() == 0) {
-            return request;
-        }
-        Request.Builder inheriting = request.toBuilder();
-        for (Option option : INHERITED) {
-            String value = current.options.option(option);
-            if (value != null && request.verb().supports(option)) {
-                inheriting.option(option, value);
-            }
-        }
-        return inheriting.build();
     }
 
     @Override

@@ -19,6 +19,9 @@ public final class TextReplies {
     /** A longer array stays in RESP, because an item takes many times the memory of a short element. */
     private static final int ELEMENTS_MAX = 100_000;
 
+    /** A more deeply nested array stays in RESP, because each of its items would repeat the numbers of all levels. */
+    private static final int NUMBER_CHARS_MAX = 64;
+
     private TextReplies() {}
 
     /** @param raw whether the client wants the RESP bytes as a block, unless they are an error */
@@ -91,6 +94,9 @@ public final class TextReplies {
 
     /** Adds one item for each element, numbered from 1. The elements of a nested array are numbered like 2.1. */
     private static void addElements(RespValue array, String prefix, List<Item> items) {
+        if (prefix.length() > NUMBER_CHARS_MAX) {
+            throw new IllegalArgumentException("the array is nested too deeply");
+        }
         for (int i = 0; i < array.elements().size(); i++) {
             RespValue element = array.elements().get(i);
             String number = prefix + (i + 1);

@@ -1,5 +1,6 @@
 package io.ringkv.redis;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Command;
@@ -7,10 +8,41 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
-/** Rejects the typed lines that would silently run outside a transaction, because a verb has the name of a Redis command. */
+import java.util.List;
+
+/** Rejects the typed lines that would silently run outside a transaction, and the options that a command would ignore. */
 public final class TypedTransactions {
-    /** Whether the verb {@code WATCH} was sent since the last transaction or {@code CALL WATCH}. */
-    private boolean sentWatchVerb;
+    private static final String WATCH_VERB =
+            "ERR the verb WATCH does not guard a transaction; DISCARD this one, and write CALL WATCH key";
+    private static final String OTHER_DATABASE =
+            "ERR a transaction is about one database; SELECT it before MULTI";
+    private static final String MISPLACED_OPTION =
+            "ERR --level, --timeout and --request-id apply to a whole transaction; DISCARD this one, and give them to EXEC";
+
+    /** The options of a {@code CALL} that apply to each request that its command becomes. */
+    private static final List<Option> INHERITED =
+            List.of(Option.LEVEL, Option.TIMEOUT, Option.TRACE, Option.REQUEST_ID, Option.SETTLED);
+
+    /**
+     * The error for the first command of the next transaction. {@code MULTI} itself succeeds, because otherwise the commands
+     * that were piped after it would run one by one.
+     */
+    private @Nullable String deferredError;
+
+    /** Returns a request of a command with the options of the command's line. */
+    public static Request inheritOptions(Request line, Request request) {
+        if (line.optionCount() == 0) {
+            return request;
+        }
+        Request.Builder inheriting = request.toBuilder();
+        for (Option option : INHERITED) {
+            String value = line.option(option);
+            if (value != null && request.verb().supports(option)) {
+                inheriting.option(option, value);
+            }
+        }
+        return inheriting.build();
+    }
 
     /** Checks a request that is not a {@code CALL}. */
     public void checkVerb(Request request, boolean inTransaction) throws RespException {
@@ -20,30 +52,47 @@ public final class TypedTransactions {
                             + " is a verb of the text protocol, which MULTI cannot queue;"
                             + " nothing was applied. Write CALL before a Redis command of that name, as in CALL GET key");
         }
-        sentWatchVerb |= request.verb() == Verb.WATCH;
+        if (request.verb() == Verb.WATCH) {
+            deferredError = WATCH_VERB;
+        }
     }
 
     /**
      * Checks a Redis command.
      *
      * @param command null if it is unknown
-     * @param leavesDatabase whether a transaction is open, and the command's {@code --db} is not its database
+     * @param database the database that the connection has selected
      */
     public void checkCommand(
-            @Nullable Command command, boolean inTransaction, boolean leavesDatabase)
+            @Nullable Command command, Request line, boolean inTransaction, int database)
             throws RespException {
         String name = command == null ? "" : command.name();
-        if (leavesDatabase) {
-            throw new RespException(
-                    "ERR a transaction is about one database; SELECT it before MULTI");
+        String error = deferredError;
+        if (inTransaction || name.equals("watch")) {
+            deferredError = null;
         }
-        // MULTI itself succeeds. Otherwise the commands that were piped after it would run one by
-        // one.
-        if (inTransaction && sentWatchVerb && !name.equals("discard")) {
-            sentWatchVerb = false;
+        if (inTransaction && !name.equals("discard")) {
+            error = error == null ? optionError(name, line, database) : error;
+            if (error != null) {
+                throw new RespException(error);
+            }
+        } else if (name.equals("multi")) {
+            deferredError = error == null ? optionError(name, line, database) : error;
+        } else if (name.equals("select") && line.has(Option.DB)) {
+            throw new RespException("ERR SELECT takes no --db; write SELECT n");
+        } else if (name.startsWith("flush") && line.has(Option.REQUEST_ID)) {
             throw new RespException(
-                    "ERR the verb WATCH does not guard a transaction; DISCARD this one, and write CALL WATCH key");
+                    "ERR " + command + " takes no --request-id; nothing was applied");
         }
-        sentWatchVerb &= !name.equals("watch") && !name.equals("discard");
+    }
+
+    /** Returns the error for an option that a line of a transaction would ignore; null if it has none. */
+    private static @Nullable String optionError(String name, Request line, int database) {
+        if (line.has(Option.DB) && line.database() != database) {
+            return OTHER_DATABASE;
+        }
+        return !name.equals("exec") && INHERITED.stream().anyMatch(line::has)
+                ? MISPLACED_OPTION
+                : null;
     }
 }

@@ -217,4 +217,49 @@ class TextCodecTest {
         assertThat(type(line)).singleElement().asString().startsWith("ERR AUTH NOT_AUTHORIZED");
         assertThat(received).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "EXPIRE a 60",
+                "NOSUCH a",
+                "SET b \"open",
+                "SET --ttl=5s a 1",
+                "SET --request-id=1-a-1 a 1"
+            })
+    void a_rejected_line_fails_the_transaction(String line) {
+        assertThat(type("MULTI", "SET a 1", line, "EXEC")).last().asString().contains("EXECABORT");
+        assertThat(received).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MULTI --db=1", "MULTI --request-id=1-a-1"})
+    void multi_with_an_option_opens_a_transaction_that_fails(String line) {
+        assertThat(type(line, "SET a 1", "SET a 2", "EXEC"))
+                .last()
+                .asString()
+                .contains("EXECABORT");
+        assertThat(received).isEmpty();
+        type("MULTI", "SET a 1", "EXEC --request-id=1-a-2");
+        assertThat(received)
+                .singleElement()
+                .returns("1-a-2", batch -> batch.option(Option.REQUEST_ID));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT --db=2 2", "FLUSHDB --request-id=1-a-1"})
+    void an_option_without_effect_is_rejected(String line) {
+        assertThat(type(line)).singleElement().asString().contains("takes no --");
+    }
+
+    @Test
+    void a_verb_with_the_arguments_of_the_command_points_to_call() {
+        assertThat(type("EXPIRE a 60")).singleElement().asString().endsWith("write CALL before it");
+    }
+
+    @Test
+    void a_deeply_nested_reply_stays_in_resp() {
+        byte[] nested = ("*1\r\n".repeat(100) + ":1\r\n").getBytes(StandardCharsets.US_ASCII);
+        assertThat(TextReplies.of(nested, false).block()).isEqualTo(nested);
+    }
 }

@@ -70,8 +70,21 @@ final class RequestLine {
             skipRest();
         }
         if (error == null && verb != null) {
-            recordError(RequestChecks.check(verb, blocks, limits, arguments, hasInlineValue));
+            recordError(withCallHint(
+                    verb, RequestChecks.check(verb, blocks, limits, arguments, hasInlineValue)));
         }
+    }
+
+    /** A verb with too many arguments may be meant as the Redis command of that name. */
+    private @Nullable Reply withCallHint(Verb knownVerb, @Nullable Reply problem) {
+        return problem != null
+                        && problem.isError(SYNTAX)
+                        && knownVerb != Verb.GET
+                        && arguments > knownVerb.shape().max()
+                        && isRedisCommand.test(knownVerb.name())
+                ? Reply.error(
+                        SYNTAX, problem.text() + ". For the Redis command, write CALL before it")
+                : problem;
     }
 
     BlockLengths blocks() {

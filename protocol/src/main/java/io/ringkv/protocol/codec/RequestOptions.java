@@ -10,6 +10,9 @@ import io.ringkv.protocol.Verb;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * Reads the options between the verb and the first argument, one at a time. Each is validated against the verb and
  * against its own kind. Options that announce a block are recorded even if the verb is unknown.
@@ -19,7 +22,7 @@ final class RequestOptions {
     private final BlockLengths blocks;
     private @Nullable Verb verb;
     private Request.@Nullable Builder request;
-    private long seen;
+    private final Set<Option> seen = EnumSet.noneOf(Option.class);
     private boolean ended;
     private boolean closes;
 
@@ -31,7 +34,7 @@ final class RequestOptions {
     void start(@Nullable Verb newVerb, Request.@Nullable Builder newRequest) {
         verb = newVerb;
         request = newRequest;
-        seen = 0;
+        seen.clear();
         ended = false;
         closes = false;
     }
@@ -111,10 +114,9 @@ final class RequestOptions {
                     verb + " does not know " + option + ". Write: "
                             + verb.help().syntax());
         }
-        if ((seen & bit(option)) != 0) {
+        if (!seen.add(option)) {
             return Reply.error(SYNTAX, option + " is given twice. Send it once");
         }
-        seen |= bit(option);
         if (!option.kind().accepts(value)) {
             return Reply.error(
                     SYNTAX,
@@ -147,9 +149,5 @@ final class RequestOptions {
                 SYNTAX,
                 "there is no option --" + PrintableText.of(line, from, to) + help
                         + (verb == null ? "" : "; put -- before a word that starts with --"));
-    }
-
-    private static long bit(Option option) {
-        return 1L << option.ordinal();
     }
 }

@@ -7,6 +7,7 @@ import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.Flag.LOADING;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
+import static io.ringkv.redis.command.Flag.SECRET;
 import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
@@ -50,7 +51,7 @@ public final class ServerCommands {
                                     .flags(ADMIN)
                                     .summary("Returns parameters."),
                             session("SET (parameter value)...", -4, ServerCommands::configSet)
-                                    .flags(ADMIN)
+                                    .flags(ADMIN, SECRET)
                                     .summary(
                                             "Succeeds if the parameters already have these values."))
                     .flags(NOSCRIPT, LOADING, STALE)

@@ -132,7 +132,11 @@ public final class Cluster implements AutoCloseable {
      */
     public Reply send(Request request) {
         long nanos = Math.max(1, request.nanosOption(Option.TIMEOUT, timeout.toNanos()));
-        return await(new ClientRequest(request, Route.of(request), nanos, true));
+        Reply reply = await(new ClientRequest(request, Route.of(request), nanos, true));
+        // The reply of a command such as GETDEL may be too long to be stored under a request id.
+        return request.verb() == Verb.CALL && reply.isError(ErrorCode.TOO_LARGE)
+                ? await(ClientRequest.of(request, Route.of(request), nanos))
+                : reply;
     }
 
     /**

@@ -261,6 +261,7 @@ final class LineExecutor {
     }
 
     int fail(int code, String text) {
+        redis.failTransaction();
         exitCode = exitCode == 0 ? code : exitCode;
         printError(text);
         return code;

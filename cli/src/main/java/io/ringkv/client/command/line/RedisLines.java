@@ -68,7 +68,7 @@ final class RedisLines {
                 throw rejected(
                         "start kv with --database N to work in another database; outside a transaction, a line can have --db=N too");
             }
-            checks.checkCommand(command, isInTransaction(), false);
+            checks.checkCommand(command, line, isInTransaction(), cluster.database());
             if (isLocal
                     && command != null
                     && command.handler() instanceof SessionHandler
@@ -78,21 +78,25 @@ final class RedisLines {
             }
             return TextReplies.withStatus(
                     isLocal
-                            ? runInSession(words)
+                            ? runInSession(line, words)
                             : cluster.send(CallCommand.request(words).withOptionsOf(line)));
         } catch (RespException e) {
             throw rejected(e.error());
         }
     }
 
-    private CommandException rejected(String message) {
+    /** Makes the {@code EXEC} of an open transaction fail, because one of its lines has. */
+    void failTransaction() {
         if (session != null) {
             session.transaction().markFailed();
         }
+    }
+
+    private static CommandException rejected(String message) {
         return new CommandException(ExitCode.USAGE, message);
     }
 
-    private Reply runInSession(List<byte[]> words) {
+    private Reply runInSession(Request line, List<byte[]> words) {
         Session current = session == null ? newSession() : session;
         // If a request fails with an exception, the session still waits for its reply, and cannot
         // be used again.
@@ -101,7 +105,10 @@ final class RedisLines {
         ByteBuf resp = Unpooled.buffer();
         for (Inbound next = current.poll(); next != null; next = current.poll()) {
             current.write(
-                    next instanceof Request request ? cluster.send(request) : Reply.ok(), resp);
+                    next instanceof Request request
+                            ? cluster.send(TypedTransactions.inheritOptions(line, request))
+                            : Reply.ok(),
+                    resp);
         }
         session = current;
         return Reply.ok().withBlock(ByteBufUtil.getBytes(resp));
