@@ -168,7 +168,10 @@ final class NodeInfo {
                     .append(" last ")
                     .append(role.lastSequence());
             for (Follower follower : role.followers()) {
-                text.append("; ").append(follower.voter()).append(' ').append(follower.state());
+                text.append("; ")
+                        .append(follower.voter())
+                        .append(' ')
+                        .append(follower.state().wireName());
                 text.append(follower.reachable() ? "" : " unreachable");
             }
         }
