@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Writes down which classes a server and single commands load, by running them: what bin/kv makes its class-data archive
- * from. The build runs it as it is: the directory of the jars, and the file to write.
+ * Runs a server and some commands, and records the classes that they load. bin/kv builds its CDS archive from this
+ * list. The build runs this as a source file, with two arguments: the jar directory and the output file.
  */
 public final class ClassList {
     private static final long READY_WITHIN_SECONDS = 120;
@@ -103,13 +103,13 @@ public final class ClassList {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_WITHIN_SECONDS);
         while (!isServing()) {
             if (!server.isAlive() || System.nanoTime() > end) {
-                throw new IOException("the server did not come up; it said: " + said());
+                throw new IOException("the server did not start; its output: " + said());
             }
             Thread.sleep(100);
         }
     }
 
-    /** Asks by a socket, because the JVM of a command would compete with the server's start. */
+    /** Probes with a raw socket, because the JVM of a command would compete with the server's start. */
     private boolean isServing() {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(10_000);
@@ -134,7 +134,7 @@ public final class ClassList {
 
     private void require(String command, int exitCode) throws IOException {
         if (exitCode != 0) {
-            throw new IOException("kv " + command + " ended with " + exitCode + ": " + said());
+            throw new IOException("kv " + command + " exited with " + exitCode + ": " + said());
         }
     }
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Prints one line for each module from JaCoCo's table, which has one for each class; the build runs it as it is. */
+/** Prints per-module totals of JaCoCo's per-class CSV report. The build runs this as a source file. */
 public final class CoverageSummary {
     /** The columns of the table: group, package, class, then pairs of missed and covered. */
     private static final int BRANCHES = 5;
@@ -33,7 +33,7 @@ public final class CoverageSummary {
 
     private void add(String[] row) {
         addTo(row[0].substring(row[0].lastIndexOf('/') + 1).replace("ringkv-", ""), row);
-        // Sorts behind every module's name.
+        // The tilde sorts the total after all modules.
         addTo("~all", row);
     }
 

@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes the container image to a file that docker load and others take, and needs no container engine. The build runs it
- * as it is: the launcher, the directory of the jars, the version, the architecture, the image to begin with, and the file.
+ * Writes the container image as a tarball for docker load, without a container engine. The build runs this as a source
+ * file, with these arguments: launcher, jar directory, version, architecture, base image, output file.
  */
 public final class Image {
     private static final String HOME = "/opt/ringkv/";
     private static final String DATA = "/var/lib/ringkv";
-    /** A number, because platforms check by it that this is not root. */
+    /** Numeric, so that container platforms can verify that the user is not root. */
     private static final String USER = "10001:10001";
 
     private Image() {}

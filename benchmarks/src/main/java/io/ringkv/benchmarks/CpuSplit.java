@@ -42,7 +42,7 @@ public final class CpuSplit {
             }
         }
         int all = samples.values().stream().mapToInt(Integer::intValue).sum();
-        System.out.printf(Locale.ROOT, "samples of the nodes' loops: %d%n", all);
+        System.out.printf(Locale.ROOT, "node event loop samples: %d%n", all);
         samples.forEach((part, count) -> System.out.printf(
                 Locale.ROOT,
                 "%-10s %5.1f %%%n",

@@ -90,7 +90,7 @@ final class ClientLoop implements AutoCloseable {
             closed = true;
             loop.execute(actor -> core.close());
             loop.close();
-            failPending("the client was closed before this request had its outcome; after a write, "
+            failPending("the client was closed before this request completed; after a write, "
                     + "read the key before you write again");
         }
         // Done last and outside the lock: a listener may be waiting for a request, or closing the

@@ -52,7 +52,7 @@ final class Replies {
         String number = applied(reply).field(name);
         if (number == null) {
             throw new UnknownOutcomeException("the write was applied once, but the reply with its "
-                    + "result was lost, and a repeated write gets none; read the key, which other "
+                    + "result was lost, and a retry does not return it; read the key, which other "
                     + "writes may have changed since, and do not write again");
         }
         return Long.parseLong(number);

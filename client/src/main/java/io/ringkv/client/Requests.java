@@ -35,7 +35,7 @@ final class Requests {
     private static void expiry(Request.Builder request, Verb verb, String expiry) {
         if (verb != Verb.PUT) {
             throw new IllegalArgumentException(
-                    "only the options of a put have a time to live; expire sets that of a key");
+                    "only the options of a put can have a TTL; use expire to set the TTL of an existing key");
         }
         if (expiry.equals(WriteOptions.KEEP)) {
             request.option(Option.KEEP_TTL);

@@ -38,7 +38,7 @@ final class BadLines {
             return new BadLine(columns[0], kind, 0, List.of(), List.of());
         }
         if (columns.length != 7) {
-            throw new IllegalArgumentException("seven columns, two spaces between them: " + line);
+            throw new IllegalArgumentException("expected seven columns, separated by two spaces: " + line);
         }
         return new BadLine(
                 columns[0],

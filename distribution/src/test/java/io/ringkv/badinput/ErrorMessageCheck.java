@@ -24,7 +24,7 @@ final class ErrorMessageCheck {
                 .doesNotHaveDuplicates();
         if (line.argument().startsWith("--")) {
             assertThat(message)
-                    .as("the option, or the word that it holds")
+                    .as("the message names the option or its value")
                     .containsAnyOf(line.argument(), line.value().split(" ", 2)[0]);
         }
         for (Pattern foreign : INTERNAL_DETAILS) {

@@ -164,7 +164,7 @@ class KvBadInputTest {
         List<String> unknown = new ArrayList<>();
         commands.forEach(
                 (name, command) -> unknown.addAll(Completeness.unknown(command, name, table)));
-        assertThat(unknown).as("rows of what there is no more").isEmpty();
+        assertThat(unknown).as("rows for options that no longer exist").isEmpty();
         assertThat(commands.keySet())
                 .containsAll(table.stream().map(BadLine::command).toList());
     }

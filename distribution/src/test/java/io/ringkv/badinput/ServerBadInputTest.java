@@ -211,7 +211,7 @@ class ServerBadInputTest {
                     .as("rows that bad-input/servers.txt needs")
                     .isEmpty();
             assertThat(Completeness.unknown(spec(server), server, table))
-                    .as("rows of what there is no more")
+                    .as("rows for options that no longer exist")
                     .isEmpty();
         }
     }

@@ -67,7 +67,7 @@ class SimBadInputTest {
                 .as("rows that bad-input/sim.txt needs")
                 .isEmpty();
         assertThat(Completeness.unknown(spec, name, TABLE))
-                .as("rows of what there is no more")
+                .as("rows for options that no longer exist")
                 .isEmpty();
     }
 }

@@ -79,7 +79,7 @@ class ChaosTest extends FaultTestBase {
         try (Wire wire = cluster.coordinator().wire()) {
             wire.call("SET_REPLICAS " + REPLICAS);
         }
-        Await.until("each slot has its copies", Duration.ofSeconds(60), cluster::isBalanced);
+        Await.until("each slot has five replicas", Duration.ofSeconds(60), cluster::isBalanced);
     }
 
     /** Each node stores only some of the slots, so the nodes compare their replicas with {@code kv verify}. */

@@ -53,7 +53,7 @@ final class ClientProcess implements AutoCloseable {
                 Await.holdsWithin(TIMEOUT, () -> last(word) >= number || !process.isAlive());
         if (!reached || last(word) < number) {
             throw new AssertionError("no \"" + word + " " + number + "\" from a client "
-                    + (process.isAlive() ? "that runs" : "that ended") + "; it said: "
+                    + (process.isAlive() ? "that is still running" : "that has exited") + "; its output: "
                     + Files.readString(outputFile));
         }
     }
@@ -71,7 +71,7 @@ final class ClientProcess implements AutoCloseable {
         process.getOutputStream().close();
         if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
             throw new AssertionError(
-                    "a client did not come to a good end: " + Files.readString(outputFile));
+                    "a client did not exit cleanly: " + Files.readString(outputFile));
         }
     }
 

@@ -26,7 +26,7 @@ class ClientsTest extends FaultTestBase {
     private static final long MEGABYTES_MAX = 1_024;
 
     private void assertNoRestarts(List<Long> before) {
-        assertThat(pids()).as("the processes are the same").isEqualTo(before);
+        assertThat(pids()).as("no server has restarted").isEqualTo(before);
     }
 
     private List<Long> pids() {
@@ -89,7 +89,7 @@ class ClientsTest extends FaultTestBase {
 
     @Test
     void tenThousandConnectionsToOneNode() throws Exception {
-        run("10,000 connections to a node, each asking in turn", () -> {
+        run("10,000 connections to a node, each sending a request in turn", () -> {
             List<Long> before = pids();
             List<ClientProcess> clients = new ArrayList<>();
             try {

@@ -81,7 +81,7 @@ class CutTest extends FaultTestBase {
      */
     @Test
     void oneBadLinkMarksNoNodeDown() throws Exception {
-        run("two nodes cut apart, the coordinator's connection to one of them broken", () -> {
+        run("two nodes partitioned from each other, the coordinator's connection to one of them broken", () -> {
             for (int i = 0; hasTimeLeft(); i++) {
                 network.cut(node(i), List.of(node(i + 1)));
                 hold(1);
@@ -107,7 +107,7 @@ class CutTest extends FaultTestBase {
 
     @Test
     void aNodeIsPartitionedInOneDirection() throws Exception {
-        run("one-way cut: a node hears nothing, or is not heard", () -> {
+        run("one-way partition: a node's inbound or outbound packets dropped", () -> {
             for (int i = 0; hasTimeLeft(); i++) {
                 for (RealServer other : othersAndCoordinator(node(i))) {
                     if (i % 2 == 0) {
@@ -125,7 +125,7 @@ class CutTest extends FaultTestBase {
     @Test
     @Tag("faults-short")
     void theNewPrimariesArePartitionedDuringAFailover() throws Exception {
-        run("a node killed, its heirs cut apart while they take over", () -> {
+        run("a node killed, the new primaries partitioned from each other during failover", () -> {
             for (int i = 0; hasTimeLeft(); i++) {
                 RealServer victim = node(i);
                 victim.kill9();

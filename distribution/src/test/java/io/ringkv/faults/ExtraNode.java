@@ -35,15 +35,15 @@ final class ExtraNode {
     }
 
     void awaitSlots() {
-        Await.until("it gets slots", TIMEOUT, () -> slots() > 0);
+        Await.until("the node receives slots", TIMEOUT, () -> slots() > 0);
     }
 
     void awaitFull() {
-        Await.until("it is full", TIMEOUT, () -> cluster.isBalanced() && slots() > 10_000);
+        Await.until("the node has its share of the slots", TIMEOUT, () -> cluster.isBalanced() && slots() > 10_000);
     }
 
     void awaitEmpty() {
-        Await.until("it is empty", TIMEOUT, () -> cluster.isBalanced() && slots() == 0);
+        Await.until("the node has no slots", TIMEOUT, () -> cluster.isBalanced() && slots() == 0);
     }
 
     void drain() {
@@ -59,7 +59,7 @@ final class ExtraNode {
         drain();
         awaitEmpty();
         requestUntilOk("REMOVE_NODE " + server.name());
-        Await.until("what it had is dropped", TIMEOUT, () -> server.stat("slots-held") == 0);
+        Await.until("the node has dropped its slots", TIMEOUT, () -> server.stat("slots-held") == 0);
         cluster.stopAndForget(server);
     }
 

@@ -113,7 +113,7 @@ abstract class FaultTestBase {
         for (RealServer server : cluster.all()) {
             Files.writeString(artifactDir.resolve(server.name() + ".log"), server.logText());
         }
-        System.out.println("kept in " + artifactDir);
+        System.out.println("logs saved in " + artifactDir);
     }
 
     /** Whether there is time for another round of the fault; always true for the first round. */

@@ -75,6 +75,6 @@ final class History {
     void assertLinearizableAndLive() {
         assertThat(violations).isEmpty();
         long answered = count(Status.OK) + count(Status.CONFLICT);
-        assertThat(answered / seconds()).as("answers a second").isGreaterThan(10);
+        assertThat(answered / seconds()).as("completed operations per second").isGreaterThan(10);
     }
 }

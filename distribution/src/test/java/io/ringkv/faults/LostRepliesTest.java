@@ -22,12 +22,12 @@ class LostRepliesTest extends FaultTestBase {
     @Test
     @Tag("faults-short")
     void withRequestIdsEveryIncrementIsAppliedOnce() throws Exception {
-        run("replies cut, increments repeated with request ids", () -> {
+        run("replies dropped, increments retried with request ids", () -> {
             List<Incrementer> done = runIncrementers(2 * COUNTERS, /* withRequestIds */ true);
             long applied = done.stream().mapToLong(Incrementer::applied).sum();
             long retries = done.stream().mapToLong(Incrementer::retries).sum();
             System.out.println("with request ids: " + applied + " increments acknowledged, "
-                    + retries + " repetitions, counted " + counterSum());
+                    + retries + " retries, sum of the counters " + counterSum());
             assertThat(retries).isPositive();
             assertThat(counterSum()).isEqualTo(applied);
         });
@@ -36,12 +36,12 @@ class LostRepliesTest extends FaultTestBase {
     /** Each client has its own counter, so a conflict can only come from an earlier attempt whose reply was lost. */
     @Test
     void withoutRequestIdsARetryConflictsAlthoughTheFirstAttemptTookEffect() throws Exception {
-        run("replies cut, increments repeated without request ids", () -> {
+        run("replies dropped, increments retried without request ids", () -> {
             List<Incrementer> done = runIncrementers(COUNTERS, /* withRequestIds */ false);
             long applied = done.stream().mapToLong(Incrementer::applied).sum();
             long conflicts = done.stream().mapToLong(Incrementer::conflicts).sum();
             System.out.println("without request ids: " + applied + " increments acknowledged, "
-                    + conflicts + " refused although applied, counted " + counterSum());
+                    + conflicts + " conflicts although applied, sum of the counters " + counterSum());
             assertThat(conflicts).isPositive();
             assertThat(counterSum()).isEqualTo(applied + conflicts);
         });

@@ -59,7 +59,7 @@ final class ManyConnections {
             for (Socket socket : some) {
                 String line = line(socket);
                 if (!line.equals("NOT_FOUND")) {
-                    throw new IOException("answered: " + line);
+                    throw new IOException("unexpected reply: " + line);
                 }
                 answered++;
             }

@@ -25,7 +25,7 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
             Item share = cluster.rebalanceStatusOf(target);
             return share.longField("needed", 0) > share.longField("slots", 0);
         });
-        awaitGrowth("bytes of copies from " + source.name(), () -> source.stat("copy-bytes-sent"));
+        awaitGrowth("transferred bytes from " + source.name(), () -> source.stat("copy-bytes-sent"));
     }
 
     /** Waits until some slots have started a term whose replica set includes the target. */
@@ -38,7 +38,7 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
     /** Waits until the source still stores slots that have moved away. */
     void awaitStaleSlots() {
         Await.until(
-                "leftovers on " + source.name(),
+                "stale slots on " + source.name(),
                 TIMEOUT,
                 () -> source.stat("slots-held")
                         > cluster.rebalanceStatusOf(source).longField("needed", 0));

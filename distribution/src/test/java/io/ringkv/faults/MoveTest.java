@@ -45,7 +45,7 @@ class MoveTest extends FaultTestBase {
 
     @Test
     void theOtherParticipantsAreKilledInEachPhaseOfFillingAndDrainingANode() throws Exception {
-        run("kill -9 of the other two at each step of moves, to and back", () -> {
+        run("kill -9 of the other participants at each step of filling and draining a node", () -> {
             ExtraNode extra = ExtraNode.join(cluster);
             Move filling = new Move(cluster, node(0), extra.server());
             killAtEachStep(filling, filling.target(), filling.source(), cluster.coordinator());

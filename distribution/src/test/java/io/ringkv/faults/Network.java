@@ -71,7 +71,7 @@ final class Network implements RealCluster.Machines {
         dir = where;
         Tools.requireInstalled("ip", "nft", "ss", "unshare", "nc");
         assertThat(System.getenv("RINGKV_OWN_NETWORK"))
-                .as("the fault tests run in a network namespace of their own, which takes root;"
+                .as("the fault tests run in a network namespace of their own, which requires root;"
                         + " run them with ./mvnw -Pfaults verify")
                 .isEqualTo("yes");
         deleteStaleNamespaces();
@@ -137,7 +137,7 @@ final class Network implements RealCluster.Machines {
         }
     }
 
-    /** Drops this share of the packets between any two of the servers, in each direction. */
+    /** Drops this percentage of the packets between any two of the servers, in each direction. */
     void losePackets(int percent, List<RealServer> servers) {
         for (RealServer to : servers) {
             for (RealServer from : servers) {

@@ -161,7 +161,7 @@ final class RecordedLoad implements AutoCloseable {
             unanswered.addAll(client.unanswered);
         }
         assertThat(failures).as("clients that failed").isEmpty();
-        assertThat(unanswered).as("never answered again").isEmpty();
+        assertThat(unanswered).as("final reads that never succeeded").isEmpty();
         return new History(all);
     }
 

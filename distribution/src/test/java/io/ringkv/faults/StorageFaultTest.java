@@ -27,7 +27,7 @@ class StorageFaultTest extends FaultTestBase {
     private static final long LAST_BYTES = 12L << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** About a third of the 16384 slots. */
+    /** Most of a node's third of the 16,384 slots. */
     private static final int MOST_OF_ITS_SLOTS = 4_000;
 
     private final SimulatedMachines power = new SimulatedMachines();
@@ -63,7 +63,7 @@ class StorageFaultTest extends FaultTestBase {
     void aDiskIsFullAndHasSpaceAgain() throws Exception {
         runOnDisks("disk of a node full", "interval", (node, disk) -> {
             disk.fillNearly();
-            Await.until("it is nobody's primary", TIMEOUT, () -> node.stat("slots-primary") == 0);
+            Await.until("the node is the primary of no slot", TIMEOUT, () -> node.stat("slots-primary") == 0);
             hold(DOWN_SECONDS);
             disk.fillUpTo(LAST_BYTES);
             hold(DOWN_SECONDS);
@@ -75,7 +75,7 @@ class StorageFaultTest extends FaultTestBase {
                     .isTrue();
             disk.freeSpace();
             Await.until(
-                    "its primaries are back",
+                    "the node has regained its primary roles",
                     TIMEOUT,
                     () -> node.stat("slots-primary") > MOST_OF_ITS_SLOTS);
         });
@@ -105,7 +105,7 @@ class StorageFaultTest extends FaultTestBase {
 
     @Test
     void aDiskFailsUnderItsNode() throws Exception {
-        runOnDisks("input/output errors end a node, --durability=fsync", "fsync", (node, disk) -> {
+        runOnDisks("a node exits on I/O errors, --durability=fsync", "fsync", (node, disk) -> {
             disk.cutPower();
             node.awaitExit(TIMEOUT);
             assertThat(node.process().exitValue()).isEqualTo(1);
@@ -151,7 +151,7 @@ class StorageFaultTest extends FaultTestBase {
             hold(DOWN_SECONDS);
             node.start();
             Await.until(
-                    "the store is put aside",
+                    "the store is quarantined",
                     TIMEOUT,
                     () -> files.quarantined().size() == before + 1);
             awaitLine(node, "starts empty and copies its data");
@@ -167,7 +167,7 @@ class StorageFaultTest extends FaultTestBase {
 
     private static void awaitLine(RealServer server, String line) {
         Await.until(
-                server.name() + " says: " + line,
+                server.name() + " logs: " + line,
                 TIMEOUT,
                 () -> server.logText().contains(line));
     }

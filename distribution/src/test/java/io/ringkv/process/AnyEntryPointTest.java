@@ -62,7 +62,7 @@ class AnyEntryPointTest {
         return server.host() + ":" + server.port();
     }
 
-    /** Starts a node in the directory of the cluster {@code of}, with this server as its only seed address. */
+    /** Starts a node in the directory of the cluster {@code owner}, with this server as its only seed address. */
     private RealServer node(String id, int port, RealCluster of, RealServer seed) {
         RealServer node = new RealServer(
                 id,
@@ -118,7 +118,7 @@ class AnyEntryPointTest {
             client.put("k".getBytes(UTF_8), "v".getBytes(UTF_8)).join();
             given.kill9();
             Await.until(
-                    "it writes",
+                    "a write succeeds through another server",
                     TIMEOUT,
                     () -> client.put("k".getBytes(UTF_8), "w".getBytes(UTF_8))
                             .handle((written, failure) -> failure == null)

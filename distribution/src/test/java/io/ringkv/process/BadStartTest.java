@@ -118,7 +118,7 @@ class BadStartTest {
                 "--peers=" + peers,
                 "--data-dir=" + dir.resolve("c1"));
         Await.until(
-                "it waits",
+                "the coordinator waits for its peer",
                 Duration.ofSeconds(40),
                 () -> first.logText().contains("waits for c2") || !first.isRunning());
         assertThat(first.isRunning()).as(first.logText()).isTrue();

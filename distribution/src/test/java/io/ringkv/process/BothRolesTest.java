@@ -165,7 +165,7 @@ class BothRolesTest {
             for (RealServer left : servers) {
                 if (left.isRunning()) {
                     Await.until(
-                            left.name() + " takes a write",
+                            left.name() + " accepts a write",
                             TIMEOUT,
                             () -> replyText(left, "PUT --level=quorum " + key + " v")
                                     .contains("2/3"));

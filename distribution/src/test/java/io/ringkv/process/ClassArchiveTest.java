@@ -58,7 +58,7 @@ class ClassArchiveTest {
                 "sh bin/kv get k --server 127.0.0.1:1 --timeout 30s & c=$!; sleep 2; kill $c;"
                         + " wait $c; ps -eo args | grep '[K]v get k --server 127.0.0.1:1 ' | wc -l";
         assertThat(Tool.run(home, "", "sh", "-c", tools + killed).out().strip())
-                .as("what the first command started ends with it")
+                .as("killing the first command also ends its child processes")
                 .isEqualTo("0");
         Tool.run(home, "", "sh", "-c", tools + (command + " & ").repeat(5) + "wait");
         Await.until(
@@ -66,7 +66,7 @@ class ClassArchiveTest {
                 Duration.ofSeconds(120),
                 () -> cached(".jsa").size() == 1 && cached(".making").isEmpty());
         assertThat(Files.readAllLines(home.resolve("synced")))
-                .as("its bytes are on the disk before it has its name")
+                .as("the archive is synced before it is renamed")
                 .anyMatch(name -> name.matches(".*\\.jsa\\.[0-9]+"))
                 .noneMatch(name -> name.endsWith(".jsa"));
     }

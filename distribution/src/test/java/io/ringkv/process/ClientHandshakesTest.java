@@ -68,7 +68,7 @@ class ClientHandshakesTest extends SharedClusterTestBase {
         try (RespWire wire = new RespWire(node.port())) {
             assertThat(checkSlots(call(wire, "CLUSTER SLOTS"))).contains(killedPort);
             killed.kill9();
-            Await.until("others have its slots", Duration.ofSeconds(60), () -> {
+            Await.until("other nodes have taken over its slots", Duration.ofSeconds(60), () -> {
                 List<Object> ports = checkSlots(call(wire, "CLUSTER SLOTS"));
                 return !ports.contains(killedPort);
             });

@@ -101,13 +101,13 @@ class ClusterPortTest {
             Pattern named = Pattern.compile("WARN .* on port ([0-9]+), because port "
                     + other.getLocalPort() + " is taken; --cluster-port");
             Await.until(
-                    "the node names its port",
+                    "the node logs its cluster port",
                     TIMEOUT,
                     () -> named.matcher(node.logText()).find());
             Matcher found = named.matcher(node.logText());
             assertThat(found.find()).isTrue();
             int free = Integer.parseInt(found.group(1));
-            Await.until("it answers there", TIMEOUT, () -> ping(free).equals("+PONG\r\n"));
+            Await.until("the node responds on that port", TIMEOUT, () -> ping(free).equals("+PONG\r\n"));
             node.kill9();
         }
     }

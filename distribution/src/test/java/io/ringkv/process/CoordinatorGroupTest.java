@@ -26,7 +26,7 @@ class CoordinatorGroupTest {
 
     private RealCluster cluster;
 
-    /** Takes the names of the servers that the test kills, or whose exit it observes. */
+    /** Runs the named servers as processes, so that the test can kill them or observe their exit. */
     private void start(String... processes) throws IOException {
         cluster = RealCluster.start(
                 3, 3, RealCluster.Options.NONE, RealCluster.embeddedExcept(processes));
@@ -146,7 +146,7 @@ class CoordinatorGroupTest {
             awaitNewLeader("a new leader");
             writers.awaitMore(300);
             Await.until(
-                    "the status names who is away",
+                    "the status names the killed coordinator",
                     TIMEOUT,
                     () -> RealCluster.status(follower())
                             .items()
@@ -175,7 +175,7 @@ class CoordinatorGroupTest {
         assertThat(request(follower, "STATUS").field("health")).isEqualTo("HEALTHY");
         assertThat(request(follower, "SET_REPLICAS 2").isOk()).isTrue();
         Await.until(
-                "everybody knows",
+                "all coordinators report the new replica count",
                 TIMEOUT,
                 () -> cluster.coordinators().stream()
                         .allMatch(one -> statusField(one, "replicas").equals("2")));
@@ -209,7 +209,7 @@ class CoordinatorGroupTest {
                     cluster.coordinators().stream().filter(one -> one != left).toList();
             gone.forEach(RealServer::kill9);
             Await.until(
-                    "the one that is left says so",
+                    "the surviving coordinator reports that it has no majority",
                     TIMEOUT,
                     () -> RealCluster.status(left).items().toString().contains("no majority"));
             writers.awaitMore(300);
@@ -232,7 +232,7 @@ class CoordinatorGroupTest {
         Tool.delete(cluster.dir().resolve(lost.name()));
         lost.start();
         Await.until(
-                "it is taken in",
+                "the coordinator has rejoined",
                 TIMEOUT,
                 () -> lost.logText().contains(lost.name() + " is one of the coordinators again"));
         Await.until(
@@ -265,14 +265,15 @@ class CoordinatorGroupTest {
                         + "\nreturns=yes\n");
         lost.start();
         Await.until(
-                "it is taken in",
+                "the coordinator has rejoined",
                 TIMEOUT,
                 () -> lost.logText().contains(lost.name() + " is one of the coordinators again"));
         assertThat(request(leader(), "LIST_COORDINATORS").items()).hasSize(3);
     }
 
     /**
-     * Together with a coordinator that missed the last change, it would form a majority, and that change would be lost.
+     * Together with a coordinator that missed the last change, the old directory would form a majority, and that change
+     * would be lost.
      */
     @Test
     void aReplacedDataDirectoryCannotVote() throws IOException {
@@ -284,7 +285,7 @@ class CoordinatorGroupTest {
         Files.move(home, old);
         replaced.start();
         Await.until(
-                "it is taken in",
+                "the coordinator has rejoined",
                 TIMEOUT,
                 () -> replaced.logText()
                         .contains(replaced.name() + " is one of the coordinators again"));

@@ -119,7 +119,7 @@ class CoordinatorLossTest {
 
     private static void awaitLine(RealServer server, String line) {
         Await.until(
-                server.name() + " says: " + line,
+                server.name() + " logs: " + line,
                 TIMEOUT,
                 () -> server.logText().contains(line));
     }

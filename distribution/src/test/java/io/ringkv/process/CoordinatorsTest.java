@@ -102,12 +102,12 @@ class CoordinatorsTest {
 
             cluster.coordinator().kill9();
             Await.until(
-                    "the others go on",
+                    "the other coordinators report that c1 is down",
                     TIMEOUT,
                     () -> RealCluster.status(third).items().toString().contains("coordinator c1"));
             writers.awaitMore(200);
             assertThat(throughANode("status"))
-                    .as("a node names those that it has learnt of")
+                    .as("a node redirects to the coordinators that were added later")
                     .contains("coordinator c1", "is away");
             assertThat(throughANode("drain", "n1", "--plan"))
                     .contains("2 nodes for 3 copies", "start another node first");

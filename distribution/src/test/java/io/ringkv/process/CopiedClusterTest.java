@@ -47,7 +47,7 @@ class CopiedClusterTest {
                 coordinator.start();
                 stray.start();
                 Await.until(
-                        "the copy to be refused by both others",
+                        "both other nodes refuse the copied node",
                         TIMEOUT,
                         () -> cluster.others(node).stream()
                                 .allMatch(other -> stray.logText()

@@ -70,7 +70,7 @@ class DashboardTest {
                 .isZero();
         RealServer joins = cluster.join();
         Await.until(
-                "moves are due",
+                "moves are pending",
                 TIMEOUT,
                 () -> !HttpTest.send(cluster.coordinator(), "GET", "/v1/moves", "")
                         .body()

@@ -41,7 +41,7 @@ class DiskFaultTest {
     private void awaitPrimariesBack(RealServer node) {
         assertThat(Await.holdsWithin(
                         Duration.ofMinutes(4), () -> node.stat("slots-primary") > 4_000))
-                .as(() -> "its primaries are back: " + cluster.logTails())
+                .as(() -> "the node has regained its primary roles: " + cluster.logTails())
                 .isTrue();
     }
 
@@ -56,7 +56,7 @@ class DiskFaultTest {
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
             machines.diskOf(full).fillNearly();
-            Await.until("it is nobody's primary", TIMEOUT, () -> full.stat("slots-primary") == 0);
+            Await.until("the node is the primary of no slot", TIMEOUT, () -> full.stat("slots-primary") == 0);
             assertThat(full.logText()).contains("puts are refused, deletes go through");
             assertThat(cluster.status().items().toString()).contains("its store is full");
             writers.awaitMore(500);

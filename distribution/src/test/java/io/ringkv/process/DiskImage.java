@@ -67,7 +67,7 @@ public final class DiskImage implements AutoCloseable {
     public void unmount() {
         if (mounted) {
             Await.until(
-                    "nobody holds " + directory, TIMEOUT, () -> exitCode("umount", directory) == 0);
+                    "unmount of " + directory, TIMEOUT, () -> exitCode("umount", directory) == 0);
             Await.until(
                     "the loop device of " + image + " is free",
                     TIMEOUT,

@@ -149,7 +149,7 @@ class FailoverTest {
         // Primaries that an earlier test displaced return to their preferred nodes in batches, each
         // in a new term.
         Await.until(
-                "every primary to be at home",
+                "every slot is led by its preferred primary",
                 Duration.ofSeconds(60),
                 this::allPrimariesArePreferred);
         Reply before = cluster.status();

@@ -97,7 +97,7 @@ class FollowTest {
                         client.put(key, value, LONG_TIMEOUT).join();
                     }
                 } catch (CompletionException e) {
-                    System.out.println("nobody knows whether this was written: " + e.getCause());
+                    System.out.println("write with unknown outcome: " + e.getCause());
                 }
                 LockSupport.parkNanos(4_000_000);
             }
@@ -200,7 +200,7 @@ class FollowTest {
                 writing.join();
                 Map<String, String> storedKeys = storedKeys(client);
                 Await.until("every change", TIMEOUT, () -> replayOutput().equals(storedKeys));
-                Await.until("every change in Java", TIMEOUT, () -> mirror.keys.equals(storedKeys));
+                Await.until("the Java listener has every change", TIMEOUT, () -> mirror.keys.equals(storedKeys));
                 assertThat(following.ended()).isNotDone();
                 following.close();
                 assertThat(following.ended()).isCompleted();

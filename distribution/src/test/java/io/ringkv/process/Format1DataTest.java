@@ -45,7 +45,7 @@ class Format1DataTest {
                 assertThat(read(wire, "key-" + i)).as("key-%d", i).isEqualTo(expectedValue(i));
             }
             assertThat(cluster.nodes().get(0).logText())
-                    .as("a node that was stopped is beyond doubt")
+                    .as("the store of a cleanly stopped node is not suspect")
                     .doesNotContain("may have lost its newest writes");
             cluster.nodes()
                     .forEach(node -> assertThat(

@@ -46,7 +46,7 @@ class GrpcHealthTest {
                     .build();
             try {
                 Await.until(
-                        "it serves",
+                        "the health status is SERVING",
                         Tool.TIMEOUT,
                         () -> health(channel, KEYS) == ServingStatus.SERVING);
                 assertThat(servicesByAlphaReflection(channel)).contains(KEYS);
@@ -54,7 +54,7 @@ class GrpcHealthTest {
                 RealServer.abort(cluster.nodes());
 
                 Await.until(
-                        "it does not serve",
+                        "the health status is NOT_SERVING",
                         Tool.TIMEOUT,
                         () -> health(channel, KEYS) == ServingStatus.NOT_SERVING);
                 assertThat(health(channel, "")).isEqualTo(ServingStatus.SERVING);

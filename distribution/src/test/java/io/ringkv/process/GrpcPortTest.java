@@ -70,7 +70,7 @@ class GrpcPortTest {
         TestCertificate second = TestCertificate.make();
         second.writeCertificate(certificate);
         second.writeKey(key);
-        Await.until("it shows the new one", TIMEOUT, () -> presents(second));
+        Await.until("the port presents the new certificate", TIMEOUT, () -> presents(second));
         assertThat(presents(first)).isFalse();
     }
 

@@ -78,7 +78,7 @@ class ImageTest {
                         "--log-port=" + Tool.freePort(),
                         "--data-dir=" + data.resolve("server")));
         server.start();
-        Await.until("it takes a write", Duration.ofSeconds(60), () -> {
+        Await.until("the server accepts a write", Duration.ofSeconds(60), () -> {
             try (Wire wire = server.wire(Duration.ofSeconds(2))) {
                 return wire.call("PUT k v").isOk();
             }

@@ -155,7 +155,7 @@ class LauncherTest {
 
     @Test
     void filesOwnedByRootAreExplainedToTheServiceUser() throws IOException {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root can become another");
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can switch users");
         RealServer first = server();
         assertThat(first.stop(TIMEOUT)).isZero();
         Tool.runOrFail(dir, "chmod", "755", dir.toString());

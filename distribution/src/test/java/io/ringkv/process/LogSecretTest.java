@@ -36,7 +36,7 @@ class LogSecretTest {
             RealServer first = cluster.coordinators().get(0);
             first.kill9();
             RealServer second = cluster.coordinators().get(1);
-            Await.until("the others go on", TIMEOUT, () -> change(second).isOk());
+            Await.until("the other coordinators commit a change", TIMEOUT, () -> change(second).isOk());
 
             Files.writeString(secret, "guess\n");
             first.start();

@@ -149,7 +149,7 @@ class MemoryBudgetTest {
         sendFromAll(
                 "MGET of one slot",
                 RespWire.command(List.of("MGET", "k0", "k0", "k0", "k0", "k0", "k0", "k0", "k0")));
-        sendFromAll("typed MGET", "MGET k0 k1 k2 k3\n");
+        sendFromAll("MGET in the text protocol", "MGET k0 k1 k2 k3\n");
         sendFromAll("KEYS", RespWire.command(List.of("KEYS", "*")));
         sendFromAll("SCAN", "SCAN --values --limit=1000\n");
         sendFromAll("DELETE_ALL", "DELETE_ALL k1y\n");

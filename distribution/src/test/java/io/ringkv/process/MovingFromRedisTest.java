@@ -166,7 +166,7 @@ class MovingFromRedisTest extends SharedClusterTestBase {
         try (Jedis source = new Jedis("127.0.0.1", redis.port());
                 Jedis target = new Jedis("127.0.0.1", node.port(), 60_000)) {
             Await.until(
-                    "keys that live shortly are gone",
+                    "short-lived keys have expired",
                     Duration.ofSeconds(30),
                     () -> source.keys(SHORT_LIVED_PREFIX + "*").isEmpty()
                             && target.keys(SHORT_LIVED_PREFIX + "*").isEmpty());

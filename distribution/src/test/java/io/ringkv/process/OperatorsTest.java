@@ -64,7 +64,7 @@ class OperatorsTest {
             assertThat(wire.call("PUT traced v").isOk()).isTrue();
         }
         Await.until(
-                "both have told",
+                "both nodes have logged the trace",
                 TIMEOUT,
                 () -> logLines(other, "trace=walk-7").size() >= 3
                         && logLines(primary, "trace=walk-7").size() >= 4);
@@ -115,7 +115,7 @@ class OperatorsTest {
                 .anyMatch(line ->
                         line.contains("," + primary.name() + ",PUT") && line.contains(",yes,"));
         assertThat(listed.out().lines())
-                .as("the coordinator is asked too")
+                .as("the coordinator's slow log is included")
                 .anyMatch(line -> line.contains(",c1,"));
         assertThat(kv("slowlog").out()).startsWith("servers=3\n");
     }
@@ -132,11 +132,11 @@ class OperatorsTest {
                 client.getOutputStream()
                         .write("PUT --trace=left-1 left v\n".getBytes(StandardCharsets.US_ASCII));
                 Await.until(
-                        "it is under way",
+                        "the request is in flight",
                         TIMEOUT,
                         () -> !logLines(primary, "trace=left-1").isEmpty());
             }
-            Await.until("it is remembered", TIMEOUT, () -> {
+            Await.until("the request is in the slow log", TIMEOUT, () -> {
                 try (Wire wire = primary.wire()) {
                     return wire.call("SLOWLOG").items().stream()
                             .anyMatch(item -> "left-1".equals(item.field("trace"))

@@ -51,7 +51,7 @@ class OutputBoundTest {
                 assertThat(retryWhileOverloaded(client, "GET large").block()).hasSize(1 << 20);
             }
             Await.until(
-                    "one that reads nothing is closed",
+                    "a connection that does not read is closed",
                     TIMEOUT,
                     () -> node.logText().contains("it does not read its replies"));
             assertThat(retryWhileOverloaded(client, "GET lively:7").block())

@@ -33,7 +33,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Walks every verb with each of its options, every Redis command and every HTTP route, as users who may not read or may
+ * Tries every verb with each of its options, every Redis command and every HTTP route, as users who may not read or may
  * not write one key. The lists come from {@link Verb}, the command table and the manual, so additions are covered.
  */
 @Tag("process")

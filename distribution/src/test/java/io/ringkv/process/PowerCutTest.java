@@ -117,7 +117,7 @@ class PowerCutTest {
 
     private static void awaitLine(RealServer server, String line) {
         Await.until(
-                server.name() + " says: " + line,
+                server.name() + " logs: " + line,
                 TIMEOUT,
                 () -> server.logText().contains(line));
     }

@@ -27,7 +27,7 @@ class QuickstartMembersTest extends QuickstartTestBase {
 
         ProcessHandle.of(processes.get(0)).ifPresent(ProcessHandle::destroyForcibly);
         Await.until(
-                "c1 is missed",
+                "the status reports c1 as stopped",
                 Duration.ofSeconds(30),
                 () -> status().out().contains("c1 is stopped"));
         Tool.Result again = quickstart("start");
@@ -48,14 +48,14 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.Result all = quickstart("--servers", "3", "--base-port", port);
         assertThat(all.exitCode()).as(all.out() + all.err()).isZero();
         assertThat(all.out()).contains("3 servers, each with a coordinator", "killed s");
-        Await.until("the roles are back", Duration.ofSeconds(30), () -> status().exitCode() == 0);
+        Await.until("the cluster is healthy again", Duration.ofSeconds(30), () -> status().exitCode() == 0);
         List<Long> processes = processes(status());
         assertThat(processes).hasSize(3);
         assertThat(quickstart("start", "--servers", "2").err()).contains("has 3 servers");
 
         ProcessHandle.of(processes.get(0)).ifPresent(ProcessHandle::destroyForcibly);
         Await.until(
-                "s1 is missed",
+                "the status reports s1 as stopped",
                 Duration.ofSeconds(30),
                 () -> status().out().contains("s1 is stopped"));
         Tool.Result again = quickstart("start");
@@ -107,7 +107,7 @@ class QuickstartMembersTest extends QuickstartTestBase {
         other.embedded(true).start();
         try {
             Await.until(
-                    "it to join",
+                    "n9 has joined",
                     Duration.ofSeconds(30),
                     () -> Tool.kv(dir, coordinator, "", "nodes").out().contains("n9"));
             Tool.Result demo = quickstart("demo");
@@ -127,7 +127,7 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.runOrFail(dir, Tool.KV, "put", "k", "v", server);
         long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
-        Await.until("it is gone", Duration.ofSeconds(10), () -> !isRunning(coordinator));
+        Await.until("the coordinator has exited", Duration.ofSeconds(10), () -> !isRunning(coordinator));
         Tool.Result status = quickstart("status");
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out()).startsWith("DEGRADED\n  coordinator is stopped, n1 runs; ");

@@ -101,7 +101,7 @@ class QuickstartTest extends QuickstartTestBase {
         long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
         assertThat(Tool.kv(dir, server, "", "get", "k").out())
-                .as("a command asks the node that the one before it has found")
+                .as("a command falls back to the node that the previous command discovered")
                 .isEqualTo("v");
     }
 

@@ -377,7 +377,7 @@ public final class RealCluster implements AutoCloseable {
         StringBuilder words = new StringBuilder();
         for (RealServer server : all()) {
             List<String> lines = server.logText().lines().toList();
-            words.append('\n').append(server.name()).append(server.isRunning() ? "" : " (ended)");
+            words.append('\n').append(server.name()).append(server.isRunning() ? "" : " (exited)");
             lines.subList(Math.max(0, lines.size() - 8), lines.size())
                     .forEach(line -> words.append("\n  ").append(line));
         }

@@ -29,7 +29,7 @@ class RedisClusterTest {
         cluster = RealCluster.embedded(4, "n1");
         first = cluster.nodes().get(0);
         second = cluster.nodes().get(1);
-        Await.until("every node names the ports of all", TIMEOUT, () -> {
+        Await.until("every node lists all nodes in CLUSTER NODES", TIMEOUT, () -> {
             for (RealServer node : cluster.nodes()) {
                 if (topology(node).lines().count() != 4) {
                     return false;
@@ -109,7 +109,7 @@ class RedisClusterTest {
         try (RespWire wire = new RespWire(clusterPort(replica))) {
             String slot = wire.call("CLUSTER", "KEYSLOT", key).strip().substring(1);
             String moved = "-MOVED " + slot + " 127.0.0.1:" + clusterPort(second) + "\r\n";
-            Await.until("it is sent on", TIMEOUT, () -> wire.call("GET", key).equals(moved));
+            Await.until("the replica replies MOVED", TIMEOUT, () -> wire.call("GET", key).equals(moved));
             assertThat(wire.call("READONLY")).isEqualTo("+OK\r\n");
             Await.until(
                     "the replica has the value",

@@ -85,10 +85,10 @@ class RedisProgramsTest extends SharedClusterTestBase {
             assertAllCached(books, authors);
             node.kill9();
             assertAllCached(books, authors);
-            Await.result("one is evicted", TIMEOUT, () -> books.evictIfPresent("book7"));
+            Await.result("one entry is evicted", TIMEOUT, () -> books.evictIfPresent("book7"));
             assertThat(cached(books, "book7")).isNull();
             assertThat(cached(books, "book8")).isEqualTo("text8");
-            Await.result("all are cleared", TIMEOUT, books::invalidate);
+            Await.result("the cache is cleared", TIMEOUT, books::invalidate);
             for (int i = 0; i < 50; i++) {
                 assertThat(cached(books, "book" + i)).isNull();
                 assertThat(cached(authors, "author" + i)).isEqualTo("name" + i);

@@ -76,7 +76,7 @@ final class ScriptRounds implements AutoCloseable {
     }
 
     private String output() throws IOException {
-        return command + " said:\n" + Files.readString(out);
+        return command + " printed:\n" + Files.readString(out);
     }
 
     @Override

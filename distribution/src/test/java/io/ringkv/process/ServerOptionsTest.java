@@ -204,7 +204,7 @@ class ServerOptionsTest {
         missing.awaitExit(TIMEOUT);
         assertThat(missing.logText())
                 .contains("--config=/nowhere cannot be read: there is no such")
-                .as("what a file that cannot be read holds")
+                .as("options that the unreadable file may contain are not reported as missing")
                 .doesNotContain("is missing");
     }
 
@@ -237,7 +237,7 @@ class ServerOptionsTest {
                 one.close();
             }
         }
-        Await.until("others come in again", TIMEOUT, () -> {
+        Await.until("new connections are accepted again", TIMEOUT, () -> {
             try (Wire wire = node(2).wire()) {
                 return !wire.call("GET absent").isError();
             }
@@ -265,7 +265,7 @@ class ServerOptionsTest {
             for (Wire reader : readers) {
                 reader.send("GET --timeout=60s held\n".repeat(each));
             }
-            Await.until("one more is refused", TIMEOUT, () -> {
+            Await.until("a further read is refused as OVERLOADED", TIMEOUT, () -> {
                 Reply reply = another.call("GET --timeout=100ms held");
                 return "OVERLOADED".equals(reply.errorCode());
             });

@@ -127,7 +127,7 @@ class ShellInTerminalTest {
             try {
                 terminal.type("put during c\r");
                 // Until the line is accepted, Ctrl-C would only clear the line.
-                Await.until("it runs", Duration.ofSeconds(20), () -> terminal.linesAccepted() == 2);
+                Await.until("the command is running", Duration.ofSeconds(20), () -> terminal.linesAccepted() == 2);
                 Await.until("it is interrupted", Duration.ofSeconds(20), () -> {
                     terminal.type("\u0003");
                     return terminal.screen()
@@ -156,7 +156,7 @@ class ShellInTerminalTest {
             node.pause();
             try {
                 terminal.type("put meanwhile c\r");
-                Await.until("it runs", Duration.ofSeconds(20), () -> terminal.linesAccepted() == 2);
+                Await.until("the command is running", Duration.ofSeconds(20), () -> terminal.linesAccepted() == 2);
                 // Searches the history, runs the match, and exits.
                 terminal.type("\u0012sought\r\u0004");
             } finally {
@@ -216,7 +216,7 @@ class ShellInTerminalTest {
                     .sees("\r\n1\r\n")
                     .type("get loud | (exit 7)\r")
                     .sees("kv: '(exit 7)' failed with exit code 7\r\n");
-            assertThat(paged).as("all of that fits").doesNotExist();
+            assertThat(paged).as("short output is not paged").doesNotExist();
             terminal.type("help put\r").sees("As a line of the protocol:").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
             assertThat(paged)
@@ -340,7 +340,7 @@ class ShellInTerminalTest {
             cluster.coordinator().stop(Tool.TIMEOUT);
             try {
                 terminal.type("status\r").sees("only a coordinator knows of losses");
-                Await.until("the prompt says so", Duration.ofSeconds(20), () -> {
+                Await.until("the prompt shows that the cluster is degraded", Duration.ofSeconds(20), () -> {
                     terminal.type("\r");
                     return terminal.screen().contains("kv (degraded)");
                 });

@@ -48,7 +48,7 @@ class SmallHeapTest {
         Reply reply = put(wire, stored);
         while (reply.isOk()) {
             stored++;
-            assertThat(stored).as("puts without an end").isLessThan(500);
+            assertThat(stored).as("puts accepted before the store is full").isLessThan(500);
             reply = put(wire, stored);
         }
         assertThat(reply.errorCode()).isEqualTo("DISK_FULL");
@@ -62,7 +62,7 @@ class SmallHeapTest {
             int stored = putUntilFull(wire);
             assertThat(stored).isBetween(15, 30);
             Await.until(
-                    "the status says so",
+                    "the status reports a full store",
                     TIMEOUT,
                     () -> cluster.status().items().toString().contains("is full"));
             for (int i = 0; i < stored; i++) {

@@ -63,7 +63,7 @@ class StallTest extends SharedClusterTestBase {
                 assertThat(wire.call("PUT lively:" + i + " x").isOk()).isTrue();
             }
         } catch (SocketTimeoutException e) {
-            throw new AssertionError("one that does not read stops the others", e);
+            throw new AssertionError("a client that does not read stalls other clients", e);
         } finally {
             for (Wire wire : nonReaders) {
                 wire.close();
@@ -91,7 +91,7 @@ class StallTest extends SharedClusterTestBase {
             }
             cluster.awaitHealthy();
             assertThat(cluster.status().field("epoch"))
-                    .as("nobody was judged DOWN")
+                    .as("no node was declared DOWN")
                     .isEqualTo(epoch);
         } finally {
             for (Wire wire : flood) {

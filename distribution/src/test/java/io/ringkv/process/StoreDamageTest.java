@@ -50,7 +50,7 @@ class StoreDamageTest extends StoreDamageTestBase {
         }
         cluster.nodes().forEach(RealServer::start);
         Await.until(
-                "status names what is gone",
+                "the status reports the lost majority",
                 Duration.ofSeconds(40),
                 () -> kv("status").out().contains("kv accept-loss"));
         assertThat(kv("doctor").out())
@@ -59,7 +59,7 @@ class StoreDamageTest extends StoreDamageTestBase {
         assertThat(unsure.exitCode()).isEqualTo(2);
         assertThat(unsure.err()).contains("16399 slots", "--yes");
         Await.until(
-                "the third to be there",
+                "accept-loss succeeds once the third replica is up",
                 Duration.ofSeconds(20),
                 () -> kv("accept-loss", "--yes").exitCode() == 0);
         cluster.awaitHealthy();
@@ -83,7 +83,7 @@ class StoreDamageTest extends StoreDamageTestBase {
         Files.move(copy, files(node).data());
         restart(node);
         Await.until(
-                "the copy is found out, and brought in sync",
+                "the old copy is detected and resynchronized",
                 Duration.ofSeconds(20),
                 () -> node.logText().contains("so it is an older copy")
                         && node.logText().contains("in sync again and no longer doubtful"));

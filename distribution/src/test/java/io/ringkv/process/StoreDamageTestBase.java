@@ -87,7 +87,7 @@ abstract class StoreDamageTestBase {
         assertThat(files(node).quarantined()).hasSize(before + 1);
         assertThat(node.logText()).contains(reason, "starts empty and copies its data");
         assertThat(advertisedDataId(node))
-                .as("an empty disk is another one")
+                .as("the node advertises the data id of its new, empty store")
                 .isEqualTo(files(node).dataId());
         assertAllKeysPresent();
         write();

@@ -91,7 +91,7 @@ public final class Tool {
         int exitCode = assertTimeoutPreemptively(
                 TIMEOUT,
                 () -> Kv.run(streams, words.toArray(String[]::new)),
-                () -> words + " did not end; it said: " + out + err);
+                () -> words + " did not exit; its output: " + out + err);
         return new Result(
                 exitCode,
                 out.toString(StandardCharsets.UTF_8),
@@ -115,7 +115,7 @@ public final class Tool {
                     .start();
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                fail(command + " did not end; it said: " + Files.readString(out)
+                fail(command + " did not exit; its output: " + Files.readString(out)
                         + Files.readString(err));
             }
             Result result = new Result(

@@ -106,17 +106,17 @@ class UpgradeTest {
                     writers.awaitMore(300);
                     if (node == first) {
                         assertThat(ask(node, EXPIRING).errorCode())
-                                .as("two nodes do not know keys that expire")
+                                .as("two nodes do not support expiry yet")
                                 .isEqualTo("STARTING");
                         assertServesForOldNodes(first);
                     }
                 }
                 Await.until(
-                        "keys expire once every member knows them",
+                        "a TTL is accepted once every member supports expiry",
                         TIMEOUT,
                         () -> ask(first, EXPIRING).isOk());
                 Await.until(
-                        "there are further databases",
+                        "databases 1–15 are available",
                         TIMEOUT,
                         () -> ask(first, "PUT --db=15 k of-15").isOk());
                 Await.until(
@@ -154,7 +154,7 @@ class UpgradeTest {
     private static void assertOldNodesStayOut(RealCluster cluster) {
         RealServer old = cluster.join();
         Await.until(
-                "a node of the old version is refused by name",
+                "the status reports the refused node of the old version",
                 TIMEOUT,
                 () -> cluster.status().toString().contains("it runs an older version"));
         old.kill9();

@@ -38,7 +38,7 @@ class VerifyTest {
 
             cluster.nodes().get(2).kill9();
             Await.until(
-                    "it is missed",
+                    "the status reports the killed node",
                     Duration.ofSeconds(30),
                     () -> kv(cluster, "status").exitCode() == 1);
             Tool.Result missing = kv(cluster, "verify", "--timeout=1s");

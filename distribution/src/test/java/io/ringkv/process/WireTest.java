@@ -151,7 +151,7 @@ class WireTest extends SharedClusterTestBase {
             for (int i = 0; i < 1_000 && !refused; i++) {
                 refused = !trySend(wire, more);
             }
-            assertThat(refused).as("64 MB of one line").isTrue();
+            assertThat(refused).as("the connection is closed before a line reaches 64 MB").isTrue();
         }
         assertOthersAreServed();
     }

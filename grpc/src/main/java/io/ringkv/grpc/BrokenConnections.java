@@ -24,7 +24,7 @@ final class BrokenConnections {
         if (cause != null) {
             // The message may quote data from the peer, so control characters are removed.
             LOG.info(
-                    "closes a connection: {}",
+                    "closing a connection: {}",
                     String.valueOf(cause.getMessage()).replaceAll("\\p{Cntrl}", " "));
         }
         return cause == null;

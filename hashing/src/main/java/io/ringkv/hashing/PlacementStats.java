@@ -52,7 +52,10 @@ public record PlacementStats(int nodes, double busiestPrimary, double busiestRep
         return all == 0 ? 0 : (double) moved / all;
     }
 
-    /** Returns the minimum fraction that a change of fair shares must move: the gains of all nodes over all shares. */
+    /**
+     * Returns the minimum fraction that a change of fair shares must move: the sum of all nodes' gains, divided by the
+     * sum of all shares.
+     */
     public static double idealMoved(Placement before, Placement after) {
         TreeMap<String, Double> held = new TreeMap<>();
         FairShares old = shares(before);

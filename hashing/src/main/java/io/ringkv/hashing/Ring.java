@@ -148,7 +148,7 @@ public final class Ring {
         for (int i = 1; i < sorted.size(); i++) {
             if (sorted.get(i).id().equals(sorted.get(i - 1).id())) {
                 throw new IllegalArgumentException(
-                        "two ring members are called " + sorted.get(i).id());
+                        "two ring members have the id " + sorted.get(i).id());
             }
         }
         return List.copyOf(sorted);

@@ -21,7 +21,7 @@ public record RingSettings(int replicas, int virtualNodesPerWeight, double loadB
         }
         if (!(loadBound >= 0) || Double.isInfinite(loadBound)) {
             throw new IllegalArgumentException(
-                    "the load bound must be a number from 0, not " + loadBound);
+                    "the load bound must be a finite number of at least 0, not " + loadBound);
         }
     }
 }

@@ -20,7 +20,7 @@ final class Members {
         return members;
     }
 
-    /** Zones a, b, ... with so many nodes each, called a1, a2, ..., b1, ... */
+    /** Zones a, b, ... with the given numbers of nodes, called a1, a2, ..., b1, ... */
     static List<RingMember> inZones(int... sizes) {
         List<RingMember> members = new ArrayList<>();
         for (int zone = 0; zone < sizes.length; zone++) {

@@ -56,7 +56,7 @@ final class BasicLogin {
 
     private static IllegalArgumentException malformedHeader() {
         return new IllegalArgumentException(
-                "Authorization has Basic and user:password in Base64, as curl --user writes it;"
+                "Authorization must be Basic with user:password in Base64, as curl --user sends it;"
                         + " nothing was applied");
     }
 }

@@ -83,7 +83,7 @@ public final class ClusterEndpoint implements Endpoint {
     private static HttpReply slot(@Nullable String key) {
         if (key == null || key.isEmpty()) {
             return Problem.refused(
-                    400, ErrorCode.BAD_KEY.name(), "name a key: /v1/slot?key=user:alice");
+                    400, ErrorCode.BAD_KEY.name(), "the key is missing; for example: /v1/slot?key=user:alice");
         }
         int slot = Request.builder(Verb.GET)
                 .key(key.getBytes(StandardCharsets.UTF_8))
@@ -95,7 +95,7 @@ public final class ClusterEndpoint implements Endpoint {
     static Reply timeoutReply() {
         return Reply.error(
                 ErrorCode.STARTING,
-                "this process does not answer within " + TIMEOUT_SECONDS + " s");
+                "this process did not respond within " + TIMEOUT_SECONDS + " s");
     }
 
     /** Converts a reply to JSON: its fields, and its items as an array with the given name. */

@@ -33,7 +33,7 @@ public final class FollowEndpoint implements Endpoint {
             return CompletableFuture.completedStage(Problem.refused(
                             405,
                             ErrorCode.BAD_ARGUMENT.name(),
-                            "GET follows from now on, and POST from the cursor in its body")
+                            "use GET to follow new changes, or POST with a cursor as the body to resume")
                     .with("Allow", "GET, POST"));
         }
         try {

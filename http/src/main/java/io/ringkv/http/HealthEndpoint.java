@@ -68,7 +68,7 @@ public final class HealthEndpoint implements Endpoint {
         return loop.submit(readinessProbe)
                 .thenApply(notReadyReason)
                 .completeOnTimeout(
-                        "it does not answer within " + TIMEOUT_SECONDS + " s",
+                        "no response within " + TIMEOUT_SECONDS + " s",
                         TIMEOUT_SECONDS,
                         TimeUnit.SECONDS)
                 .thenApply(why -> why.isEmpty()

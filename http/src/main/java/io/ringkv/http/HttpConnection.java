@@ -311,7 +311,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (!(cause instanceof IOException)) {
-            LOG.warn("closes an HTTP connection: {}", cause.toString());
+            LOG.warn("closing an HTTP connection: {}", cause.toString());
         }
         close(context);
     }

@@ -129,7 +129,7 @@ public final class HttpPort implements AutoCloseable {
     private void accept(Channel channel) {
         if (connections >= CONNECTIONS_MAX) {
             Channel victim = idle.isEmpty() ? channel : idle.iterator().next();
-            LOG.debug("closes an HTTP connection, because {} are open", connections);
+            LOG.debug("closing an HTTP connection, because {} are open", connections);
             var unused = victim.close();
             if (victim == channel) {
                 return;

@@ -41,7 +41,7 @@ public record HttpReply(
     }
 
     static HttpReply onlyGet() {
-        return text(405, "only GET and HEAD are known here").with("Allow", "GET, HEAD");
+        return text(405, "only GET and HEAD are allowed here").with("Allow", "GET, HEAD");
     }
 
     /** Whether the status allows a body. */

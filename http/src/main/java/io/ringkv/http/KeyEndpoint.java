@@ -105,7 +105,7 @@ public final class KeyEndpoint implements Endpoint {
     private static HttpReply conflict(Reply reply) {
         return withETag(
                 Problem.refused(
-                        412, "CONFLICT", "the key is not in the state that the request names"),
+                        412, "CONFLICT", "the key does not match the request's condition"),
                 reply);
     }
 

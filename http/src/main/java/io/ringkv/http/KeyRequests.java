@@ -42,7 +42,7 @@ final class KeyRequests {
         }
         if (httpRequest.headers().contains(HttpHeaderNames.CONTENT_RANGE)) {
             throw new IllegalArgumentException(
-                    "a value is written as a whole, without Content-Range");
+                    "Content-Range is not supported; send the complete value");
         }
         Request.Builder request = switch (httpRequest.method()) {
             case "PUT" -> Request.builder(Verb.PUT).value(httpRequest.body());
@@ -65,7 +65,7 @@ final class KeyRequests {
         Request made = request.build();
         if (made.nanosOption(Option.TTL, 1) == 0) {
             throw new IllegalArgumentException(
-                    "ttl is at least 1ms; DELETE removes a key at once, and no ttl keeps it");
+                    "ttl must be at least 1ms; use DELETE to remove a key now, or omit ttl for a key that never expires");
         }
         return made;
     }
@@ -74,7 +74,7 @@ final class KeyRequests {
         Parameters.check(httpRequest, "prefix", "limit", "cursor", "database");
         String limit = httpRequest.parameter("limit");
         if (limit != null && !limit.matches("[1-9][0-9]{0,8}")) {
-            throw new IllegalArgumentException("limit is a number from 1, not " + limit);
+            throw new IllegalArgumentException("limit must be a positive integer, not " + limit);
         }
         Request.Builder request = Request.builder(Verb.SCAN)
                 .option(Option.PACKED)
@@ -122,7 +122,7 @@ final class KeyRequests {
             Matcher version = ETAG.matcher(tag.trim());
             if (!version.matches()) {
                 throw new IllegalArgumentException(
-                        "If-Match takes ETags as a reply had them, such as \"17.812\", or *");
+                        "If-Match takes ETags exactly as the server returned them, such as \"17.812\", or *");
             }
             versions.add(version.group(1));
         }

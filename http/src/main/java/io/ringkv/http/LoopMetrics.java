@@ -32,7 +32,7 @@ public final class LoopMetrics implements MetricSource {
         return new Metrics()
                 .counter(
                         "auth_failures",
-                        "Logins that failed: wrong passwords, unknown users, too many at a time.",
+                        "Logins that failed: wrong passwords, unknown users, too many concurrent attempts.",
                         failures)
                 .gauge(
                         "build_info",

@@ -14,7 +14,7 @@ final class Parameters {
     /** Hints for text protocol options that are spelled differently in HTTP. */
     private static final Map<String, String> ADVICE = Map.of(
             "db", "; write database=1",
-            "if", "; write a condition as header, If-None-Match: * or If-Match");
+            "if", "; send a condition as a header: If-None-Match: * or If-Match");
 
     private Parameters() {}
 

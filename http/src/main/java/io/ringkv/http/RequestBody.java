@@ -34,7 +34,7 @@ final class RequestBody {
                             503,
                             ErrorClass.RETRY,
                             ErrorCode.OVERLOADED.name(),
-                            "other requests need the memory; nothing was applied")
+                            "the memory for request bodies is exhausted; nothing was applied")
                     .with("Retry-After", "1"));
         } else {
             byte[] copy = new byte[length];
@@ -48,7 +48,7 @@ final class RequestBody {
                 TOO_LONG,
                 ErrorClass.FATAL,
                 ErrorCode.TOO_LARGE.name(),
-                "a body has up to " + bytesMax + " bytes here; nothing was applied");
+                "a request body may have at most " + bytesMax + " bytes here; nothing was applied");
     }
 
     boolean isTooLong() {

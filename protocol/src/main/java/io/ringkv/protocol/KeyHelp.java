@@ -135,7 +135,7 @@ final class KeyHelp {
 
     static final VerbHelp DELETE_ALL = new VerbHelp(
             "DELETE_ALL [--timeout=1m] [--own] [prefix]",
-            "Deletes all keys, or those with a prefix. Keys that are written meanwhile"
+            "Deletes all keys, or those with a prefix. Keys that are written concurrently"
                     + " may stay.",
             "DELETE_ALL session:",
             "OK deleted=2");

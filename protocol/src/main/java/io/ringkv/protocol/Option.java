@@ -64,7 +64,7 @@ public enum Option {
     RESP(OptionKind.NUMBER),
     REQUEST_ID(OptionKind.TEXT),
     /**
-     * Acknowledges the requests of the request id's session up to this number: they will not, or cannot, be retried.
+     * The client will not retry any request of this session up to this request number.
      */
     SETTLED(OptionKind.NUMBER),
     FORWARDED(OptionKind.FLAG),

@@ -15,7 +15,7 @@ public enum OptionKind {
     MARK("takes an optional text"),
     TEXT("needs a text"),
     TAG("needs 1 to 32 of A-Z a-z 0-9 . _ : -"),
-    NUMBER("needs a whole number from 0"),
+    NUMBER("needs a non-negative integer"),
     DATABASE("needs a number from 0 to " + (Slots.DATABASES - 1)),
     DURATION("needs a number with a unit: 50ms, 30s, 5m or 2h"),
     VERSION("needs a version such as 17.812"),

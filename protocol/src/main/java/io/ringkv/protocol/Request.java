@@ -166,7 +166,7 @@ public final class Request implements Inbound {
     /** Returns the value of a message that must have one. */
     public byte[] requiredValue() {
         if (value == null) {
-            throw new IllegalArgumentException(verb + " came without its block");
+            throw new IllegalArgumentException(verb + " is missing its block");
         }
         return value;
     }
@@ -378,7 +378,7 @@ public final class Request implements Inbound {
 
         private Builder put(Option option, @Nullable String text) {
             if (!verb.supports(option)) {
-                throw new IllegalArgumentException(verb + " does not know " + option);
+                throw new IllegalArgumentException(verb + " does not accept " + option);
             }
             if (!option.kind().accepts(text)) {
                 throw new IllegalArgumentException(

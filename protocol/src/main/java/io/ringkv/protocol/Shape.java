@@ -43,7 +43,7 @@ public record Shape(int min, int max, boolean keyed, boolean rest, boolean block
             return "too many arguments";
         }
         if (valued && !hasValue) {
-            return "a value is missing; the empty value is --length=0 and an empty line";
+            return "a value is missing; for an empty value, send --length=0 and an empty line";
         }
         return hasValue && !block && !rest ? "it takes no value" : null;
     }

@@ -91,7 +91,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case EXPLAIN ->
                 help(
                         "EXPLAIN key",
-                        "Explains why a key lives where it does: slot, ring walk, replicas.",
+                        "Explains the placement of a key: slot, ring walk, replicas.",
                         "EXPLAIN user:alice",
                         "* REPLICA n2 state=UP\nOK epoch=17 slot=4489");
             case SET_REPLICAS ->
@@ -202,13 +202,13 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case HAND_OVER ->
                 help(
                         "HAND_OVER --incarnation=n --length=n id",
-                        "Hands off a node's primary role for idle slots to in-sync replicas.",
+                        "Hands off a node's primary role to in-sync replicas, for slots without requests in flight.",
                         "HAND_OVER --incarnation=7 --length=8 n1\nn2 0-512",
                         "OK epoch=18");
             case PROMOTE ->
                 help(
                         "PROMOTE --incarnation=n --length=n id",
-                        "Reports that the pending replica set of idle slots is in sync.",
+                        "Reports that the pending replica set is in sync, for slots without requests in flight.",
                         "PROMOTE --incarnation=7 --length=8 n1\n17 0-512",
                         "OK");
             case SLOT_SIZES ->
@@ -264,7 +264,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                 help(
                         "BACKUP BEGIN | BACKUP --pos=n READ id | BACKUP SAVED",
                         "Takes a consistent snapshot on all nodes, for kv backup. READ then fetches the parts of each node that BEGIN lists, starting at 0, until a reply has last=1."
-                                + " SAVED is for the metrics.",
+                                + " SAVED records a completed backup in the metrics.",
                         "BACKUP BEGIN",
                         "* NODE n1 10.0.0.1:5001\nOK backup=5f1c epoch=17 at-ms=1760000000000 held-us=900");
             case FOLLOW ->
@@ -288,7 +288,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case TAKE_OVER ->
                 help(
                         "TAKE_OVER --epoch=n --length=n",
-                        "Asks for a promise to refuse lower terms of a set of slots.",
+                        "Asks a replica to promise that it rejects lower terms for a set of slots.",
                         "TAKE_OVER --epoch=17 --length=0",
                         "OK epoch=17");
             case DIGEST ->

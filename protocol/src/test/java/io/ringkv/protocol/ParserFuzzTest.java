@@ -127,7 +127,7 @@ class ParserFuzzTest {
         try {
             assertThat(Users.decode(users.encode()).encode()).isEqualTo(users.encode());
         } catch (IllegalArgumentException e) {
-            fail("accepted, but not read back", e);
+            fail("the rules were accepted, but their encoding cannot be decoded", e);
         }
     }
 

@@ -21,7 +21,7 @@ class VerbTableTest {
         assertThat(Verb.named(verb.name())).isEqualTo(verb);
         assertThat(Verb.named(verb.name().toLowerCase(Locale.ROOT))).isEqualTo(verb);
         assertThat(Verb.nearest(verb.name() + "X") == verb)
-                .as("only what this build has is proposed")
+                .as("only supported verbs are suggested")
                 .isEqualTo(verb.supported());
         assertThat(verb.help().syntax()).startsWith(verb.name());
         assertThat(verb.help().summary()).endsWith(".").doesNotContain("\n");
@@ -45,9 +45,9 @@ class VerbTableTest {
         boolean hasLevel = verb.supports(Option.LEVEL) && verb.supports(Option.TIMEOUT);
         // WATCH has no level option, because its log position is always confirmed by a majority.
         assertThat(verb.isData())
-                .as("answered by a key's primary")
+                .as("data verbs accept --level and --timeout")
                 .isEqualTo(hasLevel || verb == Verb.WATCH);
-        assertThat(verb.writes()).as("repeated safely").isEqualTo(verb.supports(Option.REQUEST_ID));
+        assertThat(verb.writes()).as("exactly the write verbs accept a request id").isEqualTo(verb.supports(Option.REQUEST_ID));
         assertThat(verb.changesCluster() && verb.role() != Verb.Role.CLIENT).isFalse();
     }
 

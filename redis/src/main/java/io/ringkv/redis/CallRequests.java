@@ -14,11 +14,17 @@ import io.ringkv.redis.wire.RespException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks up the Redis commands in {@code CALL} requests. On the wire such a command is typed words, or one block in RESP. */
+/**
+ * Looks up the Redis commands in {@code CALL} requests. On the wire, such a command is either inline arguments or one
+ * RESP block.
+ */
 public final class CallRequests {
     private CallRequests() {}
 
-    /** Returns the command of a {@code CALL} request, its name first. A block after typed words is the last argument. */
+    /**
+     * Returns the command of a {@code CALL} request, its name first. A block after inline arguments is the last
+     * argument.
+     */
     public static List<byte[]> words(Request call) throws RespException {
         Invocation resolved = call.invocation();
         if (resolved != null) {
@@ -43,7 +49,7 @@ public final class CallRequests {
      * Returns the request with its commands looked up, for a primary to execute. Anything but a {@code CALL} or a batch is
      * returned unchanged.
      *
-     * @throws RespException if a command is malformed, is not about keys, or exceeds a limit
+     * @throws RespException if a command is malformed, is not a data command, or exceeds a limit
      */
     public static Request resolve(Request request, Limits limits) throws RespException {
         if (request.verb() == Verb.CALL) {
@@ -61,7 +67,7 @@ public final class CallRequests {
         }
         Request batch = request.toBuilder().parts(parts).build();
         if (batch.keys().size() > 2 * Limits.OPERATION_KEYS_MAX) {
-            throw new RespException("ERR the commands of one operation name up to "
+            throw new RespException("ERR the commands of one operation may name at most "
                     + 2 * Limits.OPERATION_KEYS_MAX + " keys; nothing was applied. Split it");
         }
         return batch;
@@ -101,7 +107,7 @@ public final class CallRequests {
         if (command != null && command.has(Flag.STATEFUL)) {
             throw new IllegalArgumentException(
                     command
-                            + " needs a connection of its own, so nothing was sent; use a Redis client, or netcat");
+                            + " needs a dedicated connection, so nothing was sent; use a Redis client, or netcat");
         }
         if (command != null && command.accepts(words.size())) {
             return Request.call(new Args(command, words));

@@ -30,7 +30,10 @@ public final class RespCodec implements ClientCodec {
     private final Session session;
     private boolean closed;
 
-    /** @param mayHold sets the memory that the connection holds, or returns false if the server cannot spare that much */
+    /**
+     * @param mayHold sets the connection's memory reservation, or returns false if that would exceed the server's
+     *     budget
+     */
     public RespCodec(
             ClientState client,
             Login login,

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * The server's side of a connection that speaks the text protocol. It checks permissions, and runs typed Redis commands in a
+ * The server's side of a connection that speaks the text protocol. It checks permissions, and runs Redis commands in a
  * {@link Session}, so that they behave as they do in RESP.
  */
 public final class TextCodec implements ClientCodec {
@@ -52,7 +52,10 @@ public final class TextCodec implements ClientCodec {
     private final RequestDecoder decoder;
     private final TypedTransactions transactions = new TypedTransactions();
 
-    /** What each untagged request in flight belongs to. Their replies keep this order, whereas tagged ones may overtake. */
+    /**
+     * For each untagged request in flight, the command that it belongs to. Their replies keep this order, whereas
+     * tagged ones may overtake.
+     */
     private final Deque<TypedCommand> owners = new ArrayDeque<>();
 
     private TypedCommand current = PLAIN;
@@ -63,7 +66,10 @@ public final class TextCodec implements ClientCodec {
     /** The request that waits until the server knows its users. */
     private @Nullable Request delayed;
 
-    /** @param mayHold sets the memory that the connection holds, or returns false if the server cannot spare that much */
+    /**
+     * @param mayHold sets the connection's memory reservation, or returns false if that would exceed the server's
+     *     budget
+     */
     public TextCodec(
             ClientState client,
             Login login,
@@ -114,7 +120,7 @@ public final class TextCodec implements ClientCodec {
         return reply != null && reply.tag() == null;
     }
 
-    /** Returns what the server does for the request; null if the request has to wait, or has gone to the session. */
+    /** Returns the request to serve, or its refusal; null if it is delayed, or was passed to the session. */
     private @Nullable Inbound accept(Request request) {
         if (login.mustDelay(request)) {
             delayed = request;
@@ -171,7 +177,7 @@ public final class TextCodec implements ClientCodec {
         return null;
     }
 
-    /** Runs a command with the database and the protocol version of its options, which do not outlast it. */
+    /** Runs a command with the database and the RESP version from its options, then restores the connection's own. */
     private void run(List<byte[]> words, int database, boolean resp3) {
         if (session == null) {
             session = new Session(

@@ -43,7 +43,10 @@ public final class TextReplies {
         return IntStream.range(0, resp.length).filter(i -> resp[i] == '\n').count();
     }
 
-    /** Returns the reply to a {@code CALL} in RESP as a client reports it: a Redis error is an error, and nil is {@code NOT_FOUND}. */
+    /**
+     * Derives the status of a {@code CALL} reply from its RESP block: a Redis error becomes {@code ERR}, and nil
+     * becomes {@code NOT_FOUND}.
+     */
     public static Reply withStatus(Reply reply) {
         byte[] resp = reply.block();
         String error = RespValue.errorIn(resp);
@@ -56,7 +59,7 @@ public final class TextReplies {
         return isNil ? Reply.notFound() : reply;
     }
 
-    /** Returns the error whose class tells a client the same as the first word of a Redis error. */
+    /** Maps a Redis error, by its first word, to the equivalent text protocol error. */
     public static Reply error(String error) {
         ErrorCode code = switch (error.split(" ", 2)[0]) {
             case "CLUSTERDOWN" -> ErrorCode.UNAVAILABLE;

@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Rejects the typed lines that would silently run outside a transaction, and the options that a command would ignore. */
+/**
+ * Rejects text protocol requests that would silently run outside a transaction, and the options that a command would
+ * ignore.
+ */
 public final class TypedTransactions {
     private static final String WATCH_VERB =
             "ERR the verb WATCH does not guard a transaction; DISCARD this one, and write CALL WATCH key";
     private static final String OTHER_DATABASE =
-            "ERR a transaction is about one database; SELECT it before MULTI";
+            "ERR a transaction is limited to one database; SELECT it before MULTI";
     private static final String MISPLACED_OPTION =
             "ERR --level, --timeout and --request-id apply to a whole transaction; DISCARD this one, and give them to EXEC";
 
@@ -24,8 +27,8 @@ public final class TypedTransactions {
             List.of(Option.LEVEL, Option.TIMEOUT, Option.TRACE, Option.REQUEST_ID, Option.SETTLED);
 
     /**
-     * The error for the first command of the next transaction. {@code MULTI} itself succeeds, because otherwise the commands
-     * that were piped after it would run one by one.
+     * The error for the first command of the next transaction. {@code MULTI} itself succeeds, because otherwise the
+     * commands that were pipelined after it would run one by one.
      */
     private @Nullable String deferredError;
 

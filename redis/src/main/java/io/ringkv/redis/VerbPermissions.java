@@ -42,10 +42,10 @@ public final class VerbPermissions {
                 ErrorCode.NOT_AUTHORIZED,
                 denial.key() == null
                         ? "user " + user + " lacks the permission " + rule
-                                + "; nothing was applied. An administrator can give it with SET_USER "
+                                + "; nothing was applied. An administrator can grant it with SET_USER "
                                 + user + " " + rule
                         : "no key pattern of user " + user
-                                + " allows this with the key, or with every key of the prefix; nothing was"
+                                + " allows this access to the key, or to every key of the prefix; nothing was"
                                 + " applied. An administrator can add one with SET_USER " + user
                                 + " ~PATTERN");
     }

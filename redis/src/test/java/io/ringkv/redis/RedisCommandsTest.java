@@ -32,7 +32,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What must hold for every command of the table, so that a new declaration is checked without a change here. */
+/** Invariants of every command in the table. A new command is covered automatically. */
 class RedisCommandsTest {
     private static final List<String> ARGUMENTS = List.of(
             "a",
@@ -101,7 +101,7 @@ class RedisCommandsTest {
                         assertThat(manual).containsPattern("`" + command.title() + "[` ]"));
     }
 
-    /** A transaction or a script keeps what an earlier command changed, even if that command then failed. */
+    /** Transactions and scripts do not roll back, so a failing command must not have changed anything. */
     @ParameterizedTest
     @MethodSource("dataCommands")
     void a_command_changes_nothing_if_it_fails_or_only_reads(Command command) throws RespException {

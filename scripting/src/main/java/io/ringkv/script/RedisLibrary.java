@@ -93,7 +93,7 @@ final class RedisLibrary {
 
     private Commands commands() {
         if (commands == null) {
-            throw new IllegalStateException("no script runs");
+            throw new IllegalStateException("no script is running");
         }
         return commands;
     }

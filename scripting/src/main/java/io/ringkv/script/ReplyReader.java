@@ -45,7 +45,7 @@ final class ReplyReader {
                 map();
                 yield read();
             }
-            default -> throw new IllegalArgumentException("no RESP: " + (char) type);
+            default -> throw new IllegalArgumentException("unknown RESP type: " + (char) type);
         };
     }
 

@@ -5,6 +5,6 @@ public final class StoppedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public StoppedException() {
-        super("the script was told to stop");
+        super("the script was aborted");
     }
 }

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compares with a real redis-server: the table must hold its replies, and random scripts must get the same replies from
- * it and from the engine.
+ * Compares with a real redis-server: {@code scripts.txt} must match its replies, and random scripts must get the same
+ * replies from it and from the engine.
  */
 @Tag("machine")
 class RedisItselfTest {

@@ -46,7 +46,7 @@ public final class BothRolesCommand implements ServerCommand {
             defaultValue = FIRST_ID,
             paramLabel = "ID",
             description = "Name of its coordinator among --peers, and of its node (default:"
-                    + " ${DEFAULT-VALUE}). Without --data-dir its files go to"
+                    + " ${DEFAULT-VALUE}). Without --data-dir its files are stored in"
                     + " ./ringkv-ID.")
     private String id = FIRST_ID;
 

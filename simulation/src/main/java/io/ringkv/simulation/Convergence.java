@@ -153,7 +153,7 @@ final class Convergence {
     String diagnosis() {
         View view = cluster.view();
         StringBuilder diagnosis = new StringBuilder("the view has epoch " + view.epoch() + ", and "
-                + cluster.coordinators().slotsToMove() + " slots are to move");
+                + cluster.coordinators().slotsToMove() + " slots remain to be moved");
         int slot = Math.max(0, cluster.replicas().unequalSlot());
         for (SimHost node : cluster.nodes()) {
             diagnosis.append("\n    ").append(node.name());
@@ -164,7 +164,7 @@ final class Convergence {
                         .append(core.epoch())
                         .append(", recovering ")
                         .append(core.recovering())
-                        .append(", doubtful ")
+                        .append(", suspect slots ")
                         .append(core.suspectSlotCount())
                         .append(", ")
                         .append(core.backlog())

@@ -45,7 +45,7 @@ final class ScaleOptions {
         }
         if (loss != null && !gossip) {
             throw new IllegalArgumentException(
-                    "--loss goes with --gossip: other runs derive their packet loss from the seed");
+                    "--loss requires --gossip: other runs derive their packet loss from the seed");
         }
         return gossip || scale;
     }

@@ -203,7 +203,7 @@ public final class SimCommand implements Callable<Integer> {
         long to = OptionNumber.parse("--seeds", range.substring(dots + 2), 0, Long.MAX_VALUE);
         if (to < from) {
             throw new IllegalArgumentException("--seeds=" + range
-                    + " goes down instead of up; write --seeds=" + to + ".." + from);
+                    + " is a descending range; write --seeds=" + to + ".." + from);
         }
         return new Plan(from, to, rules);
     }
@@ -213,7 +213,7 @@ public final class SimCommand implements Callable<Integer> {
                 .filter(rule -> rule.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("--hunt=" + name
-                        + " is not a rule that can be left out; choose one of "
+                        + " is not a rule that can be disabled; choose one of "
                         + Arrays.toString(Rule.values())));
     }
 
@@ -286,12 +286,12 @@ public final class SimCommand implements Callable<Integer> {
             write(outcome);
             failed += outcome.passed() ? 0 : 1;
             if (hunt != null && outcome.safetyViolated()) {
-                out.println("rule " + hunt + " left out: damage shown by seed " + number);
+                out.println("rule " + hunt + " disabled: violation found by seed " + number);
                 return 0;
             }
         }
         if (hunt != null) {
-            out.println("rule " + hunt + " left out: no damage in seeds " + plan.from + " to "
+            out.println("rule " + hunt + " disabled: no violation in seeds " + plan.from + " to "
                     + plan.to);
             return FOUND_PROBLEMS;
         }
@@ -307,7 +307,7 @@ public final class SimCommand implements Callable<Integer> {
                 throw new ParameterException(
                         new CommandLine(this),
                         "--history=" + history + " cannot be written: " + e.getMessage()
-                                + "; name a file in a directory that can be written to",
+                                + "; name a file in a writable directory",
                         e);
             }
         }

@@ -147,7 +147,7 @@ public final class Simulation {
         try {
             cluster.startAll();
             waitFor("the cluster to form", 30 * SECOND, convergence::everySlotServed);
-            waitFor("the follower to begin", 30 * SECOND, workload.subscriber()::hasCursor);
+            waitFor("the change feed subscription to start", 30 * SECOND, workload.subscriber()::hasCursor);
             faults.start();
             long end = world.now() + settings.seconds() * SECOND;
             workload.start(end);
@@ -184,7 +184,7 @@ public final class Simulation {
         trace("everything is healed");
         waitFor("every client to be answered", convergence.boundNanos(), workload::idle);
         waitFor(
-                "every slot to be served by replicas in sync, and nothing under way",
+                "every slot to be served by replicas in sync, and nothing in flight",
                 convergence.boundNanos(),
                 convergence::reached);
         convergence.requireEqualBytes();
@@ -198,7 +198,7 @@ public final class Simulation {
         }
         workload.subscriber().stayConnected();
         waitFor(
-                "the follower to have every change",
+                "the subscriber to receive every change",
                 convergence.boundNanos(),
                 workload.subscriber()::matchesCluster);
         requireUsersEverywhere();

@@ -15,9 +15,9 @@ import java.util.List;
  */
 final class CoreBans {
 
-    private static final String NOW = "the time that the core is handed with each message and tick";
+    private static final String NOW = "the time passed to the core with each message and tick";
     private static final String RANDOMNESS =
-            "the seeded generator that the core is handed at its creation";
+            "the seeded generator passed to the core at construction";
     private static final String ORDERED_MAP = "TreeMap, LinkedHashMap or EnumMap";
     private static final String ORDERED_SET = "TreeSet, LinkedHashSet, EnumSet or List.of";
     private static final String LOOP =
@@ -46,7 +46,7 @@ final class CoreBans {
             Ban.type("java.util.Timer", "a timer in the outbox, or the tick"),
             Ban.inPackage("java.util.concurrent", LOOP),
             Ban.inPackage("java.net", PORT),
-            Ban.inPackage("java.io", PORT + "; for errors, an exception of ours"),
+            Ban.inPackage("java.io", PORT + "; for errors, a RingKV exception"),
             Ban.inPackage("java.nio.file", PORT),
             Ban.inPackage("java.nio.channels", PORT),
             Ban.members("java.lang.Math", List.of("random"), RANDOMNESS),
@@ -55,7 +55,7 @@ final class CoreBans {
             Ban.shortOverloads("java.util.SplittableRandom", List.of("<init>"), 0, RANDOMNESS),
             Ban.members("java.util.UUID", List.of("randomUUID"), RANDOMNESS),
             Ban.members("java.util.Collections", List.of("shuffle"), RANDOMNESS),
-            Ban.members("java.lang.System", List.of("identityHashCode"), "an id of its own"),
+            Ban.members("java.lang.System", List.of("identityHashCode"), "an explicit id"),
             Ban.members(
                     "java.lang.System",
                     List.of("getenv", "getProperty"),
@@ -92,7 +92,7 @@ final class CoreBans {
     private CoreBans() {}
 
     private static ArchCondition<JavaClass> useNothingBanned() {
-        return new ArchCondition<>("use no clock, thread, socket, file, chance or hash order") {
+        return new ArchCondition<>("use no clock, thread, socket, file, randomness or hash order") {
             @Override
             public void check(JavaClass origin, ConditionEvents events) {
                 for (Ban.Use use : Ban.usesOf(origin)) {

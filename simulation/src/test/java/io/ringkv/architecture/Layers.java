@@ -75,7 +75,7 @@ final class Layers {
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage("io.ringkv..").and(not(resideInAnyPackage(allowed))))
-                .as(module + " sees of ours " + (others.length == 0 ? "nothing" : List.of(others)));
+                .as(module + " may depend on these RingKV modules: " + (others.length == 0 ? "nothing" : List.of(others)));
     }
 
     private static ArchRule coresUseNoIo() {
@@ -86,7 +86,7 @@ final class Layers {
                 .dependOnClassesThat(resideInAnyPackage(
                                 "io.ringkv.transport..", "io.ringkv..store..", "io.ringkv..log..")
                         .or(resideInAPackage("io.netty..").and(not(NETTY_BUFFER))))
-                .as("cores see no transport, store, log, nor Netty beyond its buffers");
+                .as("cores do not depend on transport, store, log, or Netty except its buffers");
     }
 
     private static ArchRule onlyIn(String allowedPackage, DescribedPredicate<JavaClass> library) {

@@ -119,7 +119,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage(root + "..").and(not(resideInAnyPackage(visible))))
-                .as("other modules see of " + root + " only itself and " + exported);
+                .as("other modules may use from " + root + " only the root package and " + exported);
     }
 
     ArchRule orderRule() {
@@ -127,18 +127,18 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                 .that()
                 .resideInAPackage(root + "..")
                 .should(dependOnlyOnEarlierPackages())
-                .as("packages of " + root + " see only those before them in " + names);
+                .as("packages of " + root + " depend only on earlier ones in " + names);
     }
 
     private ArchCondition<JavaClass> dependOnlyOnEarlierPackages() {
-        return new ArchCondition<>("see only the packages before their own") {
+        return new ArchCondition<>("depend only on earlier packages") {
             @Override
             public void check(JavaClass origin, ConditionEvents events) {
                 int rank = rank(origin);
                 if (rank < 0) {
                     events.add(SimpleConditionEvent.violated(
                             origin,
-                            origin.getName() + " is in a package that has no place in the order"));
+                            origin.getName() + " is in a package that is not listed in the order"));
                 }
                 for (Dependency dependency : origin.getDirectDependenciesFromSelf()) {
                     JavaClass used = dependency.getTargetClass().getBaseComponentType();

@@ -42,7 +42,7 @@ final class BackupSchedules {
             script.seconds(0.1);
             script.heal();
             script.waitFor(
-                    "both answers", () -> pendingBackup.get() != null && second.get() != null);
+                    "both replies", () -> pendingBackup.get() != null && second.get() != null);
             Reply backup = pendingBackup.get();
             if (backup != null && !backup.isError()) {
                 Map<String, String> values = read(script, backup);

@@ -105,7 +105,7 @@ class CoordinatorDeathScenarioTest {
     /**
      * Makes the change, and returns how many log entries it took.
      *
-     * @param last the number of the entry after which the coordinator crashes; 0 for no crash
+     * @param crashAfterEntry the number of the entry after which the coordinator crashes; 0 for no crash
      * @param seesCommit whether the coordinator still learns that this entry is committed, and notifies others
      */
     private static int make(Change change, int last, boolean seesCommit) {
@@ -137,7 +137,7 @@ class CoordinatorDeathScenarioTest {
         Convergence convergence = new Convergence(FOUR_NODES, cluster);
         BooleanSupplier converged =
                 () -> change.isComplete.test(cluster.view()) && convergence.reached();
-        String what = change + " with a death after entry " + last;
+        String what = change + " with a coordinator crash after entry " + last;
         script.waitFor(what, converged);
         // The last entries are only cleanup, and the coordinator may crash after these as well.
         script.seconds(1);

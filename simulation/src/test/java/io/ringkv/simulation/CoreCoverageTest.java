@@ -36,7 +36,7 @@ class CoreCoverageTest {
         }
         assertThat(unreached).as("all cores").hasSizeGreaterThan(200);
         removeLoadedClasses(unreached);
-        assertThat(unreached).as("cores that no seed reaches").isEmpty();
+        assertThat(unreached).as("core classes that no seed reaches").isEmpty();
     }
 
     /** Runs seeds in a fresh JVM, and removes each class that it loads from the set, until the set is empty. */

@@ -106,8 +106,8 @@ class EvictionScenarioTest {
         fill("second");
         assertThat(nodes().subList(0, 2)).allMatch(node -> bytes(node) < LIMIT);
         script.cluster().startNode(downNode, StoreHealth.INTACT);
-        script.waitFor("it to serve", () -> script.serves(downNode));
-        script.waitFor("all to be alike", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor("the restarted node to serve", () -> script.serves(downNode));
+        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(remaining("second")).isBetween(KEYS / 5L, KEYS / 2L);
         assertThat(nodes()).allMatch(node -> bytes(node) < LIMIT);
     }
@@ -187,7 +187,7 @@ class EvictionScenarioTest {
             Request delete = Request.builder(Verb.DELETE).argument("key" + i).build();
             assertThat(script.call(nodes().get(0), delete).isOk()).isTrue();
         }
-        script.waitFor("room", () -> put("again", FILLING, "").isOk());
+        script.waitFor("a put to succeed again", () -> put("again", FILLING, "").isOk());
     }
 
     @Test

@@ -19,7 +19,7 @@ final class FollowSchedules {
         Script script = stage.script;
         Script.Connection subscriber = script.connect(stage.primary);
         subscriber.send(Request.of(Verb.FOLLOW));
-        script.waitFor("it to follow", () -> !subscriber.replies.isEmpty());
+        script.waitFor("the subscription to start", () -> !subscriber.replies.isEmpty());
         stage.put(stage.primary, "first");
         script.waitFor("the change", () -> values(subscriber).contains("first"));
         stage.cutOff(stage.primary);
@@ -27,7 +27,7 @@ final class FollowSchedules {
         script.seconds(0.1);
         stage.readAfterFailover(stage.primary);
         if (values(subscriber).contains("second")) {
-            script.violated("a follower was shown a value that nobody can read");
+            script.violated("a subscriber received an uncommitted value that was later lost");
         }
     }
 

@@ -39,7 +39,7 @@ class GossipScenarioTest extends Scenario {
         script.waitFor("another primary", () -> script.primaryOf(KEY) != a);
         long epoch = script.cluster().view().epoch();
         script.waitFor(
-                "the view at the other end", () -> script.cluster().core(c).epoch() >= epoch);
+                "the new view to reach the cut-off node", () -> script.cluster().core(c).epoch() >= epoch);
         assertThat(script.now()).isLessThan(30);
     }
 
@@ -48,7 +48,7 @@ class GossipScenarioTest extends Scenario {
         script.cluster().pause(c);
         script.waitFor("a suspicion", () -> suspects(a, c) || suspects(b, c));
         script.cluster().resume(c);
-        script.waitFor("the end of it", () -> !suspects(a, c) && !suspects(b, c));
+        script.waitFor("the suspicion to be refuted", () -> !suspects(a, c) && !suspects(b, c));
         assertThat(gossipEntry(a, c).longField("inc", 0)).isPositive();
     }
 
@@ -65,7 +65,7 @@ class GossipScenarioTest extends Scenario {
     void nodes_detect_a_dead_node_without_the_coordinator() {
         script.cluster().coordinators().kill();
         script.cluster().kill(c);
-        script.waitFor("both to know it", () -> suspects(a, c) && suspects(b, c));
+        script.waitFor("both survivors to suspect the dead node", () -> suspects(a, c) && suspects(b, c));
         assertThat(gossipEntry(a, c).field("by")).isNotNull();
         assertThat(suspects(a, b)).isFalse();
     }
@@ -75,16 +75,16 @@ class GossipScenarioTest extends Scenario {
         script.seconds(10);
         double startedAt = script.now();
         script.cluster().powerCut(c);
-        script.waitFor("its end", () -> stateOf(c) == MemberState.DOWN);
+        script.waitFor("the node to be DOWN", () -> stateOf(c) == MemberState.DOWN);
         assertThat(script.now() - startedAt).isBetween(1.0, 2.5);
     }
 
     @Test
     void a_restarted_node_is_not_suspected_for_its_previous_incarnation() {
         script.cluster().kill(c);
-        script.waitFor("its end", () -> stateOf(c) == MemberState.DOWN);
+        script.waitFor("the node to be DOWN", () -> stateOf(c) == MemberState.DOWN);
         script.cluster().startNode(c, StoreHealth.INTACT);
-        script.waitFor("its return", () -> stateOf(c) == MemberState.UP && script.serves(c));
+        script.waitFor("the node to be UP and serving", () -> stateOf(c) == MemberState.UP && script.serves(c));
         script.seconds(1);
         assertThat(suspects(a, c)).isFalse();
     }

@@ -31,7 +31,7 @@ class HandoffScenarioTest extends Scenario {
             puts.add(script.begin(node, put("v" + puts.size()).build()));
             script.seconds(seconds);
         }
-        script.waitFor("every answer", () -> puts.stream().allMatch(put -> put.get() != null));
+        script.waitFor("all replies", () -> puts.stream().allMatch(put -> put.get() != null));
         return puts.stream().map(Supplier::get).toList();
     }
 
@@ -66,7 +66,7 @@ class HandoffScenarioTest extends Scenario {
         }
         int requests = 2 * sent;
         for (Script.Connection other : connections.subList(1, 3)) {
-            script.waitFor("every answer", () -> other.replies.size() == requests);
+            script.waitFor("all replies", () -> other.replies.size() == requests);
             for (int i = 0; i < sent; i++) {
                 assertThat(other.replies.get(2 * i)).matches(Reply::isOk);
                 assertThat(other.replies.get(2 * i + 1).block())
@@ -81,7 +81,7 @@ class HandoffScenarioTest extends Scenario {
         replicas.subList(1, 3).forEach(script.cluster()::kill);
         script.cluster().coordinators().kill();
         script.cluster().stop(replicas.get(0));
-        script.waitFor("the end of the last node", () -> !replicas.get(0).running());
+        script.waitFor("the last node to exit", () -> !replicas.get(0).running());
     }
 
     @Test
@@ -153,6 +153,6 @@ class HandoffScenarioTest extends Scenario {
         script.seconds(5);
         assertThat(script.primaryOf(KEY)).isEqualTo(replicas.get(0));
         replicas.forEach(node -> script.cluster().core(node).diskFull(false));
-        script.waitFor("puts to be taken again", () -> ask(put("first")).isOk());
+        script.waitFor("puts to be accepted again", () -> ask(put("first")).isOk());
     }
 }

@@ -114,7 +114,7 @@ class InferredOperationsTest {
     void a_value_does_not_expire_before_its_time() {
         put(EXPIRING, "1", 0, 100);
         get(EXPIRING, null, 97);
-        assertThat(isLinearizable()).as("within the error of the clocks").isTrue();
+        assertThat(isLinearizable()).as("within the clock error").isTrue();
         get(EXPIRING, null, 90);
         assertThat(isLinearizable()).isFalse();
     }
@@ -174,7 +174,7 @@ class InferredOperationsTest {
         put(LASTING, "1", 0, Row.NEVER);
         additions.add(new Addition(1, LASTING, "10", true, null, 10_000_000, NEVER));
         get(LASTING, "1", 20);
-        assertThat(isLinearizable()).as("nobody stored it").isTrue();
+        assertThat(isLinearizable()).as("no disk stored the increment").isTrue();
         stored(LASTING, "11", Row.NEVER);
         get(LASTING, "11", 30);
         assertThat(isLinearizable()).isTrue();

@@ -77,7 +77,7 @@ class LongScriptScenarioTest extends Scenario {
         assertThat(script.put(node, script.keyOf(node), "1").status()).isEqualTo(Status.OK);
         assertThat(loading.get()).isNull();
         assertThat(script.call(node, evalSha(source)).block()).asString().isEqualTo(":7\r\n");
-        script.waitFor("the digest", () -> loading.get() != null);
+        script.waitFor("the reply to SCRIPT LOAD", () -> loading.get() != null);
         assertThat(Objects.requireNonNull(loading.get()).field("sha1"))
                 .isEqualTo(io.ringkv.script.Script.digest(source));
         assertThat(script.call(replicas.get(1), evalSha(source)).block())
@@ -113,7 +113,7 @@ class LongScriptScenarioTest extends Scenario {
             Supplier<@Nullable Reply> running = script.begin(entryNode, eval(BOTH));
             script.seconds(0.06 * round);
             script.cluster().kill(primary);
-            script.waitFor("an answer", () -> running.get() != null);
+            script.waitFor("the script's reply", () -> running.get() != null);
             Reply result = running.get();
             String now = read(entryNode, KEY);
             assertThat(read(entryNode, OTHER)).as("after round " + round).isEqualTo(now);
@@ -123,7 +123,7 @@ class LongScriptScenarioTest extends Scenario {
                 assertThat(done).isEqualTo(before + (result.isOk() ? 1 : 0));
             }
             script.cluster().startNode(primary, StoreHealth.INTACT);
-            script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+            script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         }
         assertThat(done).isPositive();
     }
@@ -134,7 +134,7 @@ class LongScriptScenarioTest extends Scenario {
         Supplier<@Nullable Reply> running = script.begin(replicas.get(1), eval(BOTH));
         script.seconds(0.02);
         script.cluster().stop(primary);
-        script.waitFor("an answer", () -> running.get() != null);
+        script.waitFor("the script's reply", () -> running.get() != null);
         assertThat(running.get()).matches(reply -> reply != null && reply.isOk());
         assertThat(script.primaryOf(KEY)).isNotEqualTo(primary);
         assertThat(read(replicas.get(2), OTHER)).isEqualTo("x");
@@ -147,7 +147,7 @@ class LongScriptScenarioTest extends Scenario {
         script.seconds(0.05);
         Request kill = Request.builder(Verb.SCRIPT).argument("KILL").build();
         assertThat(script.call(replicas.get(2), kill).field("ended")).isEqualTo("1");
-        script.waitFor("an answer", () -> running.get() != null);
+        script.waitFor("the script's reply", () -> running.get() != null);
         assertThat(running.get())
                 .matches(reply -> reply != null && reply.isError(ErrorCode.TOO_LARGE));
         assertThat(script.call(replicas.get(2), kill).field("ended")).isEqualTo("0");
@@ -168,7 +168,7 @@ class LongScriptScenarioTest extends Scenario {
         List<Reply> refused =
                 pending.stream().map(Supplier::get).filter(Objects::nonNull).toList();
         assertThat(refused).hasSize(70 - 64).allMatch(reply -> reply.isError(ErrorCode.OVERLOADED));
-        script.waitFor("every answer", () -> pending.stream().allMatch(each -> each.get() != null));
+        script.waitFor("all replies", () -> pending.stream().allMatch(each -> each.get() != null));
         assertThat(pending)
                 .extracting(Supplier::get)
                 .allMatch(reply -> reply != null && reply.text().contains("nothing was"));

@@ -24,10 +24,10 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().kill(wiped);
         script.cluster().disks().wipe(wiped);
         script.cluster().startNode(wiped, StoreHealth.EMPTY);
-        script.waitFor("its replacement", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor("the wiped replica to be resynced", () -> script.cluster().replicas().unequalSlot() < 0);
         script.cluster().kill(replicas.get(2));
         script.waitFor(
-                "the two to serve", () -> script.serves(replicas.get(0)) && script.serves(wiped));
+                "the remaining nodes to serve", () -> script.serves(replicas.get(0)) && script.serves(wiped));
         assertThat(value()).isEqualTo("first");
     }
 
@@ -47,7 +47,7 @@ class LostDiskScenarioTest extends Scenario {
     void after_losing_a_majority_of_disks_the_slots_continue_from_the_surviving_one() {
         script.put(replicas.get(0), KEY, "first");
         SimHost survivor = replicas.get(2);
-        script.waitFor("it to be everywhere", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(acceptLoss().text()).contains("no slot has lost a majority");
         replicas.forEach(script.cluster()::kill);
         startWiped(replicas.get(0));
@@ -58,7 +58,7 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().startNode(survivor, StoreHealth.INTACT);
         script.seconds(8);
         assertThat(script.get(survivor, KEY).isError())
-                .as("nothing decides this by itself")
+                .as("the loss is never accepted automatically")
                 .isTrue();
         script.cut(survivor, replicas.get(0));
         script.cut(survivor, replicas.get(1));
@@ -66,15 +66,15 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().kill(survivor);
         script.seconds(8);
         assertThat(replicas.subList(0, 2))
-                .as("empty, and not to go on alone")
+                .as("the empty replicas must not serve without the survivor")
                 .noneMatch(script::serves);
         script.heal();
         script.cluster().startNode(survivor, StoreHealth.INTACT);
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         script.waitFor(
-                "it to be everywhere again", () -> script.cluster().replicas().unequalSlot() < 0);
+                "all replicas to be in sync again", () -> script.cluster().replicas().unequalSlot() < 0);
         script.cluster().kill(survivor);
-        script.waitFor("the two to serve", () -> script.serves(replicas.get(0)));
+        script.waitFor("the remaining nodes to serve", () -> script.serves(replicas.get(0)));
         assertThat(value()).isEqualTo("first");
     }
 
@@ -85,14 +85,14 @@ class LostDiskScenarioTest extends Scenario {
         replicas.forEach(this::startWiped);
         script.seconds(8);
         assertThat(acceptLoss().isOk()).isTrue();
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(script.call(
                                 replicas.get(1),
                                 Request.builder(Verb.GET).argument(KEY).build())
                         .status())
                 .isEqualTo(Status.NOT_FOUND);
         assertThat(script.broken())
-                .as("it is lost, and whoever checks this sees it")
+                .as("the invariant checker detects the lost write")
                 .isNotEmpty()
                 .allSatisfy(
                         lost -> assertThat(lost).hasMessageContaining("NoAcknowledgedWriteLost"));
@@ -108,8 +108,8 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().kill(node);
         SimDisks.DiskCopy copy = script.cluster().disks().copy(node);
         script.cluster().startNode(node, StoreHealth.INTACT);
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
-        script.waitFor("it to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("the restarted node to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         return copy;
     }
 
@@ -132,7 +132,7 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().startNode(copied, StoreHealth.INTACT);
         script.seconds(10);
         script.cluster().startNode(primary, StoreHealth.INTACT);
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
     }
 
@@ -159,7 +159,7 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.seconds(10);
         script.cluster().startNode(primary, StoreHealth.INTACT);
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
     }
 
@@ -205,7 +205,7 @@ class LostDiskScenarioTest extends Scenario {
         SimHost behind = replicas.get(0);
         Supplier<Reply> third = script.begin(behind, put("third").build());
         script.seconds(20);
-        assertThat(third.get()).as("a majority knows better").matches(reply -> !reply.isOk());
+        assertThat(third.get()).as("a majority rejects the restored coordinator's view").matches(reply -> !reply.isOk());
         assertThat(script.cluster().view().epoch()).isGreaterThan(5_000);
         assertThat(script.cluster().core(upToDate).epoch()).isBetween(2_000L, 5_000L);
         script.cluster().coordinators().kill();
@@ -213,7 +213,7 @@ class LostDiskScenarioTest extends Scenario {
                 .filter(node -> node != upToDate && node != behind)
                 .forEach(downNode -> script.cluster().startNode(downNode, StoreHealth.INTACT));
         script.cluster().coordinators().rebuild();
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("second");
     }
 

@@ -89,8 +89,8 @@ class MoveScenarioTest extends Scenario {
     private SimHost joined() {
         SimHost fourth = script.cluster().addNode();
         script.cluster().startNode(fourth, StoreHealth.EMPTY);
-        script.waitFor("a share of the slots", () -> slotsOn(fourth) > 0);
-        script.waitFor("everything to have moved", this::isBalanced);
+        script.waitFor("the new node to get slots", () -> slotsOn(fourth) > 0);
+        script.waitFor("the rebalance to finish", this::isBalanced);
         return fourth;
     }
 
@@ -99,13 +99,13 @@ class MoveScenarioTest extends Scenario {
         script.cluster().kill(node);
         script.cluster().setSite(node, new SimCluster.Site(weight, zone));
         script.cluster().startNode(node, StoreHealth.INTACT);
-        script.waitFor("what it says of itself", () -> {
+        script.waitFor("the view to show the new weight and zone", () -> {
             Member member = script.memberOf(node);
             return member.weight() == weight && member.zone().equals(zone);
         });
         // Wait until the placement uses the new weight and zone.
         script.seconds(3);
-        script.waitFor("everything to have moved", this::isBalanced);
+        script.waitFor("the rebalance to finish", this::isBalanced);
     }
 
     @Test
@@ -128,8 +128,8 @@ class MoveScenarioTest extends Scenario {
             script.cluster().startNode(script.cluster().addNode(), StoreHealth.EMPTY);
         }
         List<SimHost> nodes = script.cluster().nodes();
-        script.waitFor("a share of the slots", () -> slotsOn(nodes.get(5)) > 0);
-        script.waitFor("everything to have moved", this::isBalanced);
+        script.waitFor("the new node to get slots", () -> slotsOn(nodes.get(5)) > 0);
+        script.waitFor("the rebalance to finish", this::isBalanced);
         for (int i = 0; i < 6; i++) {
             relocate(nodes.get(i), 1, List.of("a", "a", "b", "b", "c", "c").get(i));
         }
@@ -151,7 +151,7 @@ class MoveScenarioTest extends Scenario {
                         3 * script.slotCount() / 4 * 11L / 10);
         assertAllKeysReadable(fourth);
         script.waitFor(
-                "leftovers to be dropped",
+                "moved slots to be dropped at their sources",
                 () -> script.cluster().nodes().stream()
                         .allMatch(node -> held(node) == slotsOn(node)));
         assertAllKeysReadable(replicas.get(0));
@@ -180,7 +180,7 @@ class MoveScenarioTest extends Scenario {
         SimHost drained = replicas.get(0);
         assertThat(ask(Verb.DRAIN, drained.name()).isOk()).isTrue();
         assertThat(script.memberOf(drained).state()).isEqualTo(MemberState.DRAINING);
-        script.waitFor("it to be empty", () -> slotsOn(drained) == 0 && isBalanced());
+        script.waitFor("the drained node to hold no slots", () -> slotsOn(drained) == 0 && isBalanced());
         assertAllKeysReadable(drained);
         assertThat(ask(Verb.REMOVE_NODE, drained.name()).isOk()).isTrue();
         script.waitFor(
@@ -211,7 +211,7 @@ class MoveScenarioTest extends Scenario {
             script.seconds(1);
         }
         script.cluster().startNode(fourth, StoreHealth.INTACT);
-        script.waitFor("everything to have moved", () -> isBalancedWith(fourth));
+        script.waitFor("the rebalance to finish", () -> isBalancedWith(fourth));
         assertAllKeysReadable(replicas.get(0));
     }
 
@@ -226,10 +226,10 @@ class MoveScenarioTest extends Scenario {
     @Test
     void the_replica_count_can_be_lowered_and_raised() {
         assertThat(ask(Verb.SET_REPLICAS, "2").isOk()).isTrue();
-        script.waitFor("two copies", () -> isBalanced() && copies() == 2L * script.slotCount());
+        script.waitFor("two replicas per slot", () -> isBalanced() && copies() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));
         assertThat(ask(Verb.SET_REPLICAS, "3").isOk()).isTrue();
-        script.waitFor("three copies", () -> isBalanced() && copies() == 3L * script.slotCount());
+        script.waitFor("three replicas per slot", () -> isBalanced() && copies() == 3L * script.slotCount());
         assertAllKeysReadable(replicas.get(1));
     }
 
@@ -241,7 +241,7 @@ class MoveScenarioTest extends Scenario {
         assertThat(ask(Verb.RAISE_EPOCH, "" + wanted).longField("epoch", 0)).isEqualTo(wanted);
         assertThat(script.cluster().view().shares())
                 .allMatch(share -> share.assignment().term() >= wanted);
-        script.waitFor("two copies", () -> isBalanced() && copies() == 2L * script.slotCount());
+        script.waitFor("two replicas per slot", () -> isBalanced() && copies() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));
     }
 
@@ -299,7 +299,7 @@ class MoveScenarioTest extends Scenario {
         script.cluster().startNode(script.cluster().addNode(), StoreHealth.EMPTY);
         SimHost fifth = script.cluster().addNode();
         script.cluster().startNode(fifth, StoreHealth.EMPTY);
-        script.waitFor("everything to have moved", () -> isBalancedWith(fifth));
+        script.waitFor("the rebalance to finish", () -> isBalancedWith(fifth));
         String key = keys.stream()
                 .filter(one -> !formerReplicas(one).isEmpty())
                 .findFirst()
@@ -310,7 +310,7 @@ class MoveScenarioTest extends Scenario {
             script.cluster().disks().wipe(node);
             script.cluster().startNode(node, StoreHealth.EMPTY);
             script.seconds(5);
-            script.waitFor("it to be filled again", () -> isBalancedWith(fifth));
+            script.waitFor("the wiped node to be resynced", () -> isBalancedWith(fifth));
         }
         assertThat(formerReplicas(key)).isEqualTo(left);
         SimHost primary = script.primaryOf(key);

@@ -43,7 +43,7 @@ final class MultiKeySchedules {
         stage.waitForPrimaryOtherThan(stage.primary);
         List<Item> both = script.call(script.primaryOf(KEY), readOfBoth()).items();
         if (both.stream().filter(one -> one.block() != null).count() != 1) {
-            script.violated("half an operation is left: " + both);
+            script.violated("an operation was partly applied: " + both);
         }
     }
 
@@ -62,7 +62,7 @@ final class MultiKeySchedules {
         script.seconds(0.1);
         stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
         script.waitFor(
-                "it to have its old state",
+                "the successor to load its old state",
                 () -> stage.cluster().core(stage.successor).syncedTerm(SLOT) != 0);
         for (int i = 0;
                 i < 10_000 && stage.cluster().core(stage.successor).syncedTerm(SLOT) != 0;
@@ -73,7 +73,7 @@ final class MultiKeySchedules {
         stage.waitForPrimaryOtherThan(stage.primary);
         List<Item> both = script.call(script.primaryOf(KEY), readOfBoth()).items();
         if (!Arrays.equals(both.get(0).block(), both.get(1).block())) {
-            script.violated("half an operation is left: " + both);
+            script.violated("an operation was partly applied: " + both);
         }
     }
 
@@ -99,7 +99,7 @@ final class MultiKeySchedules {
         Reply later = script.get(script.primaryOf(KEY), SAME_SLOT_KEY);
         Reply both = pendingRead.get();
         if (both != null && both.items().get(1).block() != null && later.block() == null) {
-            script.violated("a value was shown and is lost: " + both);
+            script.violated("a read returned a value that was later lost: " + both);
         }
     }
 
@@ -159,7 +159,7 @@ final class MultiKeySchedules {
         stage.cluster().startNode(stage.primary, StoreHealth.INTACT);
         Reply later = script.get(stage.successor, KEY);
         if (lock.block() == null && later.block() != null) {
-            script.violated("a lock that had expired lives again: " + later);
+            script.violated("an expired lock reappeared: " + later);
         }
     }
 
@@ -175,7 +175,7 @@ final class MultiKeySchedules {
                         .argument(KEY),
                 put(SAME_SLOT_KEY, "1"));
         if (script.call(stage.primary, late).isOk()) {
-            script.violated("a client wrote over a change that it had not seen");
+            script.violated("a write succeeded although its watched key had changed");
         }
     }
 }

@@ -81,19 +81,19 @@ class PartialTransferScenarioTest extends Scenario {
         script.cluster().kill(follower);
         script.heal();
         script.cluster().startNode(follower, StoreHealth.INTACT);
-        until("the first piece", () -> !row(follower, "{" + KEY + "}10").isEmpty());
+        until("the first chunk", () -> !row(follower, "{" + KEY + "}10").isEmpty());
     }
 
     /** The primary loses its disk, and the follower is the most up-to-date replica left. */
     private void failOverDuringTransfer(SimHost follower, SimHost third) {
         SimHost primary = replicas.get(0);
-        assertThat(row(follower, "{" + KEY + "}69")).as("half a copy").isEmpty();
+        assertThat(row(follower, "{" + KEY + "}69")).as("the transfer is incomplete").isEmpty();
         script.cluster().kill(primary);
         script.cluster().disks().wipe(primary);
         script.cluster().startNode(primary, StoreHealth.EMPTY);
         script.cluster().startNode(third, StoreHealth.INTACT);
         script.waitFor(
-                "somebody to serve",
+                "a new primary to serve",
                 () -> script.primaryOf(LAST) != primary && script.serves(script.primaryOf(LAST)));
     }
 

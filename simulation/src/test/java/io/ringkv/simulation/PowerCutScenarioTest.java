@@ -44,7 +44,7 @@ class PowerCutScenarioTest extends Scenario {
             }
             script.seconds(0.04 * i);
             script.cluster().startNode(last, StoreHealth.SUSPECT);
-            script.waitFor("writes to go on", () -> keys.stream().allMatch(this::acceptsWrite));
+            script.waitFor("writes to resume", () -> keys.stream().allMatch(this::acceptsWrite));
         }
     }
 
@@ -63,7 +63,7 @@ class PowerCutScenarioTest extends Scenario {
         others.forEach(node -> script.cluster().startNode(node, StoreHealth.SUSPECT));
         script.seconds(8);
         script.heal();
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("v49");
     }
 
@@ -86,7 +86,7 @@ class PowerCutScenarioTest extends Scenario {
         List<SimHost> joined = List.of(cluster.addNode(), cluster.addNode(), cluster.addNode());
         joined.forEach(node -> cluster.startNode(node, StoreHealth.EMPTY));
         List<String> movedKeys = new ArrayList<>();
-        moved.waitFor("keys that only those have who joined", () -> {
+        moved.waitFor("a key whose replicas are all new nodes", () -> {
             keys.stream()
                     .filter(key -> joined.containsAll(moved.replicasOf(key)))
                     .forEach(movedKeys::add);
@@ -100,7 +100,7 @@ class PowerCutScenarioTest extends Scenario {
         for (int i = 0; i < joined.size(); i++) {
             cluster.startNode(joined.get(i), healths.get(i));
         }
-        moved.waitFor("everybody to serve", () -> cluster.nodes().stream().allMatch(moved::serves));
+        moved.waitFor("all nodes to serve", () -> cluster.nodes().stream().allMatch(moved::serves));
         for (String key : movedKeys) {
             assertThat(moved.get(joined.get(0), key).status()).as(key).isEqualTo(Status.VALUE);
         }
@@ -168,7 +168,7 @@ class PowerCutScenarioTest extends Scenario {
         replicas.forEach(script.cluster()::powerCut);
         script.seconds(1);
         replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.SUSPECT));
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         for (int i = 0; i < 50; i++) {
             assertThat(script.put(replicas.get(0), KEY, "v" + i).status()).isEqualTo(Status.OK);
         }
@@ -181,7 +181,7 @@ class PowerCutScenarioTest extends Scenario {
         script.seconds(10);
         assertThat(script.cluster().core(cut).suspectSlotCount()).isEqualTo(script.slotCount());
         others.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("v49");
     }
 }

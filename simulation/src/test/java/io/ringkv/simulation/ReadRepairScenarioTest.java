@@ -30,7 +30,7 @@ class ReadRepairScenarioTest extends Scenario {
     void theKeyIsEverywhere() {
         script.put(primary, KEY, "first");
         script.waitFor(
-                "it to be everywhere",
+                "the write to reach all replicas",
                 () -> matchesPrimary(replicas.get(1)) && matchesPrimary(replica));
     }
 
@@ -81,7 +81,7 @@ class ReadRepairScenarioTest extends Scenario {
         for (int i = 0; i < 50; i++) {
             script.put(replicas.get(i % 3), "{" + KEY + "}:" + i, "v" + i);
         }
-        script.waitFor("it to be there again", () -> matchesPrimary(replica));
+        script.waitFor("the row to be restored", () -> matchesPrimary(replica));
         script.cluster().kill(primary);
         script.cluster().kill(replicas.get(1));
         assertThat(rows(replica)).hasSize(51);
@@ -129,9 +129,9 @@ class ReadRepairScenarioTest extends Scenario {
                         .option(Option.LEVEL, "all")
                         .argument(KEY)
                         .build());
-        script.waitFor("it to end", () -> !primary.running());
-        script.waitFor("others to serve", () -> script.primaryOf(KEY) != primary);
-        script.waitFor("it to be served", () -> script.serves(replicas.get(1)));
+        script.waitFor("the damaged primary to exit", () -> !primary.running());
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != primary);
+        script.waitFor("term recovery to finish", () -> script.serves(replicas.get(1)));
         assertThat(value()).isEqualTo("first");
     }
 }

@@ -81,7 +81,7 @@ class RequestIdScenarioTest extends Scenario {
         replicas.forEach(script.cluster()::kill);
         script.seconds(1);
         replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(ask(put("first").option(Option.REQUEST_ID, old)).errorCode())
                 .isEqualTo("TOO_OLD");
     }

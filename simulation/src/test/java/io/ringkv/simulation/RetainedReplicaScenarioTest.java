@@ -124,22 +124,22 @@ class RetainedReplicaScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 7})
     void a_partial_transfer_is_not_visible(int chunks) {
-        until("some pieces", () -> stagedRows(stage.successor) >= chunks);
+        until("some chunks to be staged", () -> stagedRows(stage.successor) >= chunks);
         thePrimaryDies();
         assertThat(values()).isEqualTo("1".repeat(KEYS));
     }
 
     @Test
     void a_complete_transfer_is_visible_although_it_is_still_being_installed() {
-        until("the last piece", this::isInstalling);
+        until("the last chunk", this::isInstalling);
         thePrimaryDies();
         assertThat(values()).isEqualTo("2".repeat(KEYS));
     }
 
     @Test
     void a_replica_resumes_the_installation_after_a_restart() {
-        until("the last piece", this::isInstalling);
-        until("a part to be replaced", () -> stagedRows(stage.successor) < KEYS / 2);
+        until("the last chunk", this::isInstalling);
+        until("half of the staged rows to be installed", () -> stagedRows(stage.successor) < KEYS / 2);
         stage.cluster().kill(stage.successor);
         stage.cluster().kill(stage.primary);
         stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
@@ -149,9 +149,9 @@ class RetainedReplicaScenarioTest {
 
     @Test
     void the_replica_is_in_sync_afterwards() {
-        script.waitFor("the copy", () -> stagedRows(stage.successor) > 0);
+        script.waitFor("the transfer to start", () -> stagedRows(stage.successor) > 0);
         script.waitFor(
-                "the same content",
+                "equal digests",
                 () -> stage.cluster().core(stage.successor).digest(SLOT)
                         == stage.cluster().core(stage.primary).digest(SLOT));
         assertThat(values()).isEqualTo("2".repeat(KEYS));

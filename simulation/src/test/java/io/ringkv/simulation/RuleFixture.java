@@ -66,7 +66,7 @@ final class RuleFixture {
 
     void waitForPrimaryOtherThan(SimHost old) {
         script.waitFor("another primary", () -> script.primaryOf(KEY) != old);
-        script.waitFor("it to serve", () -> script.serves(script.primaryOf(KEY)));
+        script.waitFor("the new primary to serve", () -> script.serves(script.primaryOf(KEY)));
     }
 
     /** Waits for the failover, heals all partitions, and reads through the new primary. */
@@ -74,6 +74,6 @@ final class RuleFixture {
         script.waitFor("another primary", () -> script.primaryOf(KEY) != dead);
         script.heal();
         script.waitFor(
-                "an answer", () -> !script.get(script.primaryOf(KEY), KEY).isError());
+                "a successful read", () -> !script.get(script.primaryOf(KEY), KEY).isError());
     }
 }

@@ -118,7 +118,7 @@ class RuleScheduleTest {
         stage.cluster().kill(stage.successor);
         stage.cluster().kill(stage.primary);
         stage.cluster().startNode(stage.primary, StoreHealth.INTACT);
-        script.waitFor("it to serve", () -> script.serves(stage.primary));
+        script.waitFor("the primary to serve", () -> script.serves(stage.primary));
         script.put(stage.primary, SAME_SLOT_KEY, "third");
         script.put(stage.primary, SAME_SLOT_KEY, "fourth");
         stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
@@ -178,7 +178,7 @@ class RuleScheduleTest {
         stage.put(stage.primary, "first");
         stage.cutOffFromAllButTheThird();
         script.waitFor("another primary", () -> script.primaryOf(KEY) == stage.successor);
-        script.waitFor("it to serve", () -> script.serves(stage.successor));
+        script.waitFor("the primary to serve", () -> script.serves(stage.successor));
         script.put(stage.primary, KEY, "second");
         script.get(stage.successor, KEY);
     }
@@ -190,8 +190,8 @@ class RuleScheduleTest {
         script.cut(stage.primary, stage.successor);
         stage.put(stage.primary, "second");
         stage.cluster().kill(stage.primary);
-        script.waitFor("the heir to be primary", () -> script.primaryOf(KEY) == stage.successor);
-        script.waitFor("it to serve", () -> script.serves(stage.successor));
+        script.waitFor("the successor to become primary", () -> script.primaryOf(KEY) == stage.successor);
+        script.waitFor("the primary to serve", () -> script.serves(stage.successor));
         script.heal();
         script.get(stage.successor, KEY);
     }
@@ -240,7 +240,7 @@ class RuleScheduleTest {
         stage.put(script.primaryOf(KEY), "second");
         script.heal();
         script.waitFor(
-                "it to be in sync",
+                "the old primary to be in sync",
                 () -> stage.cluster().core(stage.primary).syncedTerm(SLOT)
                         == stage.cluster().view().assignment(SLOT).term());
     }
@@ -259,9 +259,9 @@ class RuleScheduleTest {
         script.cut(stage.primary, stage.third);
         stage.put(stage.primary, "third");
         stage.cluster().kill(stage.primary);
-        script.waitFor("the heir to be primary", () -> script.primaryOf(KEY) == stage.successor);
+        script.waitFor("the successor to become primary", () -> script.primaryOf(KEY) == stage.successor);
         script.waitFor(
-                "an answer", () -> !script.get(stage.successor, SAME_SLOT_KEY).isError());
+                "a successful read", () -> !script.get(stage.successor, SAME_SLOT_KEY).isError());
     }
 
     private static void aPrimaryIsAloneWithAWrite(RuleFixture stage) {
@@ -280,7 +280,7 @@ class RuleScheduleTest {
         stage.cutOffFromNodes(stage.primary);
         script.put(stage.primary, KEY, "second");
         script.heal();
-        script.waitFor("an answer", () -> !script.get(stage.primary, KEY).isError());
+        script.waitFor("a successful read", () -> !script.get(stage.primary, KEY).isError());
     }
 
     private static void aPartitionedPrimaryGetsARead(RuleFixture stage) {
@@ -338,7 +338,7 @@ class RuleScheduleTest {
         script.heal();
         script.seconds(3.0 * PURGE_NANOS / 1_000_000_000);
         stage.cluster().startNode(stage.third, StoreHealth.INTACT);
-        script.waitFor("all to have acknowledged it", () -> pending.get() != null);
+        script.waitFor("the reply to the delete", () -> pending.get() != null);
     }
 
     private static void aTombstoneIsPurged(RuleFixture stage) {
@@ -384,7 +384,7 @@ class RuleScheduleTest {
         script.seconds(15);
         stage.cluster().startNode(stage.primary, StoreHealth.INTACT);
         script.waitFor(
-                "everybody to serve",
+                "all nodes to serve",
                 () -> stage.cluster().nodes().stream().allMatch(script::serves));
         script.get(stage.primary, KEY);
     }

@@ -46,7 +46,7 @@ class ScenarioTest extends Scenario {
         script.seconds(1);
         script.cluster().coordinators().start();
         replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("first");
     }
 
@@ -121,18 +121,18 @@ class ScenarioTest extends Scenario {
         script.seconds(0.5);
         script.cluster().startNode(node, health);
         script.seconds(1);
-        assertThat(script.memberOf(node).incarnation()).as("it may be a twin").isEqualTo(before);
-        script.waitFor("it to be let in", () -> script.memberOf(node).incarnation() != before);
-        script.waitFor("it to be beyond doubt", () -> !script.memberOf(node).suspect());
+        assertThat(script.memberOf(node).incarnation()).as("not admitted yet: it may be a duplicate process").isEqualTo(before);
+        script.waitFor("the new incarnation to be admitted", () -> script.memberOf(node).incarnation() != before);
+        script.waitFor("the store to be no longer suspect", () -> !script.memberOf(node).suspect());
         script.waitFor("it to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(script.now() - cut).as("before the old connections broke").isLessThan(10);
         assertThat(ask(put("second").option(Option.LEVEL, "all")).field("acks")).isEqualTo("3/3");
 
-        script.waitFor("its roles to return", () -> script.servesAllThatPreferIt(node));
+        script.waitFor("its primary roles to return", () -> script.servesAllThatPreferIt(node));
         long epoch = script.cluster().view().epoch();
         script.seconds(20);
         assertThat(script.cluster().view().epoch())
-                .as("that the old connections broke changes nothing")
+                .as("the view is unchanged when the old connections break")
                 .isEqualTo(epoch);
         assertThat(script.memberOf(node).state()).isEqualTo(MemberState.UP);
         assertThat(ask(put("third").option(Option.LEVEL, "all")).field("acks")).isEqualTo("3/3");

@@ -76,7 +76,7 @@ final class Script {
         return keys(prefix).limit(count).toList();
     }
 
-    /** Returns such keys without end. */
+    /** Returns an infinite stream of keys that start with the prefix and belong to the cluster's slots. */
     Stream<String> keys(String prefix) {
         return Stream.iterate(0, i -> i + 1)
                 .map(i -> prefix + i)
@@ -283,7 +283,7 @@ final class Script {
     }
 
     private Reply waitFor(Request request, Supplier<@Nullable Reply> pending) {
-        waitFor("the answer to " + request, () -> pending.get() != null);
+        waitFor("the reply to " + request, () -> pending.get() != null);
         return Objects.requireNonNull(pending.get());
     }
 

@@ -30,7 +30,7 @@ class ScrubScenarioTest extends Scenario {
     private Reply scrub(SimHost node) {
         assertThat(repair(node, "START").isOk()).isTrue();
         script.waitFor(
-                "the sweep to end", () -> "idle".equals(repair(node, "STATUS").field("state")));
+                "the scrub to finish", () -> "idle".equals(repair(node, "STATUS").field("state")));
         return repair(node, "STATUS");
     }
 
@@ -53,7 +53,7 @@ class ScrubScenarioTest extends Scenario {
 
     private void awaitEverywhere() {
         script.waitFor(
-                "it to be everywhere",
+                "all replicas to have equal rows",
                 () -> script.cluster().replicas().unequalSlot() < 0
                         && rows(replicas.get(1)).equals(rows(replicas.get(0)))
                         && rows(replicas.get(2)).equals(rows(replicas.get(0))));
@@ -73,7 +73,7 @@ class ScrubScenarioTest extends Scenario {
         SimHost damaged = replicas.get(1);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         assertThat(script.cluster().replicas().unequalSlot())
-                .as("nobody has noticed")
+                .as("the digests do not show the lost row")
                 .isNegative();
         repair(replicas.get(0), "START");
         List<String> others = script.keys("key", 100);
@@ -82,7 +82,7 @@ class ScrubScenarioTest extends Scenario {
                     .isTrue();
         }
         script.waitFor(
-                "the sweep to end",
+                "the scrub to finish",
                 () -> "idle".equals(repair(replicas.get(0), "STATUS").field("state")));
         assertThat(repair(replicas.get(0), "STATUS").longField("repaired", -1)).isEqualTo(1);
         awaitEverywhere();
@@ -117,7 +117,7 @@ class ScrubScenarioTest extends Scenario {
             replicas.forEach(script.cluster()::kill);
             script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
             replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
-            script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+            script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
             assertThat(value()).isEqualTo("first");
             awaitEverywhere();
             assertThat(rows(damaged)).hasSize(2);
@@ -138,7 +138,7 @@ class ScrubScenarioTest extends Scenario {
                 .forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.seconds(0.6);
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
-        script.waitFor("everybody to serve", () -> replicas.stream().allMatch(script::serves));
+        script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("first");
         awaitEverywhere();
         assertThat(rows(damaged)).hasSize(2);
@@ -164,9 +164,9 @@ class ScrubScenarioTest extends Scenario {
         SimHost damaged = replicas.get(0);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         repair(damaged, "START");
-        script.waitFor("it to end", () -> !damaged.running());
-        script.waitFor("others to serve", () -> script.primaryOf(KEY) != damaged);
-        script.waitFor("it to be served", () -> script.serves(replicas.get(1)));
+        script.waitFor("the damaged node to exit", () -> !damaged.running());
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != damaged);
+        script.waitFor("term recovery to finish", () -> script.serves(replicas.get(1)));
         assertThat(value()).isEqualTo("first");
         script.cluster().startNode(damaged, StoreHealth.INTACT);
         assertThat(script.cluster().core(damaged).suspectSlotCount()).isPositive();
@@ -206,7 +206,7 @@ class ScrubScenarioTest extends Scenario {
         script.cluster().kill(replicas.get(0));
         script.heal();
         script.waitFor(
-                "the heir to serve",
+                "the successor to serve",
                 () -> script.primaryOf(KEY) == successor && script.serves(successor));
         assertThat(value()).isEqualTo("first");
     }
@@ -234,13 +234,13 @@ class ScrubScenarioTest extends Scenario {
             disk.revertRow(SLOT, keys.get(i).getBytes(UTF_8), older.get(i));
         }
         survivors.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
-        script.waitFor("them to serve", () -> survivors.stream().allMatch(script::serves));
+        script.waitFor("the survivors to serve", () -> survivors.stream().allMatch(script::serves));
         for (String key : keys) {
             assertThat(script.get(survivors.get(0), key).block())
                     .isEqualTo("second".getBytes(UTF_8));
         }
         script.waitFor(
-                "them to be equal", () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
+                "the survivors to have equal rows", () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         awaitEverywhere();
     }
@@ -255,7 +255,7 @@ class ScrubScenarioTest extends Scenario {
         script.cluster().kill(wiped);
         script.cluster().disks().wipe(wiped);
         script.cluster().startNode(wiped, StoreHealth.EMPTY);
-        script.waitFor("it to end", () -> !damaged.running());
+        script.waitFor("the damaged node to exit", () -> !damaged.running());
         script.cluster().startNode(damaged, StoreHealth.INTACT);
         script.seconds(70);
         assertThat(value()).isEqualTo("first");
@@ -267,7 +267,7 @@ class ScrubScenarioTest extends Scenario {
         Request two = Request.builder(Verb.SET_REPLICAS).argument("2").build();
         assertThat(script.call(script.cluster().coordinators().first(), two).isOk())
                 .isTrue();
-        script.waitFor("two copies", () -> script.replicasOf(KEY).size() == 2);
+        script.waitFor("two replicas", () -> script.replicasOf(KEY).size() == 2);
         script.waitFor(
                 "the moves to end", () -> script.cluster().coordinators().slotsToMove() == 0);
         script.seconds(3);
@@ -275,10 +275,10 @@ class ScrubScenarioTest extends Scenario {
         SimHost intact = script.replicasOf(KEY).get(1);
         script.put(damaged, KEY, "first");
         script.put(damaged, "{" + KEY + "}b", "b");
-        script.waitFor("it to be on both", () -> rows(intact).equals(rows(damaged)));
+        script.waitFor("the writes to reach both replicas", () -> rows(intact).equals(rows(damaged)));
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         repair(damaged, "START");
-        script.waitFor("it to end", () -> !damaged.running());
+        script.waitFor("the damaged node to exit", () -> !damaged.running());
         script.cluster().startNode(damaged, StoreHealth.INTACT);
         script.seconds(70);
         byte[] block = script.get(intact, KEY).block();

@@ -239,7 +239,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     abstract String peer();
 
     final void closeNow(String why) {
-        LOG.warn("closes the connection {}: {}", peer(), why);
+        LOG.warn("closing the connection {}: {}", peer(), why);
         closing = true;
         if (channel != null) {
             closeChannel(channel);

@@ -89,7 +89,7 @@ final class LocalReplies {
         return Reply.error(
                 ErrorCode.UNSUPPORTED,
                 verb
-                        + " is of a later version; this build does not have it. HELP lists what it has");
+                        + " is not supported by this version; HELP lists the supported commands");
     }
 
     private static Reply help(Request request) {

@@ -26,7 +26,7 @@ final class LogLevels {
         if (!trusted) {
             return Reply.error(
                     ErrorCode.NOT_AUTHORIZED,
-                    "LOG_LEVEL is taken from this machine only; send it from there");
+                    "LOG_LEVEL is accepted only from the server's own machine; send it from there");
         }
         int last = request.arguments().size() - 1;
         String logger = last == 0 ? DEFAULT_LOGGER : request.argument(0);

@@ -108,7 +108,7 @@ final class OutboundConnection extends Connection {
                 found = closing() ? null : decoder.next(bytes);
             }
         } catch (ProtocolException | IllegalArgumentException malformed) {
-            closeNow("what it sent cannot be read: " + malformed.getMessage());
+            closeNow("it sent a malformed message: " + malformed.getMessage());
         }
     }
 

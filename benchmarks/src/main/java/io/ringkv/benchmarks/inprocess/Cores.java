@@ -106,7 +106,7 @@ final class Cores implements AutoCloseable {
         nodes.get(0).core().endTurn(now);
         while (replied < count) {
             if (!exchange()) {
-                throw new IllegalStateException(replied + " of " + count + " answers");
+                throw new IllegalStateException(replied + " of " + count + " replies");
             }
         }
     }

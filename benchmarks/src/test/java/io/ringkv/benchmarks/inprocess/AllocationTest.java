@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 
 /**
- * Bounds what the three cores together allocate for a request. Unlike the time, it is nearly the same on each machine. The
- * bounds leave a third of room, because compilers differ.
+ * Bounds the bytes that the three cores together allocate per request. Unlike timing, that is nearly the same on every
+ * machine. The bounds have about a third of headroom, because JIT compilers differ.
  */
 @Tag("slow")
 class AllocationTest {

@@ -72,7 +72,7 @@ public final class BenchCommand extends InspectCommand {
         if (!view.formed()) {
             throw new CommandException(
                     ExitCode.LEVEL_NOT_REACHABLE,
-                    "the cluster has not formed yet, so it takes no keys; see: kv status");
+                    "the cluster has not formed yet, so it accepts no writes; see: kv status");
         }
         CountDownLatch ended = new CountDownLatch(1);
         Thread self = Thread.currentThread();
@@ -143,7 +143,7 @@ public final class BenchCommand extends InspectCommand {
                 Placements.byPrimary(view, options().database(), keys.keys()).size();
         if (bench.connections() < nodes) {
             warn("only " + bench.connections() + " of " + nodes
-                    + " nodes get requests; give each one with --connections=" + nodes);
+                    + " nodes get requests; to reach all of them, use --connections=" + nodes);
         }
         try (LoadGenerator generator = new LoadGenerator(
                 targets.apply(view), bench.pipeline(), options().requestTimeout())) {
@@ -204,7 +204,7 @@ public final class BenchCommand extends InspectCommand {
     private int checkBottleneck(boolean isBusy, long notSent) {
         if (isBusy && notSent > 0) {
             warn("this client cannot send " + bench.rate() + " requests a second; lower --rate,"
-                    + " or share it among several machines");
+                    + " or spread the load over several machines");
             return ExitCode.BUSY;
         }
         if (notSent > 0) {

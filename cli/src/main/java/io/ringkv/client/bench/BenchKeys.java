@@ -66,7 +66,7 @@ final class BenchKeys {
             throw new CommandException(
                     ExitCode.of(e),
                     e.getMessage()
-                            + "; a run deletes its keys at the end, but with --keep they stay");
+                            + "; a run deletes its keys at the end; use --keep to skip that");
         }
     }
 
@@ -115,7 +115,7 @@ final class BenchKeys {
     /** Keeps the keys, and prints the command that deletes them. */
     void keep() {
         if (written > 0) {
-            printDeleteHint("the keys of this run stay");
+            printDeleteHint("the keys of this run were not deleted");
         }
     }
 

@@ -93,7 +93,7 @@ final class BenchOptions {
             throw new CommandException(
                     ExitCode.USAGE,
                     VALUE_BYTES + "=" + valueBytes + " is not a length from 1 to "
-                            + Limits.VALUE_BYTES_CEILING + " bytes, or two of them; write "
+                            + Limits.VALUE_BYTES_CEILING + " bytes, or a range of lengths; write "
                             + VALUE_BYTES + "=100 or " + VALUE_BYTES + "=100..2000");
         }
         checkMemory();
@@ -107,7 +107,7 @@ final class BenchOptions {
                     ExitCode.USAGE,
                     "--connections, --pipeline and " + VALUE_BYTES + " make "
                             + (inFlightBytes >> 20)
-                            + " MiB of values at a time, and this command has memory for "
+                            + " MiB of values in flight, but this command only has memory for "
                             + (budget >> 20)
                             + " MiB; lower one of them, or set KV_JAVA_OPTS=-Xmx2g");
         }

@@ -104,7 +104,7 @@ public final class KvCommands implements Commands {
         return exitCode;
     }
 
-    /** Inserts {@code call} before the name of a Redis command that stands where a command of kv should. */
+    /** Inserts {@code call} before the name of a Redis command that is given in place of a kv subcommand. */
     private String[] withCall(String... args) {
         int first = 0;
         while (first < args.length && args[first].startsWith("-")) {
@@ -256,8 +256,8 @@ public final class KvCommands implements Commands {
         if (given && !acceptsDatabase(name)) {
             throw new ParameterException(
                     command.commandSpec().commandLine(),
-                    CommonOptions.DATABASE + " is about keys, and kv " + name
-                            + " is about the whole cluster; leave it out");
+                    CommonOptions.DATABASE + " applies only to key commands, but kv " + name
+                            + " applies to the whole cluster; leave it out");
         }
     }
 
@@ -281,7 +281,7 @@ public final class KvCommands implements Commands {
             throw new ParameterException(
                     parsed.commandSpec().commandLine(),
                     LineOptions.ON_ERROR + " applies to lines from stdin, and " + LineOptions.LINE
-                            + " gives the one line; leave one of the two out");
+                            + " runs a single line; leave one of the two out");
         }
     }
 }

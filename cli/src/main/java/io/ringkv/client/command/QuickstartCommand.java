@@ -106,11 +106,11 @@ final class QuickstartCommand implements Callable<Integer> {
         } catch (FileSystemException e) {
             // Java reports a directory that cannot be created as missing.
             String why = e instanceof NoSuchFileException
-                    ? "the file system refuses it"
+                    ? "the file system does not allow creating it"
                     : FileProblem.why(e);
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot keep the cluster's files in " + dir + ": " + why + " (" + e.getFile()
+                    "cannot store the cluster's files in " + dir + ": " + why + " (" + e.getFile()
                             + "); give another directory with --dir");
         }
     }

@@ -44,7 +44,7 @@ final class Demonstration {
         if (nodes().size() < 3) {
             put(FIRST, "written while every node was there");
             get(FIRST);
-            log.accept("with fewer than three nodes none can be spared, so none is killed here");
+            log.accept("a cluster of fewer than three nodes cannot tolerate a failure, so the demo kills none");
             return;
         }
         String first = keyWithManagedPrimary();

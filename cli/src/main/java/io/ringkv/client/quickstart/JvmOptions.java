@@ -29,7 +29,7 @@ record JvmOptions(List<String> table, List<String> conditions, String userOption
         String file = System.getProperty("kv.jvm.options");
         if (file == null) {
             throw new IOException(
-                    "the JVM options of the servers are unknown; run the quickstart by bin/kv");
+                    "the JVM options of the servers are unknown; run the quickstart with bin/kv");
         }
         return new JvmOptions(
                 Files.readAllLines(Path.of(file)),

@@ -109,8 +109,8 @@ public final class Quickstart {
         List<Integer> ports = StartedServers.ports(all.coordinators());
         print((ports.size() == 1
                         ? "the coordinator has port " + ports.get(0)
-                        : "the coordinators have " + ports)
-                + ", the nodes have "
+                        : "the coordinators have ports " + ports)
+                + ", the nodes have ports "
                 + StartedServers.ports(all.nodes()));
     }
 
@@ -119,14 +119,14 @@ public final class Quickstart {
                 + ", each with a coordinator and a node, files in " + dir.toAbsolutePath());
         warnIfInArchive();
         new FirstStart(launcher, this::print, basePort).run(servers);
-        print("they have " + StartedServers.ports(servers().all()));
+        print("the servers have ports " + StartedServers.ports(servers().all()));
     }
 
     /** Warns if the files are inside an unpacked release archive, because they would be removed with that version. */
     private void warnIfInArchive() {
         if (Launcher.isInArchive(dir)) {
-            print("these files are in the directory of this version, and are removed with it; to "
-                    + "keep them apart, run this in another directory, or use --dir");
+            print("these files are inside the installation directory, and are deleted with it; to "
+                    + "keep them elsewhere, run this in another directory, or use --dir");
         }
     }
 
@@ -200,7 +200,7 @@ public final class Quickstart {
     private void stop(ServerProcess server, ProcessHandle process) {
         process.destroy();
         if (!LocalCluster.await(() -> !server.isRunning(), STOP_MILLIS_MAX)) {
-            print(server.name() + " does not stop by itself; killing it");
+            print(server.name() + " did not stop in time; killing it");
             process.destroyForcibly();
             LocalCluster.await(() -> !server.isRunning(), STOP_MILLIS_MAX);
         }

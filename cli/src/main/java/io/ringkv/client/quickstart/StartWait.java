@@ -53,7 +53,7 @@ final class StartWait {
                     if (!server.isRunning()) {
                         return wasRemoved(server)
                                 ? await()
-                                : reportFailure(server.name() + " has ended", server);
+                                : reportFailure(server.name() + " has exited", server);
                     }
                 }
                 // Query the coordinator, since a node's reply may be stale.
@@ -85,14 +85,14 @@ final class StartWait {
     private void printAddresses(List<ServerProcess> all) {
         int port = all.get(0).port();
         if (port != Address.FIRST_PORT) {
-            output.accept("it does not use the usual port: "
+            output.accept("it does not use the default port: "
                     + suggestedCommands.kv("status --server 127.0.0.1:" + port));
         }
         String addresses = all.stream()
                 .map(server -> server.address().toString())
                 .collect(Collectors.joining(","));
-        output.accept("set this variable, and commands find the cluster whichever of its processes "
-                + "is lost: "
+        output.accept("set this variable, so that commands find the cluster even if one of its processes "
+                + "is down: "
                 + SuggestedCommands.variable("KV_SERVER", addresses));
     }
 
@@ -101,7 +101,7 @@ final class StartWait {
                 .noneMatch(one -> one.name().equals(server.name()));
         if (removed) {
             output.accept(
-                    server.name() + " was removed from the cluster, and is left out from now on");
+                    server.name() + " was removed from the cluster, and is no longer started");
         }
         return removed;
     }
@@ -111,7 +111,7 @@ final class StartWait {
         output.accept(what + "; the end of " + log + ":");
         ServerLog.lastLines(log, LOG_LINES).forEach(line -> output.accept("  " + line));
         if (!server.isRunning() && launcher.portWasTaken(server.name())) {
-            output.accept("a cluster keeps its first ports: end the program that has port "
+            output.accept("a cluster keeps its original ports: stop the program that uses port "
                     + server.port() + ", which may be the cluster that this directory was "
                     + "copied from, or start a new cluster with its own --dir");
         }

@@ -60,10 +60,10 @@ final class StatusInquiry {
         return String.join(", ", stopped) + (stopped.size() == 1 ? " is" : " are") + " stopped, "
                 + String.join(", ", running) + (running.size() == 1 ? " runs" : " run")
                 + (leaderless
-                        ? "; the running nodes go on serving, but without a coordinator no node "
+                        ? "; the running nodes keep serving, but without a coordinator no node "
                                 + "takes over from one that fails"
                         : "")
-                + "; start what is stopped with: " + suggestedCommands.quickstart("start");
+                + "; start the stopped servers with: " + suggestedCommands.quickstart("start");
     }
 
     private static Health queryHealth(List<ServerProcess> all, List<String> reasons) {

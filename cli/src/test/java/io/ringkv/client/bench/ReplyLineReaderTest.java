@@ -22,7 +22,7 @@ class ReplyLineReaderTest {
         byte[] bytes = REPLIES.getBytes(US_ASCII);
         for (int chunkBytes = 1; chunkBytes <= bytes.length; chunkBytes++) {
             assertThat(read(bytes, chunkBytes))
-                    .as("pieces of %d bytes", chunkBytes)
+                    .as("chunks of %d bytes", chunkBytes)
                     .containsExactly(
                             ReplyLine.DONE,
                             ReplyLine.value(4),

@@ -249,7 +249,7 @@ class KvDataTest extends InProcessKv {
                 assertThat(out()).isEqualTo("v\n");
                 out.reset();
                 assertThat(Kv.run(terminal, "get", "k", "--output=raw")).isZero();
-                assertThat(out()).as("the data alone").isEqualTo(value);
+                assertThat(out()).as("raw output adds no newline").isEqualTo(value);
             }
         }
     }

@@ -48,7 +48,7 @@ class KvLinesTest extends InProcessKv {
     void aScriptMayStopAtItsFirstError() throws IOException {
         input = "GET gone\nGET k\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.notFound(), "--on-error=stop")).isEqualTo(1);
-        assertThat(out()).as("data only").isEmpty();
+        assertThat(out()).as("stdout carries only data").isEmpty();
         assertThat(err()).isEqualTo("kv: line 1: there is no gone\n");
     }
 

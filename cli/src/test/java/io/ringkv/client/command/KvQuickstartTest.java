@@ -115,7 +115,7 @@ class KvQuickstartTest extends InProcessKv {
             assertThat(err()).contains("--dir=" + wrong + " ");
         }
         stoppedCoordinator(dir);
-        assertThat(status(Path.of(dir + " "))).as("of a stopped one").isEqualTo(2);
+        assertThat(status(Path.of(dir + " "))).as("a trailing space in --dir is stripped").isEqualTo(2);
         assertThat(out()).contains("coordinator 127.0.0.1:5000 is stopped");
     }
 
@@ -143,7 +143,7 @@ class KvQuickstartTest extends InProcessKv {
         status(dir);
         assertThat(out()).contains("  n1 127.0.0.1:5001 is stopped\n");
         assertThat(kv("quickstart", "start", "--nodes=2", "--dir", dir.toString()))
-                .as("it has three")
+                .as("the existing cluster has three nodes")
                 .isEqualTo(2);
     }
 

@@ -118,7 +118,7 @@ class KvTextTest extends InProcessKv {
                 .contains("'ü'", "save it as UTF-8", "taken unchanged")
                 .hasLineCount(1);
         assertThat(stored("put city Zürich\nput a 1\n".getBytes(ISO_8859_1)))
-                .as("a command of kv is text")
+                .as("a kv subcommand must be valid UTF-8")
                 .containsExactly("a=1");
         assertThat(err()).contains("line 1: the line has the byte 0xFC", "nothing was done for it");
     }

@@ -214,7 +214,7 @@ class KvUsageTest extends InProcessKv {
             assertThat(kv("help", name)).isZero();
             assertThat(out()).contains("Its options: kv " + name + " --help");
             kv("completion", "bash");
-            assertThat(out()).as("what help explains").containsPattern("help\\) .*" + name);
+            assertThat(out()).as("completions for help topics").containsPattern("help\\) .*" + name);
         }
         assertThat(kv("help", "cordinator")).isEqualTo(2);
         assertThat(err()).contains("did you mean coordinator?");

@@ -22,7 +22,7 @@ class PagerTest {
     void whatFitsGoesToTheScreen() throws IOException {
         Pager pager = new Pager(screen, 3, 10, "exit 9");
         pager.write("one\ntwo\nthree\n".getBytes(UTF_8));
-        assertThat(screen.toString(UTF_8)).as("not before it is known to fit").isEmpty();
+        assertThat(screen.toString(UTF_8)).as("output is buffered until it is known to fit").isEmpty();
         pager.finish();
         assertThat(screen.toString(UTF_8)).isEqualTo("one\ntwo\nthree\n");
     }

@@ -23,7 +23,7 @@ class PipedLineTest {
         assertThat(PipedLine.of("get 'a | b' | wc -c"))
                 .isEqualTo(new PipedLine("get 'a | b'", "wc -c"));
         assertThat(PipedLine.of("GET 'a | wc -c"))
-                .as("to the protocol it is a letter")
+                .as("in the text protocol a single quote is an ordinary character")
                 .isEqualTo(new PipedLine("GET 'a", "wc -c"));
     }
 

@@ -41,8 +41,8 @@ class VocabularyTest {
         assertThat(complete("GET_V")).containsExactly("GET_VIEW");
         assertThat(complete("@7 PU")).containsExactly("PUT");
         assertThat(complete("no")).containsExactly("nodes");
-        assertThat(complete("REPL")).as("between nodes only").isEmpty();
-        assertThat(complete("MDEL")).as("of a later version").isEmpty();
+        assertThat(complete("REPL")).as("internal verbs are not offered").isEmpty();
+        assertThat(complete("MDEL")).as("unsupported verbs are not offered").isEmpty();
     }
 
     @Test
@@ -52,7 +52,7 @@ class VocabularyTest {
                 .containsExactly("--level=one", "--level=quorum", "--level=all");
         assertThat(complete("put --if=p")).containsExactly("--if=present");
         assertThat(complete("get --if")).as("a read has no condition").isEmpty();
-        assertThat(complete("put k --l")).as("behind the key all is value").isEmpty();
+        assertThat(complete("put k --l")).as("everything after the key is the value").isEmpty();
         assertThat(complete("put --fo")).isEmpty();
         assertThat(complete("nodes --o")).containsExactly("--output=json");
     }
@@ -64,7 +64,7 @@ class VocabularyTest {
         assertThat(complete("get us")).containsExactly("user:1");
         assertThat(complete("get --level=one us")).containsExactly("user:1");
         assertThat(complete("get tw")).isEmpty();
-        assertThat(complete("put user:1 us")).as("a value is no key").isEmpty();
+        assertThat(complete("put user:1 us")).as("keys are not offered for a value").isEmpty();
         for (int i = 0; i < 1_000; i++) {
             vocabulary.remember("k" + i);
         }

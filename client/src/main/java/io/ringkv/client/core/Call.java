@@ -205,7 +205,7 @@ final class Call {
 
     private ClientCallback finish() {
         if (done) {
-            throw new IllegalStateException("the request has its outcome already: " + request);
+            throw new IllegalStateException("the request is already completed: " + request);
         }
         done = true;
         link = null;
@@ -222,7 +222,7 @@ final class Call {
                 ? "; read the key before you decide to write again"
                 : "; read the key, or repeat it with --request-id=" + id;
         // Admin requests are idempotent, so they can simply be retried.
-        finish().unknown(text + (request.hasKey() ? keyAdvice : "; ask again, which does no harm"));
+        finish().unknown(text + (request.hasKey() ? keyAdvice : "; it is safe to retry"));
     }
 
     void unreachable(String text) {

@@ -58,7 +58,7 @@ final class CallTerminator {
         String last = refusal.isError()
                 ? "was refused, because " + refusal.text().replace("; nothing was applied", "")
                 : "changed nothing";
-        return what + "to an earlier try no reply came, and the last one " + last;
+        return what + "an earlier attempt got no reply, and the last one " + last;
     }
 
     /** Removes "nothing was applied" from an error, since that is meaningless for a read. */

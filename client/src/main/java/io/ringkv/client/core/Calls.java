@@ -67,7 +67,7 @@ final class Calls implements Links.Listener {
     void submit(long now, ClientRequest request, ClientCallback callback) {
         Call call = new Call(now, request, callback);
         if (pending.size() >= settings.pendingRequestsMax()) {
-            String text = "this client has too many open requests; nothing was applied";
+            String text = "this client has too many pending requests; nothing was applied";
             call.complete(Reply.error(ErrorCode.OVERLOADED, text));
             return;
         }

@@ -112,7 +112,7 @@ class ClientCoreTest {
         client.addCachedServers("k1", List.of(HostAndPort.parse("n2:7")));
         get();
         assertThat(servers.clusterInHello("c:1"))
-                .as("a server that was given may be of any cluster")
+                .as("a seed may belong to any cluster")
                 .isNull();
         servers.answer(Reply.notFound());
         for (Set<String> unavailable : List.of(servers.down, servers.silent)) {
@@ -125,7 +125,7 @@ class ClientCoreTest {
             while (servers.sent.isEmpty()) {
                 servers.advance(100);
             }
-            assertThat(servers.only().address()).as("it passes it on").isEqualTo("n2:7");
+            assertThat(servers.only().address()).as("the cached node forwards the request").isEqualTo("n2:7");
             assertThat(servers.clusterInHello("n2:7")).isEqualTo("k1");
             servers.answer(Reply.notFound());
             assertThat(outcomes).containsExactly("NOT_FOUND");
@@ -150,7 +150,7 @@ class ClientCoreTest {
     @Test
     void eachWriteAcknowledgesTheCompletedRequestIdsBeforeIt() {
         assertThat(settledInTheNextPut()).isNull();
-        assertThat(settledInTheNextPut()).as("the first is open").isNull();
+        assertThat(settledInTheNextPut()).as("the first write is still in flight").isNull();
         servers.answer(Reply.ok());
         assertThat(settledInTheNextPut()).isEqualTo("1");
         servers.answer(Reply.ok());
@@ -172,7 +172,7 @@ class ClientCoreTest {
         assertThat(settledInTheNextPut()).isEqualTo("1");
         servers.answer(Reply.ok());
         servers.advance(200_000);
-        assertThat(settledInTheNextPut()).as("of a new session").isEqualTo("4");
+        assertThat(settledInTheNextPut()).as("a new session is not held back by the unknown write").isEqualTo("4");
     }
 
     @Test

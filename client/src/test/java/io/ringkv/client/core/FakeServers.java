@@ -188,12 +188,12 @@ final class FakeServers implements Network {
 
     @Override
     public void sendReply(long connection, long sequence, Reply reply) {
-        throw new AssertionError("a client answers nobody");
+        throw new AssertionError("a client sends no replies");
     }
 
     @Override
     public void allowOutOfOrderReplies(long connection) {
-        throw new AssertionError("a client answers nobody");
+        throw new AssertionError("a client sends no replies");
     }
 
     @Override

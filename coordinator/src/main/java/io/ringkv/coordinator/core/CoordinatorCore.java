@@ -235,7 +235,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
                 parts.journal.accept(
                         "--rebuild is ignored: this coordinator has the metadata of cluster "
                                 + parts.metadata.view().clusterId()
-                                + "; it takes an empty directory");
+                                + "; a rebuild needs an empty data directory");
             }
         }
         parts.proposals.leading(nowLeading);

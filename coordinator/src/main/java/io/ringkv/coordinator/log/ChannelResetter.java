@@ -54,7 +54,7 @@ final class ChannelResetter implements AutoCloseable {
             }
         } catch (IOException | RuntimeException e) {
             // The log is being opened or closed. No exception may stop the periodic checks.
-            LOG.debug("cannot look at the channels of the log", e);
+            LOG.debug("cannot check the channels of the log", e);
         }
     }
 

@@ -18,7 +18,7 @@ final class LogProblems {
         } catch (IOException e) {
             throw new IOException(
                     "the metadata log cannot listen on " + config.bindHost() + ":" + port
-                            + ": another process listens there, or this user may not ("
+                            + ": another process listens there, or this user may not bind it ("
                             + e.getMessage() + "); stop it, or choose another --log-port",
                     e);
         }
@@ -32,9 +32,9 @@ final class LogProblems {
         }
         return new IOException(
                 "the metadata log in " + dataDir + " cannot be opened, and was left as it is: "
-                        + reason.getMessage() + ". Where its files are damaged, move " + dataDir
-                        + " away and start this coordinator again: it joins the others again; a"
-                        + " single one needs --rebuild, which takes the metadata from the nodes",
+                        + reason.getMessage() + ". If its files are damaged, move " + dataDir
+                        + " away and start this coordinator again: it rejoins the others; a"
+                        + " single coordinator needs --rebuild, which takes the metadata from the nodes",
                 failure);
     }
 

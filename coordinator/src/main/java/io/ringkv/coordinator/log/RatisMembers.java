@@ -273,7 +273,7 @@ final class RatisMembers {
             return "";
         }
         return reply.getException() == null
-                ? "the log did not take it"
+                ? "Ratis rejected the request"
                 : String.valueOf(reply.getException().getMessage());
     }
 }

@@ -161,7 +161,7 @@ final class RatisStateMachine extends BaseStateMachine {
                     state.applyToEither(closing, Function.identity())
                             .get(SNAPSHOT_SECONDS_MAX, TimeUnit.SECONDS));
         } catch (TimeoutException | ExecutionException e) {
-            throw new IOException("the state for a snapshot did not come in time", e);
+            throw new IOException("the core did not provide its state for a snapshot in time", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while taking a snapshot", e);

@@ -129,7 +129,7 @@ final class CoordinatorDirectory implements AutoCloseable {
         if (!cluster().isEmpty() && !cluster.equals(cluster())) {
             throw new ServerMain.OperatorError(
                     "the data directory " + directory + " belongs to cluster " + cluster()
-                            + ", and its log is of " + cluster
+                            + ", but its log belongs to cluster " + cluster
                             + "; start this coordinator with an empty --data-dir",
                     null);
         }

@@ -109,7 +109,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 awaitLeadership(opened);
             }
             bind();
-            LOG.info("answers after {} ms", (System.nanoTime() - startedAt) / 1_000_000);
+            LOG.info("accepting requests after {} ms", (System.nanoTime() - startedAt) / 1_000_000);
         } else {
             bind();
             loop.run(core());

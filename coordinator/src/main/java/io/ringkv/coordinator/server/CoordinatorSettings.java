@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * The checked options of a coordinator.
  *
- * @param self this coordinator, with the address that others get
+ * @param self this coordinator, with its advertised address
  * @param logHost the host on which the log's port listens
  * @param peers all coordinators, this one included; empty for a single one
  * @param rebuild take missing metadata from the nodes

@@ -65,7 +65,7 @@ final class Joining {
             if (helloReply.isError(ErrorCode.WRONG_CLUSTER)) {
                 throw new IOException("the data directory of " + self.id() + " belongs to cluster "
                         + cluster + ", and " + other.coordinator() + " serves another one: "
-                        + helloReply.text() + ". Give --peers of its own cluster, or start "
+                        + helloReply.text() + ". Give it the --peers of its own cluster, or start "
                         + self.id() + " with an empty --data-dir");
             }
             requireAccepted(other, helloReply);
@@ -118,8 +118,8 @@ final class Joining {
                 throw unreachable;
             }
             // Its host name may also be unknown until it starts.
-            logOnce("waits for " + other.coordinator() + ", which does not answer yet: a new group"
-                    + " begins once all of --peers are there");
+            logOnce("waits for " + other.coordinator() + ", which does not respond yet: a new group"
+                    + " forms once all --peers are running");
             return null;
         }
         requireAccepted(other, helloReply);

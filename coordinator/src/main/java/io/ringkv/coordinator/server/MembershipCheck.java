@@ -70,7 +70,7 @@ final class MembershipCheck {
                     return list.items().stream().noneMatch(this::isThis);
                 }
             } catch (IOException unreachable) {
-                // This coordinator cannot reply now; another one may.
+                // That coordinator is unreachable; try the next one.
             }
         }
         return false;

@@ -65,14 +65,14 @@ final class PeerOptions {
 
     private void requireUnique(String what, boolean isUnique) {
         if (!isUnique) {
-            problems.add("--peers has " + what + " twice; each of them has its own");
+            problems.add("--peers has " + what + " twice; each peer needs its own");
         }
     }
 
     private @Nullable Peer peer(String text) {
         int equals = text.indexOf('=');
         if (equals < 1 || !text.substring(0, equals).matches("[A-Za-z0-9._-]{1,64}")) {
-            problems.add("--peers: '" + text + "' is no peer; a peer is an id, = and an address"
+            problems.add("--peers: '" + text + "' is not of the form ID=ADDRESS"
                     + EXAMPLE);
             return null;
         }
@@ -96,7 +96,7 @@ final class PeerOptions {
             noPort(text, "its log", (portOffset > 0 ? given + "/" + port : given) + "/6000");
         }
         if (parts.size() > used + 1) {
-            throw new IllegalArgumentException("there are more ports than it has");
+            throw new IllegalArgumentException("it has too many ports");
         }
         return new Peer(given, new LogMember(new Coordinator(id, given.host(), port), logPort));
     }
@@ -106,13 +106,13 @@ final class PeerOptions {
             return defaultPort;
         }
         if (!parts.get(index).matches("[0-9]{1,6}")) {
-            throw new IllegalArgumentException("'" + parts.get(index) + "' is no port");
+            throw new IllegalArgumentException("'" + parts.get(index) + "' is not a port number");
         }
         return Integer.parseInt(parts.get(index));
     }
 
     private void noPort(String text, String of, String example) {
-        problems.add("--peers: " + text + " has no port for " + of
+        problems.add("--peers: " + text + " has no valid port for " + of
                 + ", which is a number up to " + Port.MAX + "; write one after it, as in "
                 + example);
     }
@@ -126,7 +126,7 @@ final class PeerOptions {
                     + "; make them the same, or leave those three out");
         }
         if (!isLoopback(self.given().host()) && where.secret().isEmpty()) {
-            problems.add("--peers has " + self.given() + ", which other machines reach, and"
+            problems.add("--peers has " + self.given() + ", which other machines can reach, and"
                     + " without a cluster secret the traffic of the log would be open to them;"
                     + " give all coordinators the same --secret-file, or addresses of this"
                     + " machine");

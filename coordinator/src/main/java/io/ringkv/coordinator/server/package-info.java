@@ -1,4 +1,4 @@
-/** The coordinator as a process: options, directory, wiring and stop. */
+/** The coordinator as a process: options, directory, wiring and shutdown. */
 @NullMarked
 package io.ringkv.coordinator.server;
 

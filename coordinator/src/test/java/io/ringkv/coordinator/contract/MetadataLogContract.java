@@ -61,7 +61,7 @@ public abstract class MetadataLogContract {
     private void await(Process process, Predicate<RecordingCore> condition) {
         for (int steps = 0; !condition.test(process.core()); steps++) {
             assertThat(steps)
-                    .as("waited too long; told: %s", process.core().events())
+                    .as("timed out; events so far: %s", process.core().events())
                     .isLessThan(STEPS_MAX);
             letTimePass();
         }

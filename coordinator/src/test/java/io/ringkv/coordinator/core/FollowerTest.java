@@ -186,7 +186,7 @@ class FollowerTest {
         assertThat(coordinator.send(CLIENT, DRAIN).isError(ErrorCode.UNAVAILABLE))
                 .isTrue();
         assertThat(coordinator.send(CLIENT, STATUS).isError(ErrorCode.UNAVAILABLE))
-                .as("one may be about to be elected")
+                .as("an election may still be in progress")
                 .isTrue();
         coordinator.seconds(2.1);
         Reply status = coordinator.send(CLIENT, STATUS);

@@ -107,7 +107,7 @@ public final class ScriptedCoordinator {
         dropEntries = which;
     }
 
-    /** @param greeting the reply to HELLO at this address (OK by default); empty if the address is unreachable */
+    /** @param helloReply the reply to HELLO at this address (OK by default); empty if the address is unreachable */
     public void setHelloReply(String address, Optional<Reply> greeting) {
         helloReplies.put(address, greeting);
     }

@@ -154,7 +154,7 @@ public final class Login {
         }
         return Reply.error(
                 ErrorCode.NOT_LOGGED_IN,
-                "log in first, with AUTH USER PASSWORD, kv --user or HTTP's Basic; nothing was applied");
+                "log in first, with AUTH USER PASSWORD, kv --user or HTTP Basic authentication; nothing was applied");
     }
 
     /** Attaches the user's permissions to a script, because the node that runs the script checks its commands. */

@@ -39,7 +39,7 @@ public final class UserRules {
                 > PERMISSIONS_CHARS_MAX) {
             throw new BadRuleException(
                     user.name(),
-                    "The rules of a user have at most " + PERMISSIONS_CHARS_MAX + " characters");
+                    "The rules of a user may have at most " + PERMISSIONS_CHARS_MAX + " characters");
         }
         return changed;
     }
@@ -102,7 +102,7 @@ public final class UserRules {
             case '!' -> removePassword(rule);
             case '(' ->
                 throw new BadRuleException(
-                        rule, "Selectors are not supported, so make one more user for them");
+                        rule, "Selectors are not supported, so create a separate user instead");
             default -> throw new BadRuleException(rule, BadRuleException.SYNTAX);
         }
     }
@@ -169,7 +169,7 @@ public final class UserRules {
         try {
             return StoredPassword.parse(rule.substring(1));
         } catch (IllegalArgumentException e) {
-            throw new BadRuleException(rule, "This is no password that a server has stored");
+            throw new BadRuleException(rule, "This is not a valid stored password hash");
         }
     }
 

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 public final class Users {
     /** The warning for operators while any client may do everything. */
     public static final String NO_USERS_WARNING =
-            "there are no users, so whoever reaches a port of this cluster can read, change and remove"
-                    + " everything; kv users --help shows how to make some";
+            "there are no users, so anyone who can reach a port of this cluster can read, change and delete"
+                    + " everything; kv users --help shows how to create users";
 
     /** The warning for operators while authentication can be bypassed. */
     public static final String NO_SECRET_WARNING =
@@ -105,7 +105,7 @@ public final class Users {
                 || name.chars().anyMatch(c -> c <= ' ' || c == 0x7f)) {
             throw new BadRuleException(
                     "a user's name",
-                    "It has 1 to " + NAME_CHARACTERS_MAX
+                    "It must have 1 to " + NAME_CHARACTERS_MAX
                             + " characters, without spaces and control characters");
         }
     }

@@ -45,7 +45,7 @@ public interface Actor {
         // Most requests are executed at once, so there is nothing to cancel.
     }
 
-    /** Time passed; called at least every {@link #TICK_NANOS}. */
+    /** The timer tick; called at least every {@link #TICK_NANOS}. */
     void tick(long now);
 
     /** Ends the turn: its writes are stored and its messages are sent now. */

@@ -1,6 +1,6 @@
 package io.ringkv.protocol.actor;
 
-/** The time of day, for session ids and for display. No ordering and no decision depends on it. */
+/** The time of day, for key expiry, session ids and display. The order of writes does not depend on it. */
 @FunctionalInterface
 public interface WallClock {
     /** Milliseconds since 1970. */

@@ -99,11 +99,11 @@ final class BatchReader {
             refuse(Reply.error(
                     ErrorCode.SYNTAX,
                     "a request of a BATCH has an option that applies to the whole batch, such as --level"
-                            + " or --request-id; nothing was applied. Give it to BATCH"));
+                            + " or --request-id; nothing was applied. Put it on the BATCH line"));
         } else if (bytes > bytesMax) {
             refuse(Reply.error(
                             ErrorCode.TOO_LARGE,
-                            "the requests of a BATCH are too long together; nothing was applied."
+                            "the total size of a BATCH exceeds the limit; nothing was applied."
                                     + " Split it")
                     .with("max", bytesMax));
         } else if (error == null) {

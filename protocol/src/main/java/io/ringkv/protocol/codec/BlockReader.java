@@ -95,7 +95,7 @@ public final class BlockReader {
         int grown = Math.max(
                 needed, Math.max(INITIAL_CAPACITY, (int) Math.min(length, 2L * block.length)));
         int size = needed == length ? length : Math.min(length, grown);
-        // A block that has arrived completely is handed on at once, so it is not charged to the
+        // A block that has arrived completely is passed on immediately, so it is not charged to the
         // budget.
         boolean arrivedComplete = read == 0 && needed == length;
         if (!arrivedComplete && !mayHold.test(size)) {

@@ -48,8 +48,8 @@ final class ForeignProtocols {
                         ? null
                         : close(
                                 UNSUPPORTED,
-                                "this is a TLS handshake, and this build does not"
-                                        + " speak TLS yet. Connect without it; the connection closes");
+                                "this is a TLS handshake, and this port does not"
+                                        + " have TLS enabled. Connect without it; the connection closes");
             default -> null;
         };
     }

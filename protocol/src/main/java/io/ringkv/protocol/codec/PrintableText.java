@@ -35,7 +35,7 @@ public final class PrintableText {
             case 0 -> "NUL (\\x00)";
             case 4 -> "Ctrl-D (\\x04)";
             case 8, 0x7F -> String.format(Locale.ROOT, "backspace (\\x%02X)", b);
-            case '\r' -> "a CR that ends no line (\\x0D)";
+            case '\r' -> "a CR without LF (\\x0D)";
             case 0x1B -> "ESC (\\x1B), such as an arrow key";
             default -> String.format(Locale.ROOT, "\\x%02X", b);
         };

@@ -128,7 +128,7 @@ public final class ReplyDecoder {
         BlockReader.Progress progress = block.read(in);
         if (progress == BlockReader.Progress.BROKEN) {
             throw new ProtocolException(
-                    "a block of " + line.blockLength() + " bytes does not end with its line end");
+                    "a block of " + line.blockLength() + " bytes is not followed by a line ending");
         }
         if (progress == BlockReader.Progress.MORE) {
             return null;

@@ -38,18 +38,18 @@ final class RequestChecks {
         if (blocks.hasKey() && shape.rest() && inlineArguments > 0) {
             return syntax(
                     verb,
-                    "--key-length announces the key, but another word is typed; with a key in a"
+                    "--key-length announces the key, but the line has an inline argument too; with a key in a"
                             + " block, send the value in a block as well");
         }
         if (blocks.hasValue() && hasInlineValue) {
             return syntax(
                     verb,
-                    "--length announces the value, but more is typed after the key; the block"
+                    "--length announces the value, but the line has an inline value too; the block"
                             + " was skipped and nothing was applied");
         }
         int arguments = inlineArguments + (blocks.hasKey() ? 1 : 0);
         if (arguments > shape.max() && blocks.hasKey() && inlineArguments <= shape.max()) {
-            return syntax(verb, "--key-length announces the key, but it is typed as well");
+            return syntax(verb, "--key-length announces the key, but the line has an inline key too");
         }
         String problem = shape.problem(arguments, blocks.hasValue() || hasInlineValue);
         if (problem != null) {
@@ -72,7 +72,7 @@ final class RequestChecks {
 
     static @Nullable Reply checkKey(int bytes, Limits limits) {
         if (bytes == 0) {
-            return Reply.error(BAD_KEY, "a key has at least one byte");
+            return Reply.error(BAD_KEY, "a key must not be empty");
         }
         return bytes <= limits.keyBytesMax()
                 ? null

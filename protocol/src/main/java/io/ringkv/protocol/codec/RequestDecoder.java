@@ -156,7 +156,7 @@ public final class RequestDecoder {
                         ErrorCode.OVERLOADED,
                         "clients of this process have sent too many incomplete requests, so the"
                                 + " connection closes and nothing was applied. Send the whole"
-                                + " request again, in one go")
+                                + " request again, without pausing")
                 .with("retry-after", "1s")
                 .withTag(state == State.BLOCKS ? line.tag() : null);
     }
@@ -201,7 +201,7 @@ public final class RequestDecoder {
             return null;
         }
         Refusal foreign = firstLineSeen ? null : ForeignProtocols.firstLine(bytes, from, to);
-        // A rejected line does not count as the first line, because redis-benchmark repeats the
+        // An inline PING does not count as the first line, because redis-benchmark repeats the
         // same inline command.
         firstLineSeen = foreign == null || foreign.closes();
         if (foreign != null) {

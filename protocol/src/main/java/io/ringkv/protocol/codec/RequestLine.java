@@ -149,7 +149,7 @@ final class RequestLine {
                 fail(
                         SYNTAX,
                         "byte " + (i - from + 1) + " of the line is " + PrintableText.control(b)
-                                + ", which a line cannot hold. Send a key or value that has it in a block"
+                                + ", which is not allowed in a line. Send a key or value that contains it in a block"
                                 + " (--key-length=n, --length=n), or write it as \\xHH inside quotes");
                 return;
             }
@@ -201,8 +201,8 @@ final class RequestLine {
         if (!verb.supported()) {
             fail(
                     UNSUPPORTED,
-                    verb + " is part of the protocol, but this build does not have it yet."
-                            + " HELP lists what it has");
+                    verb + " is part of the protocol, but this build does not support it yet."
+                            + " HELP lists the supported verbs");
         }
     }
 
@@ -304,7 +304,7 @@ final class RequestLine {
         int to = RequestOptions.endOfName(words.bytes(), from, words.end());
         String option = "--" + PrintableText.of(words.bytes(), from, to);
         String text = option
-                + " stands after the key or an argument. Options stand between the verb and the first"
+                + " comes after the key or an argument. Options go between the verb and the first"
                 + " argument; write -- there to send a word that starts with --";
         if (announcesBlock(from)) {
             close(Reply.error(SYNTAX, text + ". A block may follow, so the connection closes"));

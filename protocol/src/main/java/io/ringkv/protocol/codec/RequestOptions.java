@@ -81,7 +81,7 @@ final class RequestOptions {
                 return Reply.error(
                         SYNTAX,
                         "the quotes of --" + PrintableText.of(line, from, to)
-                                + " are wrong, so it is not known whether a"
+                                + " are malformed, so it is not known whether a"
                                 + " block follows, and the connection closes."
                                 + " Write \\\" for a quote inside");
             }
@@ -111,7 +111,7 @@ final class RequestOptions {
         if (!verb.supports(option)) {
             return Reply.error(
                     SYNTAX,
-                    verb + " does not know " + option + ". Write: "
+                    verb + " does not accept " + option + ". Write: "
                             + verb.help().syntax());
         }
         if (!seen.add(option)) {

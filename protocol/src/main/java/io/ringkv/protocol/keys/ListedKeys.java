@@ -12,8 +12,8 @@ import java.util.List;
  * The binary encoding of a batch of keys, used by nodes, the Java library and {@code kv}.
  *
  * <pre>
- *   length of the key 2 | key | 0 1
- *   length of the key 2 | key | 1 1 | term 8 | sequence 8 | expiry ms 8 | length of the value 4 | value
+ *   key length 2 | key | KEY_ONLY 1
+ *   key length 2 | key | WITH_VALUE 1 | term 8 | sequence 8 | expiry ms 8 | value length 4 | value
  * </pre>
  */
 public final class ListedKeys {

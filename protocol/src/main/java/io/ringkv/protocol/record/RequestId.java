@@ -29,8 +29,8 @@ public record RequestId(long sessionCreatedMs, long sessionRandom, long number) 
     }
 
     /**
-     * Returns a companion id, under which the version that made this request's condition fail is stored. No client has
-     * this id, because clients' numbers are not negative. It expires with its session like any other id.
+     * Returns a derived id, under which the conflicting version is stored if this request's condition fails. No client
+     * has this id, because clients' numbers are not negative. It expires with its session like any other id.
      */
     public RequestId ofRefusal() {
         return new RequestId(sessionCreatedMs, sessionRandom, ~number);

@@ -93,11 +93,11 @@ public record StoredRequestId(
     /** Returns the length of the row that starts at this offset, as given by its header. */
     public static int length(byte[] from, int at) {
         if (at > from.length - FIXED_BYTES) {
-            throw new IllegalArgumentException("a request-id row is cut short");
+            throw new IllegalArgumentException("a request-id row is truncated");
         }
         boolean hasReply = from[at + FIXED_BYTES - 1] == RequestResult.REPLIED.code();
         if (hasReply && at > from.length - FIXED_BYTES - LENGTH_BYTES) {
-            throw new IllegalArgumentException("a request-id row is cut short");
+            throw new IllegalArgumentException("a request-id row is truncated");
         }
         return hasReply
                 ? FIXED_BYTES + LENGTH_BYTES + Bytes.getInt(from, at + FIXED_BYTES) + CHECKSUM_BYTES

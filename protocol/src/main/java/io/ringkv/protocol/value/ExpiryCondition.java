@@ -15,7 +15,7 @@ public enum ExpiryCondition {
     /** Redis' {@code XX}. */
     SOME,
 
-    /** Redis' {@code GT}: the current time is before the new one. */
+    /** Redis' {@code GT}: the current expiry time is before the new one. */
     SOONER,
 
     /** Redis' {@code LT}. */

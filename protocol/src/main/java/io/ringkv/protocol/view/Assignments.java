@@ -27,10 +27,10 @@ final class Assignments {
     /** Each assignment once, with its slots, ordered by first slot. */
     private final List<View.AssignedSlots> shares;
 
-    /** For each slot, the index of its assignment in {@code shares}. */
+    /** For each slot, the index of its assignment in {@code assignedSlots}. */
     private final short[] numbers;
 
-    /** For each assignment, its index in {@code shares}. */
+    /** For each assignment, its index in {@code assignedSlots}. */
     private final Map<Assignment, Short> numberOf;
 
     private Assignments(
@@ -41,7 +41,7 @@ final class Assignments {
     }
 
     /**
-     * Throws IllegalArgumentException if a slot is in two shares.
+     * Throws IllegalArgumentException if a slot is assigned twice.
      *
      * @param shares in any order; slots in none of them are unassigned
      */
@@ -57,7 +57,7 @@ final class Assignments {
 
     /**
      * Returns a copy in which some slots are reassigned, and others are unassigned. Throws IllegalArgumentException if
-     * a slot is in two shares.
+     * a slot is assigned twice.
      */
     Assignments after(List<View.AssignedSlots> changed, SlotSet unassigned) {
         BitSet affected = union(changed);

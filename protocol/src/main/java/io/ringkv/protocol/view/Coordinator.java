@@ -11,7 +11,7 @@ public record Coordinator(String id, String host, int port) {
      * which they first saw its id.
      */
     public static final String MOVING =
-            "start another one there, with an --id of its own and an empty --data-dir; then:"
+            "start a new coordinator at the new address, with a new --id and an empty --data-dir; then:"
                     + " kv coordinators add ID=HOST:PORT, and kv coordinators remove the old id";
 
     /** Returns {@code host:port}, with an IPv6 host in brackets. */

@@ -8,7 +8,7 @@ package io.ringkv.protocol.view;
  *     just to the node id
  * @param incarnation identifies one start of the process
  * @param lostEpoch the newest epoch in which this incarnation lost the primary role of a slot, or 0; it lets a peer
- *     decide on a read confirmation that does not list the slots (rule Q1)
+ *     answer a read confirmation without a list of slots (rule Q1)
  * @param suspect whether its store may have lost its newest writes; the node is then in no quorum until it is in sync
  * @param clusterPort the port for Redis Cluster clients; 0 if unknown
  */

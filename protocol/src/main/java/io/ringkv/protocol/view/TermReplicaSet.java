@@ -17,7 +17,7 @@ public record TermReplicaSet(long term, List<Disk> voters) {
     public static TermReplicaSet parse(String text) {
         int equals = text.indexOf('=');
         if (equals <= 0) {
-            throw new IllegalArgumentException("not a term and its list: " + text);
+            throw new IllegalArgumentException("not a term and its replica set: " + text);
         }
         List<Disk> voters = new ArrayList<>();
         for (String voter : text.substring(equals + 1).split(",", -1)) {

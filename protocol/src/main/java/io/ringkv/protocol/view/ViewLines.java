@@ -130,7 +130,7 @@ final class ViewLines {
     static String[] fields(String line, int atLeast) {
         String[] fields = line.split(" ", -1);
         if (fields.length < atLeast) {
-            throw new IllegalArgumentException("a line of a view is cut short: " + line);
+            throw new IllegalArgumentException("a line of a view is truncated: " + line);
         }
         return fields;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 /** The health of the whole cluster, with reasons, computed from a view. Every process can give this reply. */
 public final class ViewStatus {
     private static final String SUSPECT_STORE_REASON =
-            "its store may lack its newest writes, after a power cut or as an older copy of the disk;"
+            "its store may lack its newest writes, after a power failure or a restore from an older disk image;"
                     + " it is being brought in sync";
 
     private ViewStatus() {}
@@ -21,7 +21,7 @@ public final class ViewStatus {
         /** False for a node that is UP in the view, but that the replying process cannot reach. */
         boolean reaches(Member member);
 
-        /** Returns the slots of this share in which the member's store may lack its newest writes. */
+        /** Returns those of the assigned slots in which the member's store may lack its newest writes. */
         default SlotSet doubted(Member member, View.AssignedSlots share) {
             return member.suspect() ? share.slots() : SlotSet.NONE;
         }
@@ -134,7 +134,7 @@ public final class ViewStatus {
             reasons.add(
                     slots(
                             unavailable,
-                            "these slots lack a majority of their replicas, or a primary that reaches one"));
+                            "these slots lack a majority of their replicas, or a primary that can reach a majority"));
         }
         if (underReplicated > 0) {
             reasons.add(slots(

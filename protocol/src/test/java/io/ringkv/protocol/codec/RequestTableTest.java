@@ -312,7 +312,7 @@ class RequestTableTest {
                 .build();
     }
 
-    /** Thousands of connections wait for their next line. */
+    /** A server may have thousands of idle connections, and each would retain its last value. */
     @Test
     void noValueIsRetainedBetweenTwoLines() {
         RequestDecoder decoder = new RequestDecoder(Limits.DEFAULT);

@@ -37,7 +37,7 @@ final class Wire {
                 .isEqualTo(whole);
         SplittableRandom random = new SplittableRandom(Arrays.hashCode(bytes));
         assertThat(requests(bytes, limits, Unpooled.buffer(), () -> 1 + random.nextInt(20)))
-                .as("in random pieces")
+                .as("in random chunks")
                 .isEqualTo(whole);
         return whole;
     }

@@ -42,7 +42,7 @@ class ListedKeysTest {
             byte[] cut = Arrays.copyOf(block, length);
             if (length != firstEntryLength) {
                 assertThatThrownBy(() -> ListedKeys.decode(cut))
-                        .as("cut to " + cut.length)
+                        .as("truncated to " + cut.length)
                         .isInstanceOf(IllegalArgumentException.class);
             }
         }

@@ -95,7 +95,7 @@ public final class Args implements Invocation {
             int length = keys.get(i).length;
             if (length < 1 || length > limits.keyBytesMax()) {
                 throw new RespException(
-                        "ERR a key has 1 to " + limits.keyBytesMax() + " bytes, not " + length);
+                        "ERR a key must have 1 to " + limits.keyBytesMax() + " bytes, not " + length);
             }
         }
     }
@@ -103,11 +103,11 @@ public final class Args implements Invocation {
     /** Checks that the command is small enough to be executed atomically. */
     public void requireOneOperation(Limits limits) throws RespException {
         if (keys.size() > Limits.OPERATION_KEYS_MAX) {
-            throw new RespException("ERR one command is about up to " + Limits.OPERATION_KEYS_MAX
-                    + " keys of a slot; nothing was done. Split it");
+            throw new RespException("ERR one command may name at most " + Limits.OPERATION_KEYS_MAX
+                    + " keys of a slot; nothing was applied. Split it");
         }
         if (size > limits.operationBytesMax()) {
-            throw new RespException("ERR one operation writes up to "
+            throw new RespException("ERR one operation may write at most "
                     + (limits.operationBytesMax() >> 20) + " MiB; nothing was written. Split it");
         }
     }

@@ -25,7 +25,7 @@ public final class CommandExecutor {
     /** Returns the error for a reply that exceeds the limit of one operation. */
     public static String replyTooLarge(Limits limits) {
         return "ERR the values are longer than " + limits.operationBytesMax()
-                + " bytes together; ask for fewer keys at a time";
+                + " bytes in total; ask for fewer keys at a time";
     }
 
     /** Executes a command with a {@link Handler.Data} or {@link Handler.Local} function, and returns its reply in RESP. */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Looks commands up by name, in any case. */
 public final class CommandTable {
-    /** Redis cuts what it quotes in an error at this length. */
+    /** Redis truncates the input that it quotes in an error to this length. */
     private static final int QUOTED_CHARS_MAX = 128;
 
     private static final int NAME_BYTES_MAX = 32;

@@ -10,7 +10,7 @@ import java.util.List;
  * @param last the index of the last key, {@link #TO_END}, or {@link #COUNTED}
  */
 public record KeySpec(int first, int last, int step, Access access) {
-    /** The keys go on to the last argument. */
+    /** The keys extend to the last argument. */
     public static final int TO_END = -1;
 
     /** The argument before the first key is the number of keys. */

@@ -48,7 +48,7 @@ public record ScriptExecutor(
                 || !command.isData() && !(command.handler() instanceof Handler.Local)) {
             throw new RespException(
                     command.group() == CommandGroup.GENERIC
-                            ? "ERR a script reads and writes single keys, and not lists of all keys"
+                            ? "ERR commands on the whole keyspace are not allowed from a script"
                             : "ERR This Redis command is not allowed from script");
         }
         Args args = new Args(command, words);

@@ -202,7 +202,10 @@ public final class AclCommands {
                                 + "' key"));
     }
 
-    /** This module has no source of randomness, so the process supplies it, 256 bits for each request. */
+    /**
+     * This module has no source of randomness, so it gets random bits from the server with INFO password, 256 per
+     * request.
+     */
     private static void generatePassword(Call call) throws RespException {
         if (call.count() > 3) {
             throw RespException.wrongArity(call.args().name());

@@ -76,7 +76,7 @@ record ClusterNodes(long epoch, List<Node> all) {
         return new ClusterNodes(
                 view.epoch(),
                 // A client sends KEYS to every listed node, and fails if one is gone.
-                // Only commands for the slots of that node make it refresh its list.
+                // It refreshes its node list only after a command for one of that node's slots.
                 listed.values().stream()
                         .filter(member ->
                                 member.id().equals(self) || slots.containsKey(member.id()))

@@ -132,7 +132,7 @@ public final class ScanCommands {
             if (reply.field("cursor") == null) {
                 writeKeys(keys(reply), out);
             } else {
-                out.error("ERR the keys are too many for one reply; use SCAN");
+                out.error("ERR too many keys for one reply; use SCAN");
             }
         }));
     }

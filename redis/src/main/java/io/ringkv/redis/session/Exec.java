@@ -35,7 +35,7 @@ final class Exec implements ReplyHandler {
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the replies are longer than " + (Limits.OPERATION_BYTES_MAX >> 20)
-                    + " MiB together; ask for less in one transaction");
+                    + " MiB in total; ask for less in one transaction");
 
     private final List<Part> parts;
     private final List<Request> watches;

@@ -68,7 +68,7 @@ final class GatheredReplies implements ReplyHandler {
             out.error(
                     "UNKNOWN the command may have been applied to some of its keys, and was refused for"
                             + " others (" + error.split(" ", 2)[0]
-                            + "); read its keys before you repeat it");
+                            + "); read its keys before you retry it");
         } else {
             out.error(error);
         }

@@ -7,7 +7,7 @@ import io.ringkv.redis.wire.RespException;
 
 import java.util.List;
 
-/** Adds the options that a connection's mode implies to its requests about keys: cluster mode and {@code READONLY}. */
+/** Adds the options that a connection's mode implies to its data requests: cluster mode and {@code READONLY}. */
 final class KeyRouting {
     static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
 

@@ -82,7 +82,7 @@ public final class ReplyHandlers {
             String node = reply.field("addr");
             return "ERR this is a coordinator, which holds no data; "
                     + (node == null
-                            ? "connect to a storage node, of which none is up"
+                            ? "connect to a storage node, but none is up at the moment"
                             : "connect to any storage node, such as " + node);
         }
         String primary = reply.field("cluster-addr");
@@ -95,7 +95,7 @@ public final class ReplyHandlers {
                         + reply.text();
             case REDIRECT, BUSY -> "TRYAGAIN " + reply.text();
             case UNKNOWN ->
-                "UNKNOWN the command may have been executed; read its keys before you repeat it";
+                "UNKNOWN the command may have been executed; read its keys before you retry it";
             case FATAL -> "ERR " + reply.text();
             case AUTH -> "NOPERM " + reply.text();
         };

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * The Redis commands of one connection, whatever protocol they arrive in. A command becomes no, one or several requests to
+ * The Redis commands of one connection, whatever protocol they arrive in. A command becomes zero or more requests to
  * this node, and their replies become its reply. A command without a request takes a placeholder, so that replies stay in order.
  */
 public final class Session {
@@ -34,7 +34,7 @@ public final class Session {
             "TRYAGAIN large commands take too much of this server's memory; nothing was applied."
                     + " Try again, with fewer keys at a time";
 
-    /** Other clients wait while a command is split, about a microsecond for each key. */
+    /** Splitting a command by slot blocks the event loop for about a microsecond per key. */
     private static final int KEYS_MAX = 100_000;
 
     /** Smaller commands are not counted, because the limits of a pipeline bound them. */
@@ -59,7 +59,9 @@ public final class Session {
     /** Collects what the queued commands would send while {@code EXEC} prepares them; null otherwise. */
     private @Nullable List<Exec.Part> execParts;
 
-    /** @param mayHold sets the memory that the session holds, or returns false if the server cannot spare that much */
+    /**
+     * @param mayHold sets the session's memory reservation, or returns false if that would exceed the server's budget
+     */
     public Session(
             CommandTable table,
             ClientState client,
@@ -96,7 +98,7 @@ public final class Session {
         return transaction;
     }
 
-    /** Takes the client's next command. What it needs from the node can then be {@linkplain #poll polled}. */
+    /** Takes the client's next command. Its requests to the node can then be {@linkplain #poll polled}. */
     public void run(List<byte[]> words) {
         Args args;
         try {
@@ -146,14 +148,14 @@ public final class Session {
             }
             reject(
                     hasTooManyKeys
-                            ? "ERR a command has up to " + KEYS_MAX
+                            ? "ERR a command may have at most " + KEYS_MAX
                                     + " keys; nothing was applied. Split it"
                             : NO_MEMORY);
             return;
         }
         long queuedBefore = transaction.heldBytes();
         dispatch(args);
-        // The pipeline and the node count a single request themselves.
+        // A single request is already charged to the limits of the pipeline and the node.
         boolean isOneRequest = hasFewKeys && outbox.size() == 1 && outbox.peek() instanceof Request;
         long held = isOneRequest ? 0 : bytes + queuedBefore - transaction.heldBytes();
         if (held > 0) {
@@ -279,7 +281,9 @@ public final class Session {
         return !outbox.isEmpty();
     }
 
-    /** Whether the next command must wait: for the replies that a transaction needs, for memory, or for the users. */
+    /**
+     * Whether the next command must wait: for the replies that a transaction needs, for memory, or for the user list.
+     */
     public boolean waits() {
         return outbox.isEmpty()
                 && (transaction.waits()
@@ -293,7 +297,7 @@ public final class Session {
         long heldBefore = pending.heldBytes();
         boolean complete = pending.accept(reply, out);
         if (complete && pending.heldBytes() < heldBefore) {
-            // Holding less always succeeds.
+            // Shrinking the reservation always succeeds.
             boolean unused = mayHold.test(heldBytes());
         }
         return complete;

@@ -67,16 +67,16 @@ public final class Transaction {
 
     void queue(Args args, int database) throws RespException {
         if (queued.size() == Limits.OPERATION_KEYS_MAX) {
-            throw fail("ERR a transaction has up to " + Limits.OPERATION_KEYS_MAX + " commands");
+            throw fail("ERR a transaction may have at most " + Limits.OPERATION_KEYS_MAX + " commands");
         }
         queuedBytes += memoryOf(args);
         if (queuedBytes > Limits.OPERATION_BYTES_MAX) {
             queued.clear();
-            throw fail("ERR the commands of a transaction have up to "
+            throw fail("ERR the commands of a transaction may total at most "
                     + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
         }
         if (args.name().equals("select") && !args.text(1).equals(Integer.toString(database))) {
-            throw fail("ERR a transaction is about one database; SELECT it before MULTI");
+            throw fail("ERR a transaction is limited to one database; SELECT it before MULTI");
         }
         queued.add(args);
     }
@@ -127,7 +127,7 @@ public final class Transaction {
     private void requireWatchedDatabase(Call call) throws RespException {
         if (!watches.isEmpty() && watchedDatabase != call.client().database()) {
             throw new RespException("CROSSSLOT the watched keys are in database " + watchedDatabase
-                    + "; nothing was done. SELECT it, or UNWATCH them");
+                    + "; nothing was applied. SELECT it, or UNWATCH them");
         }
     }
 

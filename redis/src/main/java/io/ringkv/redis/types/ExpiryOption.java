@@ -14,13 +14,18 @@ final class ExpiryOption {
     private @Nullable ExpiryUnit unit;
     private int timeIndex;
 
-    /** @param keyword the command's option without a time that excludes the others, such as {@code keepttl} */
+    /**
+     * @param keyword the command's alternative to these options, which takes no time argument, such as {@code keepttl}
+     */
     ExpiryOption(Args args, String keyword) {
         this.args = args;
         this.keyword = keyword;
     }
 
-    /** Parses the option at this index, and returns the index of its last argument. If it is repeated, the last time counts. */
+    /**
+     * Parses the option at this index, and returns the index of its last argument. If it is repeated, the last value
+     * wins.
+     */
     int parse(int i) throws RespException {
         String next = args.option(i);
         if (!option.isEmpty() && !option.equals(next)) {

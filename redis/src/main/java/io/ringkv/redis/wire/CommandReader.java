@@ -51,7 +51,7 @@ public final class CommandReader {
     /**
      * Returns the arguments of the next command, its name first, or null if more bytes are needed.
      *
-     * @throws RespProtocolException for bytes after which no command can be found any more
+     * @throws RespProtocolException for malformed input from which the parser cannot recover
      */
     public @Nullable List<byte[]> next(ByteBuf in) throws RespProtocolException {
         List<byte[]> command = expected == 0 && !finder.isWithinLine() ? fastPath.read(in) : null;

@@ -16,7 +16,10 @@ final class InlineCommand {
         this.line = line;
     }
 
-    /** @throws RespProtocolException when a quote is not closed, or a closing quote is followed by a letter */
+    /**
+     * @throws RespProtocolException when a quote is not closed, or a closing quote is followed by anything but
+     *     whitespace
+     */
     static List<byte[]> words(byte[] line) throws RespProtocolException {
         InlineCommand command = new InlineCommand(line);
         List<byte[]> words = new ArrayList<>();

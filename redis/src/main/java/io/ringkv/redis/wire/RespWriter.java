@@ -97,7 +97,7 @@ public final class RespWriter {
         }
     }
 
-    /** Writes text for people: a verbatim string in RESP3, a bulk string in RESP2. */
+    /** Writes human-readable text: a verbatim string in RESP3, a bulk string in RESP2. */
     public void verbatim(String text) {
         if (!resp3) {
             bulk(text);

@@ -104,7 +104,7 @@ class CommandReaderTest {
         assertThat(read(bytes, () -> 1)).as("byte by byte: %s", text).isEqualTo(whole);
         SplittableRandom random = new SplittableRandom(text.hashCode());
         assertThat(read(bytes, () -> 1 + random.nextInt(20)))
-                .as("in random pieces: %s", text)
+                .as("in random fragments: %s", text)
                 .isEqualTo(whole);
         return whole;
     }
@@ -227,7 +227,7 @@ class CommandReaderTest {
         in.readerIndex(0);
         CommandReader reader = new CommandReader(limits, size -> true);
         if (reader.next(in) != null) {
-            throw new IllegalStateException("a command that has not arrived");
+            throw new IllegalStateException("the reader returned an incomplete command");
         }
         return reader;
     }

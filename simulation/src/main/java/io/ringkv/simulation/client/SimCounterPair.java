@@ -85,7 +85,7 @@ public final class SimCounterPair implements RequestSender.Outcome {
         long other = Long.parseLong(values.getOrDefault(second, "0"));
         if (other > one) {
             throw new IllegalStateException("a backup is torn: it has " + second + "=" + other
-                    + ", and not the write of " + first + " before that: " + one);
+                    + ", but lacks the earlier write of " + first + " and has only " + one);
         }
     }
 

@@ -90,7 +90,7 @@ public final class SimScanner implements RequestSender.Outcome {
 
     private void checkCount(long found) {
         if (found < 0 || found > keys.size() + OTHER_KEYS) {
-            throw new IllegalStateException("there cannot be " + found + " keys");
+            throw new IllegalStateException("COUNT returned an impossible number: " + found + " keys");
         }
     }
 
@@ -132,7 +132,7 @@ public final class SimScanner implements RequestSender.Outcome {
         for (ListedKey one : ListedKeys.decode(block == null ? new byte[0] : block)) {
             if (listed.put(text(one.key()), one) != null || !range.contains(one.key())) {
                 throw new IllegalStateException(
-                        "the scan has shown " + text(one.key()) + " before");
+                        "the scan has returned " + text(one.key()) + " before");
             }
         }
         String next = page.field("cursor");

@@ -120,7 +120,7 @@ final class DiskFaults {
         }
         for (int i = 0; i < replicas - 1; i++) {
             SimHost node = all.get((first + i) % all.size());
-            faultState.trace("wipe " + node.name() + " with others");
+            faultState.trace("wipe " + node.name() + " (one of a majority)");
             cluster.kill(node);
             cluster.disks().wipe(node);
             nodes.restartLater(random, node, StoreHealth.EMPTY);

@@ -70,7 +70,7 @@ final class MembershipFaults {
         SimHost node = nodes.any(random);
         SimCluster.Site site =
                 new SimCluster.Site(1 + random.nextInt(3), ZONES.get(random.nextInt(ZONES.size())));
-        faultState.trace(node.name() + " is to be " + site);
+        faultState.trace(node.name() + " will restart with " + site);
         cluster.setSite(node, site);
         return nodes.stop(random, node);
     }

@@ -113,7 +113,7 @@ final class NetworkFaults {
         if (faultState.isStopped()) {
             return;
         }
-        faultState.trace("cut off " + node.name() + " on the other side");
+        faultState.trace("cut off " + node.name() + " too: it joins the isolated side");
         from.forEach(other -> cuts.cutBothWays(node, other));
         if (node.running() && random.nextBoolean()) {
             nodes.crash(node, randomDuration(random, SWITCH_NANOS_MAX));

@@ -23,7 +23,7 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true,
         description = {
             "Checks whether a history of operations is linearizable: whether each key behaved "
-                    + "like one variable.",
+                    + "like one atomic register.",
             "",
             "FILE has one operation on each line, in any order:",
             "  {\"client\":3,\"op\":\"put|get|delete|cas\",\"key\":\"k\",\"input\":..,\"output\":..,",
@@ -75,7 +75,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
             err.println("kv check-history: " + file + " cannot be read: " + e.getMessage());
         } catch (OutOfMemoryError e) {
             err.println("kv check-history: " + file
-                    + " needs more memory than there is; set KV_JAVA_OPTS=-Xmx8g");
+                    + " needs more memory than is available; set KV_JAVA_OPTS=-Xmx8g");
         }
         return NO_VERDICT;
     }

@@ -36,7 +36,7 @@ enum Effort {
     final int pathsMax;
 
     /**
-     * @param heldMax the maximum number of configurations that are kept after a return
+     * @param beamWidth the maximum number of configurations that are kept after a return
      * @param stepsMax the maximum number of configurations that are examined for a return, unless that finds none
      * @param pathsMax the maximum number of paths that are kept for one state
      */

@@ -125,7 +125,7 @@ final class HistoryLine {
             returned = time("return_ns");
             if (returned < called) {
                 throw bad("return_ns " + returned + " is before call_ns " + called
-                        + "; both are of one clock, the call first");
+                        + "; both must come from one clock, and the call must come first");
             }
         }
         @Nullable String key = text("key", required("key"));
@@ -210,7 +210,7 @@ final class HistoryLine {
     private int client() throws BadHistoryException {
         long client = number("client", required("client"));
         if (client != (int) client) {
-            throw bad("client is " + client + ", which is too large; it is a number of 32 bits");
+            throw bad("client is " + client + ", which is too large; it must be a 32-bit integer");
         }
         return (int) client;
     }

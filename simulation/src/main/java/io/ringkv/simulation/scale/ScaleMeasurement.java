@@ -66,7 +66,7 @@ public record ScaleMeasurement(
         return String.format(
                 Locale.ROOT,
                 "%d nodes: a view has %d ranges in %d bytes; a node's death is %d entries of "
-                        + "the log in %d bytes, a push of %d bytes to each node, and %d ms of the "
+                        + "the log in %d bytes, a push of %d bytes to each node, and %d ms on the "
                         + "coordinator, including four seconds of heartbeats; a heartbeat has %d bytes "
                         + "and takes %.1f us",
                 nodes,

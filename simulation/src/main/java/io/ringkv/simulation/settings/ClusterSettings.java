@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 /**
  * The machines of a run.
  *
- * @param copyChunkBytes the size of one chunk of a slot transfer
+ * @param transferChunkBytes the size of one chunk of a slot transfer
  * @param sessionLifeNanos the minimum time for which request ids are recognised
  * @param syncNanosMax the maximum duration of one disk sync
  * @param driftPpm the largest error of a clock's rate, fast or slow

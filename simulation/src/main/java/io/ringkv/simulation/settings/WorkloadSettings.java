@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
  * @param hotPercent the percentage of clients that use the same key in a round
  * @param idPercent the percentage of writes with a request id; these are retried after an unknown outcome
  * @param duplicatePercent the percentage of those writes that are delivered once more after their reply
- * @param allPercent the percentage of gets at level {@code all}
+ * @param levelAllPercent the percentage of gets at level {@code all}
  */
 public record WorkloadSettings(
         int clients,

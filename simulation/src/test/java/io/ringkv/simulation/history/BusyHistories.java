@@ -19,7 +19,8 @@ import java.util.Random;
  *
  * @param values how many different values are written
  * @param casPercent the percentage of writes that are compare-and-sets
- * @param late the maximum time from the call of an unknown operation to its effect; other operations take up to 220
+ * @param unknownDelayMax the maximum time from the call of an unknown operation to its effect; other operations take up
+ *     to 220
  */
 record BusyHistories(
         int clients, int values, int unknownPercent, int writePercent, int casPercent, int late) {

@@ -45,10 +45,10 @@ class RandomHistoriesTest {
             assertThat(new LinearizationSearch(key, Effort.EXHAUSTIVE, Budget.standard())
                                     .findViolation()
                             == null)
-                    .as(() -> "all of " + drawn)
+                    .as(() -> "exhaustive search of " + drawn)
                     .isEqualTo(linearizable);
         }
-        assertThat(bad).as("histories of both kinds").isBetween(HISTORIES / 10, HISTORIES / 2);
+        assertThat(bad).as("the number of non-linearizable histories").isBetween(HISTORIES / 10, HISTORIES / 2);
     }
 
     /**
@@ -76,7 +76,7 @@ class RandomHistoriesTest {
                     .as(history::toString)
                     .isEqualTo(linearizable);
             assertThat(findsLinearization(history, Effort.EXHAUSTIVE))
-                    .as(() -> "all of " + history)
+                    .as(() -> "exhaustive search of " + history)
                     .isEqualTo(linearizable);
             if (linearizable) {
                 assertThat(findsLinearization(history, Effort.RELAXED_UNLIMITED))
@@ -94,7 +94,7 @@ class RandomHistoriesTest {
                         .isFalse();
             }
         }
-        assertThat(bad).as("histories of both kinds").isBetween(HISTORIES / 10, HISTORIES / 2);
+        assertThat(bad).as("the number of non-linearizable histories").isBetween(HISTORIES / 10, HISTORIES / 2);
     }
 
     private static boolean findsLinearization(List<Operation> history, Effort effort) {
@@ -205,7 +205,7 @@ class RandomHistoriesTest {
             KeyHistory key = KeyHistory.of(history);
             bad += LinearizationSearch.findViolation(key, Budget.standard()) == null ? 0 : 1;
         }
-        assertThat(bad).as("histories of both kinds").isBetween(1, 2);
+        assertThat(bad).as("the number of non-linearizable histories").isBetween(1, 2);
     }
 
     @Test

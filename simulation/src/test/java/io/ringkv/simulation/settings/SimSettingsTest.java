@@ -16,7 +16,7 @@ class SimSettingsTest {
             FaultSettings faults = drawn.sized(2, 2).faults();
             assertThat(faults.has(Fault.WIPE) || faults.has(Fault.REMOVE)).isFalse();
         }
-        assertThat(lost).as("seeds that lose a disk of three copies").isPositive();
+        assertThat(lost).as("seeds that wipe a disk with three replicas").isPositive();
     }
 
     @Test
@@ -28,6 +28,6 @@ class SimSettingsTest {
             FaultSettings faults = drawn.coordinators(1).faults();
             assertThat(faults.meanNanos().keySet()).noneMatch(Fault::needsCoordinatorGroup);
         }
-        assertThat(inGroups).as("seeds that have a group, and lose one of it").isPositive();
+        assertThat(inGroups).as("seeds that replace a member of a coordinator group").isPositive();
     }
 }

@@ -294,7 +294,7 @@ final class NodeParts {
                 .leases()
                 .suspendWhile(() -> handoff.termSwitch().isHandingOff()
                         || promotion.termSwitch().isHandingOff());
-        // The leases must see a new view before the role keeper, which makes this node's own
+        // The leases must see a new view before PrimaryRoles, which makes this node's own
         // promise for each new term.
         views.listen(leases);
         views.listen(suspectSlots);

@@ -25,7 +25,7 @@ public final class StoredStates {
                     scan == null
                             || scan.matchesExpected()
                                     && scan.counts().keys() == slot.counts().keys(),
-                    "the stored state of slot " + slot.number() + " is not that of its rows");
+                    "the stored state of slot " + slot.number() + " does not match its rows");
         }
     }
 

@@ -97,7 +97,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Whether no node had used the directory before this opening. */
+    /** Whether no node had used the directory before it was opened this time. */
     public boolean isNew() {
         return isNew;
     }
@@ -161,7 +161,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Persists that the store is suspect, because its content is unknown. The next opening treats it as after a power
+     * Persists that the store is suspect, because its content is unknown. The next start treats it as after a power
      * failure.
      */
     public synchronized void markSuspectOnDisk() {
@@ -185,7 +185,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Marks a clean stop, so that the next opening trusts the store. Call it only after the store was synced and
+     * Marks a clean stop, so that the next start trusts the store. Call it only after the store was synced and
      * closed.
      */
     public synchronized void markCleanStop() {
@@ -259,7 +259,7 @@ public final class DataDirectory implements AutoCloseable {
         return users.load();
     }
 
-    /** Releases the directory. The next opening assumes a crash unless {@link #markCleanStop} was called. */
+    /** Releases the directory. The next start assumes a crash unless {@link #markCleanStop} was called. */
     @Override
     public void close() {
         unlock(lock, storePath());

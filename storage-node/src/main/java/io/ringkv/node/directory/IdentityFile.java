@@ -84,7 +84,7 @@ final class IdentityFile {
                     Kind.CORRUPT,
                     file
                             + " is damaged or was edited, so the owner of the data is unknown; put"
-                            + " the file back as it was, or move the whole directory away and let the"
+                            + " the file back as it was, or move the whole directory aside and let the"
                             + " node join as a new one");
         }
         String cluster = value(values, "cluster-id");

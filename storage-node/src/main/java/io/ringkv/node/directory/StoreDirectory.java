@@ -52,7 +52,7 @@ final class StoreDirectory {
         return Uptime.of(Files.exists(folder) ? folder : directory);
     }
 
-    /** Whether the folder has no files of a store. */
+    /** Whether the directory has no store files. */
     boolean isEmpty() {
         return !hasFile(name -> name.equals(SyncMark.FILE)
                 || Arrays.stream(StoreKind.values()).anyMatch(kind -> kind.ownsFile(name)));
@@ -79,7 +79,7 @@ final class StoreDirectory {
                 || LogScan.of(folder).hasHole();
     }
 
-    /** Returns the kind of the store that is there; null for none. */
+    /** Returns the engine of the existing store; null if there is none. */
     @Nullable
     StoreKind kind() {
         for (StoreKind kind : StoreKind.values()) {

@@ -41,7 +41,7 @@ final class UsersFile {
                         Kind.CORRUPT,
                         "the users saved in " + file + " are damaged. Remove the file while a"
                                 + " coordinator runs, which sends them again; until then this node lets"
-                                + " anybody in");
+                                + " anybody in without a password");
             }
             return Optional.of(users);
         } catch (NoSuchFileException e) {

@@ -29,7 +29,9 @@ public final class RecentTimes {
                 count, percentile(sorted, 50), percentile(sorted, 99), sorted[recent - 1]);
     }
 
-    /** Returns the nearest-rank percentile: the smallest duration that this percentage does not exceed. */
+    /**
+     * Returns the nearest-rank percentile: the smallest duration that this percentage of the samples does not exceed.
+     */
     private static long percentile(long[] sorted, int percent) {
         return sorted[(sorted.length * percent + 99) / 100 - 1];
     }

@@ -2,7 +2,7 @@ package io.ringkv.node.port;
 
 /** The state of a data directory's store, determined when it is opened and before the node serves from it. */
 public enum StoreHealth {
-    /** The store has every write since it was created, and the replica continues. */
+    /** The store has every write since it was created, so its replicas stay valid. */
     INTACT("whole"),
     /** The store is new and has a new data id. The node has no data yet and counts towards no majority. */
     EMPTY("empty"),

@@ -102,7 +102,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
         if (failure instanceof Error error) {
             throw error;
         }
-        throw new IllegalStateException("work in the background has failed", failure);
+        throw new IllegalStateException("background work failed", failure);
     }
 
     /** Interrupts all work. Call it after the event loop has stopped, since the work may be waiting for the loop. */

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the disk five times a second, on the disk thread. It has puts refused before the disk is full and keeps a
- * ballast file that can be released. It stops the process when the data directory is gone, and records when a suspect
- * store (one that may have lost recent writes) has been brought in sync.
+ * Checks the disk five times a second, on the disk thread. It makes the node refuse puts before the disk is full, and
+ * maintains a ballast file that can be released. It stops the process when the data directory is gone, and records when
+ * a suspect store (one that may have lost recent writes) has been brought in sync.
  */
 final class DiskWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
@@ -78,9 +78,9 @@ final class DiskWatch implements AutoCloseable {
         if (full != nowFull) {
             full = nowFull;
             LOG.warn(
-                    "the store in memory has room for {} MB: puts are {}",
+                    "the memory store has {} MB left: puts are {}",
                     left >> 20,
-                    nowFull ? "refused, deletes go through" : "accepted again");
+                    nowFull ? "refused, deletes are still accepted" : "accepted again");
             core.diskFull(nowFull);
         }
     }
@@ -99,7 +99,7 @@ final class DiskWatch implements AutoCloseable {
                     "the disk is {}% full, {} MB are left: puts are {}",
                     Math.round(fill.fraction() * 100),
                     fill.usable() >> 20,
-                    nowFull ? "refused, deletes go through" : "accepted again");
+                    nowFull ? "refused, deletes are still accepted" : "accepted again");
             loop.execute(actor -> ((NodeCore) actor).diskFull(nowFull));
         }
         checkExhaustion(nowFull, space.usage().usable());
@@ -114,7 +114,7 @@ final class DiskWatch implements AutoCloseable {
             LOG.warn(
                     "{} MB are left on the disk: values from other primaries are {}",
                     usableBytes >> 20,
-                    nowExhausted ? "refused, so that this node can go on" : "accepted again");
+                    nowExhausted ? "refused, so that this node can keep running" : "accepted again");
             loop.execute(actor -> ((NodeCore) actor).diskExhausted(nowExhausted));
         }
     }
@@ -132,7 +132,7 @@ final class DiskWatch implements AutoCloseable {
                 if (!closed && opened.directory().health() == StoreHealth.SUSPECT) {
                     opened.sync();
                     opened.directory().markInSync();
-                    LOG.info("the store is in sync again and no longer doubtful");
+                    LOG.info("the store is in sync again and no longer suspect");
                 }
             });
         }

@@ -33,7 +33,7 @@ final class HeapCheck {
                         ? " and " + mib(storeBytes) + " MiB of rows in memory need"
                         : " needs")
                 + " a heap of " + mib(needed) + " MiB, and this one has " + heapBytes / MIB
-                + "; give it with KV_JAVA_OPTS=-Xmx" + mib(needed) + "m, or allow "
+                + "; set KV_JAVA_OPTS=-Xmx" + mib(needed) + "m, or allow "
                 + (storeBytes > 0 ? "less with --max-store-bytes" : "smaller values");
     }
 

@@ -99,7 +99,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
     private void migrate(StoreKind wanted) {
         StoreKind current = DataDirectory.kindIn(dataDir);
         if (current == null) {
-            throw refused("there is no store in " + dataDir + "; name the --data-dir of a node");
+            throw refused("there is no store in " + dataDir + "; specify the --data-dir of a node");
         }
         if (current == wanted) {
             throw refused(dataDir + " has a store of this kind already");
@@ -114,7 +114,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
             Path old = directory.switchToCopy();
             directory.markCleanStop();
             out.println("copied " + rows + " rows; start the node with " + wanted.option());
-            out.println("the old store is in " + old + ", for you to delete");
+            out.println("the old store is in " + old + "; delete it when you no longer need it");
         }
     }
 

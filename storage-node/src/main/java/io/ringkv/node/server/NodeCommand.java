@@ -63,7 +63,7 @@ public final class NodeCommand implements ServerCommand {
     private List<NodeConfig.Endpoint> coordinators(Problems problems) {
         List<NodeConfig.Endpoint> all = new ArrayList<>();
         if (coordinator == null || coordinator.isBlank()) {
-            problems.add("--coordinator is missing: a node joins its cluster there; give HOST:PORT,"
+            problems.add("--coordinator is missing: a node needs it to join its cluster; give HOST:PORT,"
                     + " or several with commas");
             return all;
         }

@@ -20,13 +20,13 @@ final class NodeMetrics implements MetricSource {
     private record Count(String item, boolean isCounter, String metric, String help) {}
 
     private static final List<Count> COUNTS = List.of(
-            new Count("keys-primary", false, "keys", "Keys of the slots that this node leads."),
+            new Count("keys-primary", false, "keys", "Keys in the slots for which this node is the primary."),
             new Count("bytes-on-disk", false, "store_bytes", "Size of the store on the disk."),
             new Count(
                     "unacknowledged-bytes",
                     false,
                     "unacknowledged_bytes",
-                    "Records that replicas have not yet confirmed."),
+                    "Bytes of records that replicas have not yet acknowledged."),
             new Count(
                     "followers-out",
                     false,

@@ -91,7 +91,7 @@ public final class NodeOptions {
             names = "--durability",
             defaultValue = "interval",
             paramLabel = "os|interval|fsync",
-            description = "When a write counts as stored here (default: ${DEFAULT-VALUE}).")
+            description = "When a write counts as durable on this node (default: ${DEFAULT-VALUE}).")
     private String durability = "interval";
 
     @Option(
@@ -167,7 +167,7 @@ public final class NodeOptions {
                         "--sweep-interval",
                         sweepInterval,
                         SWEEP_INTERVAL_NANOS_MIN,
-                        "a sweep reads every row; give 1m or more"),
+                        "a scrub reads every row; give 1m or more"),
                 gossipSettings(problems));
     }
 
@@ -225,7 +225,7 @@ public final class NodeOptions {
             }
         } else if (!memory && policy != Eviction.NOEVICTION) {
             problems.add("--eviction=" + eviction
-                    + " needs a limit at which it begins: give --max-store-bytes=N");
+                    + " needs a size limit: give --max-store-bytes=N");
         }
         String tooSmall = HeapCheck.problem(valueBytesMax, memory ? bytes : 0, heapBytes);
         if (tooSmall != null) {

@@ -150,7 +150,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 .map(Users::decode)
                 .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
         if (!opened.newlyCreated().isEmpty()) {
-            LOG.info("{} begins with {}", opened.directory().nodeId(), opened.newlyCreated());
+            LOG.info("{} starts with {}", opened.directory().nodeId(), opened.newlyCreated());
         }
         DiskWatch watch =
                 new DiskWatch(opened, loop, disk, directory, settings.storeReserveBytes());

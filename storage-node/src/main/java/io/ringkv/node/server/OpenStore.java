@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /**
- * A data directory and its store, opened and closed together. A store that is corrupt at its opening or first read goes
- * to quarantine. The node then starts empty, with a new data id, and copies the data from other replicas.
+ * A data directory and its store, opened and closed together. A store that turns out to be corrupt when it is opened or
+ * first read is quarantined. The node then starts empty, with a new data id, and copies the data from other replicas.
  */
 final class OpenStore {
     private static final Logger LOG = LoggerFactory.getLogger(OpenStore.class);

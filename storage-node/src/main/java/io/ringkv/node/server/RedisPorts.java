@@ -68,7 +68,7 @@ record RedisPorts(int standalone, int cluster) {
         } catch (IOException taken) {
             int free = loop.bind(host, 0, PortKind.REDIS_CLUSTER);
             LOG.warn(
-                    "clients in the cluster mode of Redis find this node on port {}, because port {} is"
+                    "Redis Cluster clients reach this node on port {}, because port {} is"
                             + " taken; --cluster-port chooses one",
                     free,
                     defaultPort);

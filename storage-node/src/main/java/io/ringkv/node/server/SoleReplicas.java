@@ -42,11 +42,11 @@ final class SoleReplicas {
         return new StoreException(
                 cause.kind(),
                 cause.getMessage() + "; it is the only copy of the slots " + slots
-                        + " and was not moved. To go on with the readable part, copy "
+                        + " and was not quarantined. To continue with the readable part, copy "
                         + directory.storePath()
                         + " elsewhere, remove its file SYNCED, and start the node again" + repair
                         + ". Or put a backup"
-                        + " back. To give these slots up, move the whole data directory away",
+                        + " back. To abandon these slots, move the whole data directory aside",
                 cause);
     }
 }

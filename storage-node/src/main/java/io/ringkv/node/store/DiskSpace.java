@@ -88,7 +88,7 @@ public final class DiskSpace {
         try {
             return Files.exists(ballast) ? Files.size(ballast) : 0;
         } catch (IOException e) {
-            throw StoreErrors.of("look at the ballast", ballast, e);
+            throw StoreErrors.of("read the size of the ballast", ballast, e);
         }
     }
 
@@ -132,7 +132,7 @@ public final class DiskSpace {
         }
     }
 
-    /** Writes bytes other than zero, because some file systems store no zeros. */
+    /** Writes non-zero bytes, because some file systems allocate no space for zeros. */
     private void write(long bytes) throws IOException {
         byte[] chunk = new byte[CHUNK_BYTES];
         Arrays.fill(chunk, (byte) 'b');

@@ -65,7 +65,7 @@ public final class RowKeys {
         return stored;
     }
 
-    /** Returns a bound after every listed key of the database. */
+    /** Returns a bound after every entry of the database's key list. */
     public static byte[] endOfListed(int database) {
         return database == 0
                 ? new byte[] {LISTED + 1}

@@ -82,7 +82,7 @@ public final class SyncMark implements AutoCloseable {
         return bytes.putInt(Checksums.of(bytes.array(), NUMBER_BYTES)).flip();
     }
 
-    /** Returns 0 for a damaged mark. The opening then assumes nothing and refuses nothing. */
+    /** Returns 0 for a damaged mark. Recovery then has no lower bound to check. */
     private static long decode(byte[] bytes) {
         if (bytes.length != FILE_BYTES) {
             return 0;

@@ -53,7 +53,7 @@ class InterruptedCopyTest {
                 .toList();
     }
 
-    /** Before that, n3 would get everything in one chunk (rule G3). */
+    /** Until n2 has synced the term, n3 would get the whole slot in one chunk (rule G3). */
     private void haveN2SyncTheTerm() {
         replyToDigest(false);
         node.syncs("n2");

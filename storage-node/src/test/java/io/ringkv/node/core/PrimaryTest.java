@@ -53,7 +53,7 @@ class PrimaryTest {
         node.seconds(2);
         node.replies("n2", asked, Reply.ok().with("round", asked.option(Option.ROUND)));
         assertThat(putAtLevelOne("d").errorCode())
-                .as("an answer to an old question")
+                .as("a late reply to an old CONFIRM does not count")
                 .isEqualTo("UNAVAILABLE");
     }
 

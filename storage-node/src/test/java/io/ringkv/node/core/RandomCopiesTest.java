@@ -248,7 +248,7 @@ class RandomCopiesTest {
                 TransferChunk chunk = read(reader, after, synced);
                 boolean same =
                         writer.apply(target.slot, term, TransferChunk.decode(chunk.encode()));
-                assertThat(same).as(name + ", piece " + chunks).isTrue();
+                assertThat(same).as(name + ", chunk " + chunks).isTrue();
                 assertThatEachKeyIsOldOrNew();
                 if (chunk.last()) {
                     assertThat(target.slot.digest()).as(name).isEqualTo(source.slot.digest());
@@ -300,7 +300,7 @@ class RandomCopiesTest {
             for (int i = 0; i < 2 * KEYS; i++) {
                 target.apply(write(target));
             }
-            target.assertConsistent(name + ", taken half way");
+            target.assertConsistent(name + ", promoted during a partial transfer");
         }
     }
 

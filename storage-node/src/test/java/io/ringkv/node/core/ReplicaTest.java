@@ -153,7 +153,7 @@ class ReplicaTest {
                         .value(new byte[] {1})
                         .build());
         assertThat(reply.errorCode()).isEqualTo("UNSUPPORTED");
-        assertThat(bringInSync().isOk()).as("the stream goes on").isTrue();
+        assertThat(bringInSync().isOk()).as("the replication stream stays usable").isTrue();
     }
 
     // ---- terms (E4)
@@ -245,7 +245,7 @@ class ReplicaTest {
     @Test
     void of_confirmations_that_are_too_early_only_the_newest_waits() {
         assertThatThrownBy(() -> confirmation("n2", 6)).hasMessageContaining("no answer");
-        assertThat(confirmation("n2", 7).isError()).as("the one before").isTrue();
+        assertThat(confirmation("n2", 7).isError()).as("the superseded CONFIRM is rejected").isTrue();
         node.push(view(7, 6, "n2", "n2"));
         assertThat(node.network.lastReplyOn(ScriptedNode.from("n2")).isOk()).isTrue();
     }

@@ -61,7 +61,7 @@ class TermContinuationTest {
         node.acknowledges("n2", 4);
         assertThat(node.clientReplies()).hasSize(2);
         assertThat(reply(2).isOk()).isTrue();
-        assertThat(reply(2).field("v")).as("as it was written").isEqualTo("5.2");
+        assertThat(reply(2).field("v")).as("the write keeps its original version").isEqualTo("5.2");
     }
 
     @Test

@@ -35,7 +35,9 @@ public final class TestViews {
         return new TermReplicaSet(term, voters(ids));
     }
 
-    /** Every slot with this primary, on n1, n2 and n3, its preferred primary named first. */
+    /**
+     * Returns a view of the test slot with this primary and the replica set n1, n2 and n3, the preferred primary first.
+     */
     public static View view(long epoch, long term, String primary, String preferred) {
         List<String> list = new ArrayList<>(List.of("n1", "n2", "n3"));
         list.remove(preferred);
@@ -54,7 +56,7 @@ public final class TestViews {
         return view(epoch, term, primary, incarnation, voters, prior);
     }
 
-    /** Node n2 leads slot 0, and n3 slot 1. */
+    /** Node n2 is the primary of slot 0, and n3 of slot 1. */
     public static View viewOfTwoPrimaries(long epoch) {
         View source = view(epoch, epoch, "n2", "n2");
         return new View(

@@ -25,7 +25,7 @@ public final class DamagedFiles {
     static Path only(Path directory, String suffix) {
         List<Path> files = withSuffix(directory, suffix);
         if (files.size() != 1) {
-            throw new AssertionError("not one file: " + files);
+            throw new AssertionError("expected exactly one file: " + files);
         }
         return files.get(0);
     }

@@ -115,7 +115,7 @@ class LogDamageTest {
                         StoreException.class, e -> assertThat(e.kind()).isEqualTo(Kind.CORRUPT))
                 .hasMessageContaining(reason);
         assertThat(withSuffix(damaged, ".log"))
-                .as("what can be read is still there")
+                .as("the readable logs are not deleted")
                 .isEqualTo(logs);
     }
 
@@ -170,7 +170,7 @@ class LogDamageTest {
             cutEndOfFirst(bytes);
             List<String> recovered = openAndScan();
             assertThat(recovered)
-                    .as("%d bytes less", bytes)
+                    .as("truncated by %d bytes", bytes)
                     .isEqualTo(all.subList(0, recovered.size()));
         }
     }

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** The contract for snapshots ({@code freeze}) of a store that is written to concurrently. */
+/** The contract for snapshots of a store that is written to concurrently. */
 public abstract class RowSnapshotContract extends ScanContract {
     private static final int ROUNDS = 1_500;
     private static final int OTHER_SLOT = 9;
@@ -31,7 +31,7 @@ public abstract class RowSnapshotContract extends ScanContract {
     private static final SlotSet FROZEN = SlotSet.parse("0-8," + Slots.ofDatabase(1));
 
     private final SplittableRandom random = new SplittableRandom(20_261_223);
-    /** The expected rows of the frozen slots. */
+    /** The expected rows of the snapshot's slots. */
     private final TreeMap<String, String> model = new TreeMap<>();
 
     /** A snapshot with the rows that it still has to return. */
@@ -71,7 +71,7 @@ public abstract class RowSnapshotContract extends ScanContract {
     private boolean readUntilEnd(SnapshotReader reading, int rowsMax) {
         for (int i = 0; i < rowsMax; i++) {
             if (!reading.rows.next()) {
-                assertThat(reading.remaining).as("rows that never came").isEmpty();
+                assertThat(reading.remaining).as("rows that the snapshot did not return").isEmpty();
                 reading.rows.close();
                 return true;
             }
@@ -112,7 +112,7 @@ public abstract class RowSnapshotContract extends ScanContract {
             try (RowSnapshot rows = store.snapshot(slots)) {
                 put(store, 7, "later", "1");
                 assertThat(rows.next()).isFalse();
-                assertThat(rows.next()).as("the end stays the end").isFalse();
+                assertThat(rows.next()).as("an exhausted snapshot stays exhausted").isFalse();
                 assertThatThrownBy(rows::key).isInstanceOf(IllegalStateException.class);
             }
         }

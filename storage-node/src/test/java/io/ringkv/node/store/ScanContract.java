@@ -113,7 +113,7 @@ public abstract class ScanContract {
                 store.write(batch);
             }
             assertThat(Rows.rest(cursor)).containsExactly("a=1", "c=1");
-            assertThat(cursor.next()).as("the end stays the end").isFalse();
+            assertThat(cursor.next()).as("an exhausted cursor stays exhausted").isFalse();
         }
         assertThat(scan(store, 1)).containsExactly("a=2", "b=2");
     }

@@ -48,7 +48,7 @@ public final class PasswordHash {
                     .getEncoded();
             return new StoredPassword(rounds, salt, HexFormat.of().formatHex(hash));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has PBKDF2 with SHA-256", e);
+            throw new IllegalStateException("every JVM supports PBKDF2 with SHA-256", e);
         } finally {
             keySpec.clearPassword();
         }

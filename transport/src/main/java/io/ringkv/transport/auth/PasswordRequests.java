@@ -163,13 +163,13 @@ public final class PasswordRequests {
         failures.merge(reason, 1L, Long::sum);
         return Reply.error(
                 ErrorCode.NOT_LOGGED_IN,
-                "no user who may log in has this name and password; the connection stays as it was");
+                "wrong user name or password, or the user is disabled; the connection's login is unchanged");
     }
 
     private static Reply busy() {
         return Reply.error(
                         ErrorCode.OVERLOADED,
-                        "too many passwords wait to be checked; nothing was done. Try again soon")
+                        "too many password checks are pending; nothing was done. Try again soon")
                 .with("retry-after", "1s");
     }
 

@@ -39,7 +39,7 @@ final class VerifiedPasswordCache {
             mac = Mac.getInstance(HMAC);
             mac.init(new SecretKeySpec(key, HMAC));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + HMAC, e);
+            throw new IllegalStateException("every JVM supports " + HMAC, e);
         }
     }
 

@@ -29,7 +29,7 @@ final class ConfigFile {
             Matcher lost = LOST_BACKSLASH.matcher(line);
             if (!line.startsWith("#") && !line.startsWith("!") && lost.find()) {
                 throw new IllegalArgumentException("line " + (i + 1) + " has " + lost.group(1)
-                        + ", whose backslash would get lost; write it twice, or / in a path: "
+                        + ", whose backslash would get lost; write it twice, or use / in a path: "
                         + line.replace('\\', '/'));
             }
         }

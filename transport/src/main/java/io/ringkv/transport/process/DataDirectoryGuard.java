@@ -70,7 +70,7 @@ public final class DataDirectoryGuard {
     private static ServerMain.OperatorError gone(Path directory, @Nullable IOException cause) {
         return new ServerMain.OperatorError(
                 "the data directory " + directory + " was removed or replaced while it was in use:"
-                        + " nothing that is written now would be found again. Put it back if you"
+                        + " anything written now would be lost. Restore it if you"
                         + " can, then start this process again",
                 cause);
     }

@@ -19,7 +19,7 @@ final class FailureText {
         if (file != null) {
             return file.getFile() + " cannot be used: " + FileProblem.why(file)
                     + (file instanceof AccessDeniedException
-                            ? "; give it to this user with chown, or name another --data-dir"
+                            ? "; chown it to this user, or choose another --data-dir"
                             : "; fix that, then start this process again");
         }
         String message = failure.getMessage();

@@ -23,7 +23,7 @@ public final class FileProblem {
             return "there is no such file";
         }
         if (cause instanceof AccessDeniedException denied) {
-            return "this user may not" + ownerSuffix(denied.getFile());
+            return "permission denied" + ownerSuffix(denied.getFile());
         }
         String reason =
                 cause instanceof FileSystemException named ? named.getReason() : cause.getMessage();

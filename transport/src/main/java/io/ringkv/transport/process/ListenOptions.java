@@ -20,11 +20,11 @@ import java.util.List;
         versionProvider = Version.class,
         footer = {
             "",
-            "Every option can also be a variable (--data-dir: KV_DATA_DIR) or a line of --config",
-            "(data-dir=...); the command line wins over the variable, and that over the file."
+            "Every option can also be an environment variable (KV_DATA_DIR) or a line of --config",
+            "(data-dir=...); the command line overrides the variable, which overrides the file."
         },
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {"0:stopped by a signal", "1:could not start, or could not go on", "2:usage"
+        exitCodeList = {"0:stopped by a signal", "1:failed to start, or failed while running", "2:usage"
         })
 public final class ListenOptions {
     private static final String TLS_REQUIRED = "--tls-required";
@@ -54,7 +54,7 @@ public final class ListenOptions {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Directory of this process alone; created if missing.")
+            description = "Data directory, not shared with any other process; created if missing.")
     @Nullable
     String dataDir;
 
@@ -94,7 +94,7 @@ public final class ListenOptions {
             names = "--http-port",
             paramLabel = "PORT",
             description =
-                    "Port for browsers, health, metrics and keys; 0 for none (default: --port +"
+                    "HTTP port for the status page, health checks, metrics and keys; 0 for none (default: --port +"
                             + " 2000, if it is free).")
     @Nullable
     String httpPort;
@@ -103,7 +103,7 @@ public final class ListenOptions {
             names = "--http-host",
             paramLabel = "HOST",
             defaultValue = Address.LOOPBACK,
-            description = "Address of that port (default: ${DEFAULT-VALUE}).")
+            description = "Address that the HTTP port listens on (default: ${DEFAULT-VALUE}).")
     String httpHost = Address.LOOPBACK;
 
     @Option(

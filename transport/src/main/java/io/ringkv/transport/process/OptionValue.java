@@ -66,7 +66,7 @@ public final class OptionValue {
         Matcher commented = COMMENTED.matcher(value);
         if (commented.matches()) {
             return "has a comment, which would be part of the value; put it on a line of its own,"
-                    + " and here: "
+                    + " and write here only: "
                     + (commented.group(1) == null ? "the value" : commented.group(1));
         }
         if (value.startsWith("~")) {

@@ -107,7 +107,7 @@ public final class ServerDirectory {
             Path directory, String how, IOException cause) {
         String advice =
                 Files.isDirectory(directory) && !FileProblem.owner(directory).isEmpty()
-                        ? "give it to this user with chown -R, or name another --data-dir"
+                        ? "change its owner with chown -R, or choose another --data-dir"
                         : "check --data-dir and its permissions, or choose another";
         return new ServerMain.OperatorError(
                 "the data directory " + directory + " cannot be " + how + ": " + why(cause) + "; "
@@ -156,7 +156,7 @@ public final class ServerDirectory {
      */
     private static String why(IOException cause) {
         return cause instanceof NoSuchFileException
-                ? "the file system there takes none"
+                ? "the file system does not allow new directories there"
                 : FileProblem.why(cause);
     }
 }

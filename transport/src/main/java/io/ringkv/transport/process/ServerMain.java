@@ -211,7 +211,7 @@ public final class ServerMain {
         LogSetup.flush();
         if (trace != null) {
             Logger log = LoggerFactory.getLogger(ServerMain.class);
-            log.error("{} ends", name, trace);
+            log.error("{} is exiting", name, trace);
         }
         Runtime.getRuntime().halt(FAILED);
     }

@@ -157,7 +157,7 @@ public final class UsageProblem {
         });
         return owners.isEmpty()
                 ? otherwise
-                : " of " + command.qualifiedName() + "; it goes with " + String.join(", ", owners);
+                : " of " + command.qualifiedName() + "; it is an option of " + String.join(", ", owners);
     }
 
     private static String noCommand(CommandSpec command, String word) {

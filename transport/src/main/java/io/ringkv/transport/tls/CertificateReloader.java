@@ -73,7 +73,7 @@ public final class CertificateReloader<T extends CertificateReloader.Certified> 
                 replaceBy(loader.load(now));
             }
         } catch (IOException e) {
-            LOG.warn("keeps the old certificate: {}", e.getMessage());
+            LOG.warn("keeping the old certificate: {}", e.getMessage());
         }
         warnIfExpiring();
     }
@@ -81,7 +81,7 @@ public final class CertificateReloader<T extends CertificateReloader.Certified> 
     private void replaceBy(T changed) {
         if (hasExpired(changed) && !hasExpired(current)) {
             LOG.warn(
-                    "keeps the old certificate, which ends at {}: the changed one in {} expired at {};"
+                    "keeping the old certificate, which expires at {}: the changed one in {} expired at {};"
                             + " put a valid one there",
                     current.end(),
                     files.get(0),

@@ -54,7 +54,7 @@ public final class ClientTls implements Outgoing {
                     null);
             return new ClientTls(context);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this Java cannot speak TLS: " + e.getMessage(), e);
+            throw new IllegalStateException("this JVM does not support TLS: " + e.getMessage(), e);
         }
     }
 

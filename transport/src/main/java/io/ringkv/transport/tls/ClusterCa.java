@@ -89,7 +89,7 @@ public final class ClusterCa {
 
     private static IOException failure(Exception cause) {
         return new IOException(
-                "no certificate can be made of the cluster secret: " + cause.getMessage(), cause);
+                "cannot derive a certificate from the cluster secret: " + cause.getMessage(), cause);
     }
 
     /** Returns the CA certificate, which all servers trust. */

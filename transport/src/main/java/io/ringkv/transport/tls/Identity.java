@@ -53,7 +53,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
             all.add((X509Certificate) one);
         }
         if (all.isEmpty()) {
-            throw new CertificateException("there is no certificate in the first one");
+            throw new CertificateException("the certificate file contains no certificate");
         }
         return all;
     }
@@ -72,7 +72,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
             throws GeneralSecurityException {
         Matcher pem = PRIVATE_KEY.matcher(new String(file, StandardCharsets.ISO_8859_1));
         if (!pem.find()) {
-            throw new InvalidKeyException("there is no private key in the second one");
+            throw new InvalidKeyException("the key file contains no private key");
         }
         PrivateKey key = KeyFactory.getInstance(publicKey.getAlgorithm())
                 .generatePrivate(
@@ -90,7 +90,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
         signature.initVerify(publicKey);
         signature.update(publicKey.getEncoded());
         if (!signature.verify(signed)) {
-            throw new InvalidKeyException("the key is that of another certificate");
+            throw new InvalidKeyException("the key does not match the certificate");
         }
         return key;
     }

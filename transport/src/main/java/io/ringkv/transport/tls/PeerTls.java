@@ -118,7 +118,7 @@ final class PeerTls implements Outgoing {
     @Override
     public boolean refusedPlain(String host, int port) {
         if (serversRequiringTls.add(host + ":" + port)) {
-            LOG.info("{}:{} requires TLS, which all later connections to it have", host, port);
+            LOG.info("{}:{} requires TLS; all later connections to it will use it", host, port);
         }
         return true;
     }

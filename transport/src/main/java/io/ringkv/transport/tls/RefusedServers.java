@@ -44,7 +44,7 @@ final class RefusedServers {
     }
 
     private synchronized void refused(String host) {
-        String what = "refuses a server at " + host + ": " + secret.refusal().text();
+        String what = "refusing a server at " + host + ": " + secret.refusal().text();
         if (logFilter.shouldLog(System.nanoTime(), what)) {
             LOG.warn(what);
         }

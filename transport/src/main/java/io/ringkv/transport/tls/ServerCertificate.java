@@ -62,8 +62,8 @@ final class ServerCertificate {
             return Identity.certificates(content);
         } catch (GeneralSecurityException e) {
             throw new IOException(
-                    "no certificates of clients with " + files.clientCas()
-                            + ": it has none that can be read; give a PEM file",
+                    "cannot verify client certificates with " + files.clientCas()
+                            + ": it contains no readable CA certificate; give a PEM file",
                     e);
         }
     }

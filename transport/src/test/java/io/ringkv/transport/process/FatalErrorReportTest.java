@@ -56,7 +56,7 @@ class FatalErrorReportTest {
             LogSetup.startAsync(LogFormat.TEXT);
             LoggerFactory.getLogger(FatalErrorReportTest.class).error("the port was lost");
             System.exit(3);
-            throw new AssertionError("it goes on");
+            throw new AssertionError("System.exit returned");
         }
     }
 }

@@ -43,7 +43,7 @@ class OptionSourcesTest {
 
         @Override
         public Running start(Consumer<Throwable> onFailure) {
-            throw new IllegalStateException("it is only asked what it has read");
+            throw new IllegalStateException("the probe only parses options and is never started");
         }
     }
 
@@ -83,7 +83,7 @@ class OptionSourcesTest {
     void an_existing_store_under_the_unstripped_name_prevents_the_start() throws IOException {
         Path old = Files.createDirectories(temp.resolve("data "));
         assertThat(read(Map.of("KV_DATA_DIR", old.toString())).dataDir())
-                .as("an empty one is no store")
+                .as("an empty directory is not a store")
                 .isEqualTo(temp.resolve("data"));
         Files.writeString(old.resolve("identity.properties"), "id=n1\n");
         assertThat(problems(Map.of(), config("data-dir=" + old + "\n")))

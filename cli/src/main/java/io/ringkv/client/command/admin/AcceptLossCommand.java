@@ -48,7 +48,7 @@ public final class AcceptLossCommand extends InspectCommand {
                 loss -> report.row(
                         loss.coordinator().status().longField("epoch", 0),
                         loss.accept(cluster).longField("slots", 0),
-                        "accepted: these slots go on with the remaining stores")));
+                        "accepted: these slots continue with the remaining stores")));
         return ExitCode.OK;
     }
 
@@ -61,7 +61,7 @@ public final class AcceptLossCommand extends InspectCommand {
                 .require(
                         yes,
                         loss.description() + ": " + loss.slots()
-                                + " slots go on with the remaining stores; writes that only the "
+                                + " slots continue with the remaining stores; writes that only the "
                                 + "lost stores had are gone",
                         "nothing was changed");
     }

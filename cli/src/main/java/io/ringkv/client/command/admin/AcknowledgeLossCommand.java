@@ -43,7 +43,7 @@ public final class AcknowledgeLossCommand extends InspectCommand {
             report.row(
                     Report.cell(epoch),
                     note.longField("slots", 0),
-                    "acknowledged, and the report is ended: " + description(note));
+                    "acknowledged, and the notice is cleared: " + description(note));
         }
         write(notes.isEmpty() ? report.footer("no loss is reported") : report);
         return ExitCode.OK;
@@ -55,8 +55,8 @@ public final class AcknowledgeLossCommand extends InspectCommand {
                     .promptIfInteractive(
                             "of " + note.longField("slots", 0) + " slots, in epoch "
                                     + note.field("epoch") + ": " + description(note)
-                                    + ". This is the only report of it, and it ends",
-                            "the report stays");
+                                    + ". This is the only notice of the loss, and it will be cleared",
+                            "the notice was not cleared");
         }
     }
 

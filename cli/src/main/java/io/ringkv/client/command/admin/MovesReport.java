@@ -87,7 +87,7 @@ final class MovesReport {
                 .field("balance", Double.valueOf(balance))
                 .field("same-zone", sameZone)
                 .field("survives", survives);
-        report.footer("then the busiest primary has " + balance + " times its share"
+        report.footer("afterwards the busiest primary has " + balance + " times its share"
                 + (sameZone == 0 ? "" : ", " + sameZone + " slots have replicas that share a zone")
                 + (survives == 0
                         ? ", and one more node that fails takes its slots out of service"

@@ -88,7 +88,7 @@ final class NodeDrain {
         if (snapshot.cancelled()) {
             throw new CommandException(
                     ExitCode.NOT_FOUND,
-                    "another command has cancelled this: " + node.id()
+                    "another command cancelled the operation: " + node.id()
                             + " stays in the cluster; see: kv nodes");
         }
         return snapshot;

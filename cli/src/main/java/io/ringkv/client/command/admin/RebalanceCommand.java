@@ -89,7 +89,7 @@ public final class RebalanceCommand extends InspectCommand {
             throw new CommandException(
                     ExitCode.USAGE,
                     "--node, --weight and --zone go with plan; to change them, start the node with"
-                            + " others: kv node --weight, kv node --zone");
+                            + " new values: kv node --weight, kv node --zone");
         }
         if (whatIf.isGiven()) {
             whatIf.addTo(request);

@@ -71,8 +71,8 @@ public final class RemoveCommand extends InspectCommand {
         new Confirmation(prompter)
                 .promptIfInteractive(
                         byForce
-                                ? node + " and its disk are given up for good, and slots that "
-                                        + "lost a majority with it go on with the remaining data"
+                                ? node + " and its disk are permanently abandoned, and slots that "
+                                        + "thereby lost their majority continue with the remaining data"
                                 : "all data of " + node + " moves to the other nodes, and "
                                         + "then the node leaves the cluster",
                         "nothing was changed");
@@ -89,7 +89,7 @@ public final class RemoveCommand extends InspectCommand {
             write(force ? forcedPlan(drain) : drain.planned(request));
             return ExitCode.OK;
         }
-        String message = "the removal of " + node + " goes on; kv remove " + node
+        String message = "the removal of " + node + " continues; kv remove " + node
                 + " waits for it, kv drain " + node + " --cancel cancels it";
         long blockedSlots = 0;
         if (force) {

@@ -55,7 +55,7 @@ public final class SetReplicasCommand extends InspectCommand {
         }
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
         coordinator.sendChecked(cluster, request.build());
-        String message = "the change goes on until the cluster keeps " + replicas
+        String message = "the change continues until the cluster keeps " + replicas
                 + " replicas of each key; kv rebalance status shows the progress";
         PendingMoves moves = PendingMoves.fetch(cluster, coordinator);
         if (change.waits()) {

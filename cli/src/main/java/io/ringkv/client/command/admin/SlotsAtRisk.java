@@ -57,14 +57,14 @@ record SlotsAtRisk(long slots, long bytes, long blockedSlots, long epoch, List<G
 
     /** Returns the warning that is shown before the confirmation. */
     String warning(String node) {
-        StringBuilder text = new StringBuilder(node + " and its disk are given up for good. "
+        StringBuilder text = new StringBuilder(node + " and its disk are permanently abandoned. "
                 + slots + " slots" + sizeText()
                 + " have lost a majority of their stores, and with it every write that only the "
                 + "lost stores had:\n");
         groups.forEach(group -> text.append("  ").append(group.text()).append('\n'));
-        return text.append("These slots go on with the remaining data. The node's process must "
-                        + "have ended: with one copy, or if its machine is only paused, it may answer "
-                        + "for a moment when it wakes")
+        return text.append("These slots continue with the remaining data. The node's process must "
+                        + "have exited: with one replica, or if its machine is only paused, it may serve requests "
+                        + "briefly when it resumes")
                 .toString();
     }
 
@@ -89,7 +89,7 @@ record SlotsAtRisk(long slots, long bytes, long blockedSlots, long epoch, List<G
 
     /** Describes the slots that are blocked by nodes other than the removed one. */
     static String blocked(long slots) {
-        return slots + " slots are blocked until other nodes that are away come back, or are "
+        return slots + " slots are blocked until other nodes that are down come back, or are "
                 + "removed by force as well";
     }
 }

@@ -70,7 +70,7 @@ public final class BackupCommand extends InspectCommand {
             throw usage("PATH is empty, which is not a directory; name one");
         }
         if (action != Action.restore && (replace || users)) {
-            throw usage((replace ? "--replace" : "--users") + " is about restoring, and kv backup "
+            throw usage((replace ? "--replace" : "--users") + " applies only to restore, and kv backup "
                     + action + " restores nothing; leave it out");
         }
         return switch (action) {

@@ -110,7 +110,7 @@ final class BackupFiles {
         for (Manifest.Database database : manifest.databases()) {
             ContentDigest digest = found.getOrDefault(database.number(), new ContentDigest());
             if (digest.keys() != database.keys() || !digest.toString().equals(database.digest())) {
-                problems.add("the files have other keys of database " + database.number()
+                problems.add("the files have different keys for database " + database.number()
                         + " than were saved");
             }
         }

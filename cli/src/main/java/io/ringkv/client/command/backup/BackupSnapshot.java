@@ -111,7 +111,7 @@ final class BackupSnapshot implements AutoCloseable {
             } catch (KvException e) {
                 throw new CommandException(
                         ExitCode.of(e),
-                        "node " + part.node + " did not give all its keys: " + e.getMessage()
+                        "node " + part.node + " did not return all its keys: " + e.getMessage()
                                 + (e instanceof CannotConnectException
                                         ? ". A backup reads from each node at its advertised"
                                                 + " address; check these with: kv doctor"

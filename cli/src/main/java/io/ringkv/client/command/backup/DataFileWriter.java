@@ -106,7 +106,7 @@ final class DataFileWriter implements AutoCloseable {
         out.close();
         check();
         if (out.checkError()) {
-            throw new IOException("the file system refuses it");
+            throw new IOException("a write to the file failed");
         }
         return new Manifest.DataFile(
                 String.valueOf(file.getFileName()),

@@ -56,7 +56,7 @@ final class EpochBump {
                 throw new CommandException(
                         ExitCode.LEVEL_NOT_REACHABLE,
                         "node " + member.id()
-                                + " does not hear from its coordinator; no key was written."
+                                + " has not received the new epoch from its coordinator; no key was written."
                                 + " Try again once kv status says HEALTHY");
             }
             LockSupport.parkNanos(PAUSE_NANOS);

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 /** Writes the keys of a backup into a cluster, and compares the two afterwards. */
 final class Restorer {
     private static final String RETRY_HINT =
-            "some keys may be written; the same command with --replace starts over";
+            "some keys may have been written; the same command with --replace starts over";
 
     private final CommonOptions options;
     private final Path folder;
@@ -55,7 +55,7 @@ final class Restorer {
                     ExitCode.REJECTED,
                     "the cluster has " + keys
                             + " keys already; nothing was written. Restore into an empty"
-                            + " cluster, or add --replace to write over those that the backup has too");
+                            + " cluster, or add --replace to overwrite the keys that are also in the backup");
         }
     }
 

@@ -38,10 +38,10 @@ import java.util.concurrent.Callable;
             "  jsonl  {\"key\":\"user:1\",\"value\":\"alice\"} on each line, or in one array",
             "  csv    with a header that names the columns key and value",
             "  lines  user:1 alice",
-            "  resp   commands of Redis, as for redis-cli --pipe",
+            "  resp   Redis commands, as for redis-cli --pipe",
             "",
             "A Redis is copied in passes, until few keys change. Then stop every program that",
-            "writes to it, and copy the rest with --final. Exit code 0 means: both are equal.",
+            "writes to it, and copy the rest with --final. Exit code 0 means that they match.",
             "",
             "Examples:",
             "  kv load all.jsonl",
@@ -102,7 +102,7 @@ public final class LoadCommand implements Callable<Integer> {
         if (ignored != null && (format == FileFormat.resp || format == FileFormat.lines)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    EntryFields.IGNORE + " is about jsonl and csv, and " + format
+                    EntryFields.IGNORE + " applies only to jsonl and csv, and " + format
                             + " has no fields; leave it out");
         }
         List<String> names = ignored == null ? List.of() : List.of(ignored.split(",", -1));

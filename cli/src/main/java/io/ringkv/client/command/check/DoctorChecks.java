@@ -49,10 +49,10 @@ final class DoctorChecks {
 
     private static final String CERTIFICATE_FIX =
             "renew the certificate of that server, in the file of its --tls-cert; the server reads "
-                    + "the changed file by itself";
+                    + "the changed file automatically";
 
     private static final String LOGIN_FIX =
-            "name a user who may ask for it: --user NAME --password-file FILE";
+            "log in as a user who has the permission: --user NAME --password-file FILE";
 
     private final Cluster cluster;
     private final List<Finding> findings = new ArrayList<>();

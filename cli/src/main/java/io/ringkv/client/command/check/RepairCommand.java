@@ -16,19 +16,19 @@ import java.util.List;
 @Command(
         name = "repair",
         description = {
-            "Shows or starts sweeps (scrubs), in which nodes compare their slots with all replicas.",
-            "Sweeps also run slowly in the background. A replica that differs gets a full sync."
+            "Shows or starts scrubs (sweeps, in the output), in which nodes compare their slots with all replicas.",
+            "Scrubs also run slowly in the background. A replica that differs gets a full sync."
         },
         footer = {
             "",
-            "  status  shows each node's sweep, and what the last one found",
-            "  start   sweeps each node at full speed; refused while a started sweep runs",
+            "  status  shows each node's scrub, and what the last one found",
+            "  start   scrubs each node at full speed; refused while a manual scrub runs",
             "",
             "The read-... counts cover replicas compared after reads with --level all,",
             "over all nodes, each since its start.",
             "",
             "Example: kv repair start --wait",
-            "kv verify starts sweeps, waits for them, and checks their results."
+            "kv verify starts scrubs, waits for them, and checks their results."
         })
 public final class RepairCommand extends InspectCommand {
     /** The actions, named as in the text protocol. */
@@ -42,7 +42,7 @@ public final class RepairCommand extends InspectCommand {
 
     @Option(
             names = "--wait",
-            description = "With start: wait until all sweeps have ended, including earlier ones.")
+            description = "With start: wait until all scrubs have ended, including earlier ones.")
     private boolean wait;
 
     @Override
@@ -62,7 +62,7 @@ public final class RepairCommand extends InspectCommand {
         if (wait) {
             scrubs.joinRunning();
             scrubs = new ProgressWaiter(
-                            options(), "the sweeps go on; kv repair status shows their progress")
+                            options(), "the scrubs continue; kv repair status shows their progress")
                     .until(scrubs::advance, ClusterScrub::finished);
         } else {
             refused.forEach(this::warn);

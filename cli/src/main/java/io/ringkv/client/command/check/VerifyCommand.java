@@ -64,7 +64,7 @@ public final class VerifyCommand extends InspectCommand {
         ClusterScrub scrub = ClusterScrub.of(cluster);
         List<String> unused = scrub.start();
         return new ProgressWaiter(
-                        options(), "the sweeps go on; kv repair status shows their progress")
+                        options(), "the scrubs continue; kv repair status shows their progress")
                 .until(scrub::advance, ClusterScrub::finished);
     }
 
@@ -97,7 +97,7 @@ public final class VerifyCommand extends InspectCommand {
         scrub.unreachable().forEach(node -> problems.add("not reached: " + node));
         scrub.aborted()
                 .forEach(node ->
-                        problems.add("the sweep of " + node + " did not finish; see its log"));
+                        problems.add("the scrub of " + node + " did not finish; see its log"));
         long compared = scrub.total("checked");
         if (compared != scrub.slots()) {
             problems.add("slots that were compared: " + compared + " of " + scrub.slots()
@@ -109,7 +109,7 @@ public final class VerifyCommand extends InspectCommand {
                     + "; they are down, out of" + " sync, or have changed their primary meanwhile");
         }
         if (repaired > 0) {
-            problems.add("replicas that held other rows than their primary, and got a copy: "
+            problems.add("replicas that differed from their primary, and got a full sync: "
                     + repaired + "; the log of the primary names them: look at their disks");
         }
         if (orphans > 0) {

@@ -42,7 +42,7 @@ public final class Help {
         StringBuilder text = new StringBuilder();
         verbs().forEach(verb -> text.append(String.format(
                 Locale.ROOT, "%-18s %s%n", verb.name(), verb.help().summary())));
-        return text + "help VERB says more.\n";
+        return text + "help VERB shows details.\n";
     }
 
     /** Returns a one-screen overview of the most important commands. */
@@ -74,8 +74,8 @@ public final class Help {
                         .collect(Collectors.joining(", "))
                 + ".\n"
                 + "A value may have several words: it is the rest of the line. Put -- before a\n"
-                + "value that begins with --. All other lines, and verbs in capitals, are lines of\n"
-                + "the protocol, where the value of a PUT is the rest of the line.\n"
+                + "value that begins with --. All other lines, and upper-case verbs, are requests in\n"
+                + "the text protocol, where the value of a PUT is the rest of the line.\n"
                 + "exit [CODE]: leaves. In the shell, refresh: finds the cluster's servers again;\n"
                 + "LINE | PROGRAM: passes the output to a program, as in: get k | jq .\n";
     }
@@ -96,7 +96,7 @@ public final class Help {
         }
         VerbHelp help = verb.help();
         return help.syntax() + "\n  " + help.summary() + "\n"
-                + (verb.supported() ? "" : "  It is of a later version; this build lacks it.\n")
+                + (verb.supported() ? "" : "  It belongs to a later version; this build lacks it.\n")
                 + "  example: " + help.example().replace("\n", "\n           ") + "\n"
                 + "  answers: " + help.reply().replace("\n", "\n           ") + "\n"
                 + (command == null ? "" : "\nThe Redis command of this name:\nCALL " + of(command))

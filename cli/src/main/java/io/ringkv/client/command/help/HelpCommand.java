@@ -53,7 +53,7 @@ public final class HelpCommand implements Callable<Integer> {
         String topic = name;
         if (topic == null) {
             out.print(parent.getUsageMessage());
-            out.print("\nVerbs of the protocol, for lines and the shell:\n" + Help.all());
+            out.print("\nText protocol verbs, for the shell and piped input:\n" + Help.all());
             return ExitCode.OK;
         }
         if (topic.equalsIgnoreCase(ALL)) {
@@ -68,7 +68,7 @@ public final class HelpCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         if (topic.equalsIgnoreCase("exit")) {
-            out.print("exit [CODE]\n  Ends the lines or the shell, with the given exit code, or "
+            out.print("exit [CODE]\n  Ends the script or the shell, with the given exit code, or "
                     + "that of the first failure.\n");
             return ExitCode.OK;
         }
@@ -77,7 +77,7 @@ public final class HelpCommand implements Callable<Integer> {
             out.print(command.getUsageMessage());
         }
         if (Verb.named(topic) != null || RedisCommands.has(topic)) {
-            out.print((command == null ? "" : "\nAs a line of the protocol:\n") + Help.of(topic));
+            out.print((command == null ? "" : "\nIn the text protocol:\n") + Help.of(topic));
         } else if (command == null) {
             throw unknown(topic, parent);
         }

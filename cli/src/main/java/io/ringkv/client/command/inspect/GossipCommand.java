@@ -92,7 +92,7 @@ public final class GossipCommand extends InspectCommand {
                 // A coordinator has no gossip table, which is not an error.
                 if (!e.code().equals(ErrorCode.UNSUPPORTED.name())) {
                     errors.add(
-                            server.name() + ": " + FailureMessage.text(e, "another one was asked"));
+                            server.name() + ": " + FailureMessage.text(e, "the next node was tried"));
                 }
             }
         }

@@ -88,7 +88,7 @@ public final class LogLevelCommand extends InspectCommand {
         }
         String outcome = failures.size() == servers.size()
                 ? "no level was changed"
-                : "the other servers were told";
+                : "the other servers were updated";
         failures.forEach(e -> warn(FailureMessage.text(e, outcome)));
         if (failures.size() < servers.size()) {
             write(report);

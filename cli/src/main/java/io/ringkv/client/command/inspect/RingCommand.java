@@ -42,8 +42,8 @@ public final class RingCommand extends InspectCommand {
     @Option(
             names = "--simulate",
             paramLabel = "N",
-            description = "Compute the balance for nodes n1 to nN instead, and the share that one "
-                    + "more node moves.")
+            description = "Compute the balance for nodes n1 to nN instead, and the share moved by one "
+                    + "additional node.")
     private @Nullable Integer nodes;
 
     @Option(
@@ -61,7 +61,7 @@ public final class RingCommand extends InspectCommand {
             throw new CommandException(
                     ExitCode.USAGE,
                     "--replicas goes with --simulate; kv ring without it shows the cluster's "
-                            + "own number");
+                            + "own replica count");
         }
         return super.call();
     }

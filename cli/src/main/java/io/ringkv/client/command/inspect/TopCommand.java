@@ -86,7 +86,7 @@ public final class TopCommand extends InspectCommand {
             }
             write(report(nodes, before, now));
             if (live && update + 1 < updateCount) {
-                options().streams().out().print("Ctrl-C ends\n");
+                options().streams().out().print("Ctrl-C exits\n");
                 options().streams().out().flush();
             }
             before = now;

@@ -120,7 +120,7 @@ public abstract class CommonOptions {
         if (!given.matches("[0-9]{1,2}") || Integer.parseInt(given) >= Slots.DATABASES) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    DATABASE + "=" + given + " is not a database, which are numbers from 0 to "
+                    DATABASE + "=" + given + " is not a database number from 0 to "
                             + (Slots.DATABASES - 1) + "; write " + DATABASE + "=1");
         }
         return Integer.parseInt(given);

@@ -55,7 +55,7 @@ public final class Confirmation {
                             + expected);
         }
         if (typed == null) {
-            typed = prompter.prompt(effect + ". Type " + expected + " to go on: ");
+            typed = prompter.prompt(effect + ". Type " + expected + " to continue: ");
         }
         if (typed == null || !typed.strip().equals(expected)) {
             throw new CommandException(
@@ -68,7 +68,7 @@ public final class Confirmation {
     }
 
     private void ask(String effect, String declinedMessage) {
-        String answer = prompter.prompt(effect + ". Go on? [y/N] ");
+        String answer = prompter.prompt(effect + ". Continue? [y/N] ");
         if (answer == null || !(answer.startsWith("y") || answer.startsWith("Y"))) {
             throw new CommandException(ExitCode.NOT_FOUND, declinedMessage);
         }

@@ -86,7 +86,7 @@ public final class ConnectionOptions {
         if ("".equals(user)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    USER + "= names nobody; write " + USER + "=NAME, or leave it out");
+                    USER + "= is empty; write " + USER + "=NAME, or leave it out");
         }
         String given = user == null ? environment.getOrDefault(USER_VARIABLE, "") : user;
         return given.isEmpty() && password.isEmpty()

@@ -165,7 +165,7 @@ public final class ValueOptions {
                         + (stdin
                                 ? "Pipe the value into kv; to store a bare -, use "
                                         + name().toUpperCase(Locale.ROOT)
-                                        + " in capitals as a line"
+                                        + " in capitals in the shell"
                                 : "Check the path; to store a value that begins with @, pipe it "
                                         + "into kv " + name() + " KEY -, or use "
                                         + protocolVerbHint()));

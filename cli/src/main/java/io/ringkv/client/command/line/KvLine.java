@@ -75,8 +75,8 @@ final class KvLine {
                     + "LINE | cat > FILE; put a key that begins like this into double quotes");
         }
         if (word.contains("|") && (from > 0 && words.hasNext() || word.equals("|"))) {
-            throw usageError("'" + word + "' has a bar, which makes a pipe only in the shell and "
-                    + "between spaces. Write LINE | PROGRAM there; put a key with a bar into "
+            throw usageError("'" + word + "' contains |, which is a pipe only in the shell and "
+                    + "between spaces. Write LINE | PROGRAM there; put a key that contains | into "
                     + "double quotes");
         }
     }

@@ -172,7 +172,7 @@ final class LineExecutor {
             case HELLO, SUBSCRIBE_VIEW, AUTH -> {
                 return fail(
                         ExitCode.USAGE,
-                        request.verb() + " is for connections; kv does it by itself");
+                        request.verb() + " is a connection-level verb; kv sends it automatically");
             }
             case CALL -> {
                 return print(request, redis.run(request));
@@ -202,7 +202,7 @@ final class LineExecutor {
         if (interactive && request.verb() == Verb.ACCEPT_LOSS) {
             new Confirmation(prompter)
                     .promptIfInteractive(
-                            "slots that lost their majority go on with the remaining stores; "
+                            "slots that lost their majority continue with the remaining stores; "
                                     + "writes that only the lost stores had are gone",
                             "nothing was changed");
         } else if (interactive && request.verb() == Verb.REMOVE_NODE && !request.has(Option.PLAN)) {
@@ -210,7 +210,7 @@ final class LineExecutor {
         } else if (interactive && request.verb() == Verb.ACKNOWLEDGE_LOSS) {
             new Confirmation(prompter)
                     .promptIfInteractive(
-                            "the report of the possible loss ends", "the report goes on");
+                            "the notice of the possible loss will be cleared", "the notice was not cleared");
         }
     }
 
@@ -241,7 +241,7 @@ final class LineExecutor {
      */
     void reportRefusal(@Nullable Reply refusal, String word) {
         if (refusal == null) {
-            fail(ExitCode.USAGE, "this is not a line of the protocol");
+            fail(ExitCode.USAGE, "this is not a text protocol request");
             return;
         }
         // A verb that this build does not support is still valid syntax, so it is not a usage

@@ -34,7 +34,7 @@ record LineSource(
 
     static LineSource input(CommonOptions options) {
         return new LineSource(
-                new NoInput("it contains the lines"),
+                new NoInput("it is already used for the command lines"),
                 options.toArguments(),
                 Prompter.at(options.streams()),
                 true,
@@ -44,7 +44,7 @@ record LineSource(
     static LineSource shell(
             CommonOptions options, Prompter prompter, Supplier<List<HostAndPort>> knownServers) {
         return new LineSource(
-                new NoInput("in the shell, the next input is a line"),
+                new NoInput("the shell reads its commands from it"),
                 options.toArguments(),
                 prompter,
                 false,

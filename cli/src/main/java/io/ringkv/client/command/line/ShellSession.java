@@ -144,7 +144,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     @Override
     public String blockPrompt() {
         long missing = runner.missingBlockBytes();
-        return missing == 0 ? "a line end to come  > " : missing + " bytes to come  > ";
+        return missing == 0 ? "newline expected  > " : missing + " bytes remaining  > ";
     }
 
     @Override

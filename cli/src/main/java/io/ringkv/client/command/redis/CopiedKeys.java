@@ -21,8 +21,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.BiConsumer;
 
 /**
- * The keys that were copied, each with the version that it got, in a file of this user. A key that is gone in Redis is
- * deleted only at that version, so a later write by another client stays.
+ * The keys that were copied, each with the version that RingKV assigned, in a per-user cache file. A key that is gone
+ * in Redis is deleted only at that version, so a later write by another client stays.
  *
  * <pre>
  *   length of the key 2 | key | term 8 | sequence 8
@@ -71,7 +71,7 @@ final class CopiedKeys implements AutoCloseable {
         if (lock == null) {
             channel.close();
             throw new CommandException(
-                    ExitCode.BUSY, "another kv load copies this Redis; wait until it ends");
+                    ExitCode.BUSY, "another kv load is copying this Redis; wait until it ends");
         }
     }
 

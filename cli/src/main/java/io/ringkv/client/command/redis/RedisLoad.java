@@ -74,8 +74,8 @@ final class RedisLoad {
     private static String resumeHint(CopiedKeys copied) {
         return copied.added() == 0
                 ? "nothing is written"
-                : copied.added() + " keys are written; the same command goes on, and does not write"
-                        + " equal keys again";
+                : copied.added() + " keys are written; the same command resumes, and does not write"
+                        + " unchanged keys again";
     }
 
     private int run() {
@@ -117,7 +117,7 @@ final class RedisLoad {
         }
         if (!others.isEmpty() && !redisOptions.isFinal()) {
             options.printMessage("this Redis has keys in database " + String.join(", ", others)
-                    + " too; copy each by itself, with --from-redis=HOST:PORT/N and --database=N");
+                    + " too; copy each separately, with --from-redis=HOST:PORT/N and --database=N");
         }
     }
 
@@ -134,7 +134,7 @@ final class RedisLoad {
     }
 
     private void preflight() {
-        TransferProgress transfer = new TransferProgress(options, "looked at");
+        TransferProgress transfer = new TransferProgress(options, "checked");
         PreflightScan preflight = new PreflightScan(transfer);
         preflight.run(redis, valueBytesMax);
         transfer.end(preflight.keys());

@@ -74,7 +74,7 @@ public final class RedisOptions {
         if (from != null && file) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "--from-redis copies a Redis, and FILE, --format and --skip are about a file;"
+                    "--from-redis copies a Redis, and FILE, --format and --skip apply to a file;"
                             + " leave one of the two out");
         }
         String stray = anyOption();
@@ -82,7 +82,7 @@ public final class RedisOptions {
             throw new CommandException(
                     ExitCode.USAGE,
                     stray
-                            + " is about copying a Redis; add --from-redis HOST:PORT, or leave it out");
+                            + " applies only to copying a Redis; add --from-redis HOST:PORT, or leave it out");
         }
         return from != null;
     }
@@ -157,7 +157,7 @@ public final class RedisOptions {
             if (file != null) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        CA_OPTION + " is about TLS; write --from-redis=rediss://" + address
+                        CA_OPTION + " needs TLS; write --from-redis=rediss://" + address
                                 + ", or leave it out");
             }
             return null;

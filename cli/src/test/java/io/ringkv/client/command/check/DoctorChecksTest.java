@@ -95,7 +95,7 @@ class DoctorChecksTest {
         assertThat(slow.fix()).contains("--data-dir");
         Finding early = FsyncCheck.of("n1", stats(99, 1_200, 90_000));
         assertThat(early).isNotNull();
-        assertThat(early.level()).as("one slow start").isEqualTo(Finding.Level.FINE);
+        assertThat(early.level()).as("too few samples for a verdict").isEqualTo(Finding.Level.FINE);
         assertThat(early.text())
                 .endsWith("; measured over 99 syncs, too few for a verdict, which needs 100");
     }

@@ -151,7 +151,7 @@ class LineCommandsTest extends InProcessKv {
             assertThat(coordinator.requests().get(0).arguments())
                     .extracting(word -> new String(word, UTF_8))
                     .hasSize(4)
-                    .as("the server keeps a hash of >pw")
+                    .as("the server stores only a hash of >pw")
                     .satisfies(rules -> assertThat(rules.get(2)).startsWith("#"))
                     .contains("bob", "on", "+config|get");
         }

@@ -261,7 +261,7 @@ class RedisLoadTest {
         assertThat(err).contains("pass 1: wrote " + (50 - written) + " keys");
         redis.strings.remove("key100");
         assertThat(load("--final"))
-                .as("the first load's list is there: %s", err)
+                .as("the first load's list of copied keys still exists: %s", err)
                 .isZero();
         assertThat(cluster.rows).hasSize(49).doesNotContainKey("key100");
     }

@@ -100,19 +100,19 @@ public final class CandidateCheck implements ConnectionOwner {
         }
         if (!id.equals(info.field("id"))) {
             return invalid("at " + where + " answers coordinator " + info.field("id") + ", not "
-                    + id + "; nothing was changed. Give its own id, or its own address");
+                    + id + "; nothing was changed. Check the id and the address");
         }
         String candidateLog = info.field("log");
         if (candidateLog == null || candidateLog.equals(NO_LOG)) {
             return unavailable("coordinator " + id + " at " + where + " is still looking for its"
                     + " cluster; nothing was changed. Try again soon; its --peers must name the"
-                    + " present coordinators");
+                    + " current coordinators");
         }
         return candidateLog.equals(log.id())
                 ? info
-                : invalid("coordinator " + id + " at " + where + " keeps another log; nothing was"
+                : invalid("coordinator " + id + " at " + where + " belongs to another log; nothing was"
                         + " changed. Start it with an empty --data-dir, and --peers that name"
-                        + " the present coordinators");
+                        + " the current coordinators");
     }
 
     private static Reply unavailable(LogMember candidate) {

@@ -79,7 +79,7 @@ public final class CoordinatorGroup {
         Reply reply = Reply.error(
                 ErrorCode.NOT_LEADER,
                 leader == null
-                        ? "no coordinator leads, as far as this one knows; nothing was changed. Try"
+                        ? "this coordinator knows no leader; nothing was changed. Try"
                                 + " again, or ask another one"
                         : "coordinator " + leader.id()
                                 + " leads; nothing was changed. Ask that one");
@@ -106,7 +106,7 @@ public final class CoordinatorGroup {
                 reasons.add(Item.of("REASON")
                         .with("coordinator", member.id())
                         .withText("coordinator " + member.id() + " at " + member.address()
-                                + " is away: " + quorumSummary(now)));
+                                + " is unreachable: " + quorumSummary(now)));
             }
         }
         return reasons;

@@ -56,7 +56,7 @@ public final class CoordinatorMembers {
         this.journal = journal;
     }
 
-    /** Records the addresses of the coordinators while a leader confirms the members. */
+    /** Records the addresses of the coordinators while there is a leader, when the member list is reliable. */
     public void tick() {
         LogGroup group = log.group();
         if (group.hasLeader()) {
@@ -65,7 +65,7 @@ public final class CoordinatorMembers {
     }
 
     /**
-     * Handles {@code LIST_COORDINATORS}. Without a leader, a coordinator can only confirm that it is running itself.
+     * Handles {@code LIST_COORDINATORS}. Without a leader, a coordinator knows only its own role.
      */
     public Reply list() {
         LogGroup group = log.group();
@@ -188,7 +188,7 @@ public final class CoordinatorMembers {
                     ErrorCode.UNAVAILABLE,
                     "without " + id + " only " + reachable + " of " + remaining
                             + " coordinators would be reachable, and none could lead; nothing was"
-                            + " changed. Start those that are away first, or remove them");
+                            + " changed. Start the unreachable ones first, or remove them");
         }
         boolean hostsNeededNode = !group.unreachable().contains(id)
                 && group.members().stream()
@@ -197,7 +197,7 @@ public final class CoordinatorMembers {
             return Reply.error(
                     ErrorCode.UNAVAILABLE,
                     id + " also runs a node with data, which would stop with it; nothing was"
-                            + " changed. Empty it first: kv drain " + id);
+                            + " changed. Drain it first: kv drain " + id);
         }
         if (id.equals(group.self())) {
             log.transferLeadership();

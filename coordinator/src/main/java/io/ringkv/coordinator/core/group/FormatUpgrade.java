@@ -105,8 +105,8 @@ public final class FormatUpgrade implements ConnectionOwner {
                 ? status
                 : status.withItem(Item.of("NOTE")
                         .withText(
-                                "keys that expire, counters and appends wait until every member runs"
-                                        + " this version; not yet known of: "
+                                "expiry, counters and appends are unavailable until every member runs"
+                                        + " this version; not known to be upgraded: "
                                         + String.join(", ", outdatedMembers)));
     }
 

@@ -74,7 +74,7 @@ public final class Rebuild {
         if (!missing.isEmpty()) {
             return "waits for " + String.join(", ", missing)
                     + ", which are members of the newest known view, epoch " + newest.epoch()
-                    + "; start them, or name those that are lost for good with --rebuild-without";
+                    + "; start them, or name those that are permanently lost with --rebuild-without";
         }
         SlotSet lackingMajority = withoutMajority(newest);
         return lackingMajority.isEmpty()

@@ -129,8 +129,8 @@ public final class NodeStates {
     }
 
     /**
-     * Returns the slots of a share in which this member's store may lack its newest writes. In a suspect store these
-     * are all slots that it has not reported as in sync since it registered.
+     * Returns those of the given slots in which this member's store may lack its newest writes. In a suspect store
+     * these are all slots that it has not reported as in sync since it registered.
      */
     public SlotSet suspectSlots(Member holder, View.AssignedSlots share) {
         if (!holder.suspect()) {

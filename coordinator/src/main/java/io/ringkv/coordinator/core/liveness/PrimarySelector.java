@@ -75,7 +75,7 @@ public final class PrimarySelector {
     }
 
     /**
-     * @param affectedSlots returns the affected slots of a share
+     * @param affectedSlots returns the affected slots among those with one assignment
      * @param forced suspect stores, which may have lost recent writes, count in the new terms
      */
     public List<MetadataRecord> successors(

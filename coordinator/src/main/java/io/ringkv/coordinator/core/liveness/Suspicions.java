@@ -6,9 +6,9 @@ import io.ringkv.protocol.view.View;
 import java.util.function.Supplier;
 
 /**
- * Evaluates the suspicions that nodes report from gossip. They shorten the wait for a node that is silent here too, and
- * never make a node DOWN whose heartbeats arrive. One suspicion is not enough, because the link of the suspecting node
- * may be broken. Three are enough in a large cluster, where not every node probes every other.
+ * Evaluates the suspicions that nodes report from gossip. They shorten the timeout for a node whose heartbeats are
+ * missing too, and never mark a node DOWN while its heartbeats arrive. One suspicion is not enough, because the link of
+ * the suspecting node may be broken. Three are enough in a large cluster, where not every node probes every other.
  */
 final class Suspicions {
     private static final int SUSPECTORS_ENOUGH = 3;

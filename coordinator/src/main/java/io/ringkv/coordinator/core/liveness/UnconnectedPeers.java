@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The members to which a node has no connection, according to its heartbeats. A gap may close before the next
- * heartbeat, so only members named twice in a row count.
+ * The members to which a node has no connection, according to its heartbeats. A connection may be restored before the
+ * next heartbeat, so only members named twice in a row count.
  */
 public final class UnconnectedPeers {
     /** A node sends this when the list is too long. All other nodes then count as unconnected. */

@@ -61,14 +61,14 @@ public final class ForcedRemoval {
         if (member.state() != MemberState.DOWN) {
             return Decision.refused(
                     id + " is " + member.state() + ": only a node that is DOWN, and never"
-                            + " comes back, is removed by force. Without --force its data goes to the"
+                            + " comes back, can be removed by force. Without --force its data moves to the"
                             + " others first, and nothing is lost");
         }
         long epoch = metadata.view().epoch();
         if (!request.has(Option.PLAN) && request.longOption(Option.FORCE, 0) != epoch) {
             return Decision.refused(
                     "the epoch is " + epoch + ", not " + request.option(Option.FORCE)
-                            + ": something changed; read again what would be lost, then decide about that");
+                            + ": the cluster has changed; review the possible loss in a new plan, then repeat the request");
         }
         return decided(member, removal);
     }
@@ -108,8 +108,8 @@ public final class ForcedRemoval {
     }
 
     /**
-     * Returns the slots in whose replica sets this store has counted. Losses of other slots need a decision of their
-     * own.
+     * Returns the slots that have this disk in a current or prior replica set. Losses of other slots need a separate
+     * decision.
      */
     private SlotSet slotsCountingOn(Disk lostDisk) {
         return metadata.slotsWhere(state ->

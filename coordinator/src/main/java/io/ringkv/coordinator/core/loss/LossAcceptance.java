@@ -55,13 +55,13 @@ public final class LossAcceptance {
         }
         if (!epochArgument.equals(Long.toString(epoch))) {
             return "the epoch is " + epoch + ", not " + epochArgument
-                    + ": something changed; read STATUS again, then accept that";
+                    + ": the cluster has changed; check STATUS again, then repeat the request with its epoch";
         }
         Set<String> absentNodes = absentNodes();
         return absentNodes.isEmpty()
                 ? null
                 : String.join(", ", absentNodes)
-                        + " may still have the lost writes but is away: start it"
+                        + " may still have the lost writes but is down: start it"
                         + " first; if its disk is lost as well, start it with an empty directory";
     }
 

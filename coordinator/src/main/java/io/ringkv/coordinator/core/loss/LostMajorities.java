@@ -23,7 +23,7 @@ public final class LostMajorities {
     private static final String TEXT =
             "a majority of the stores of these slots is gone: their nodes came"
                     + " back with empty ones, or were removed by force. Put a lost disk back if there is one, or an undamaged copy from quarantine/;"
-                    + " if there is none, go on with what is left: kv accept-loss";
+                    + " otherwise continue with the surviving stores: kv accept-loss";
 
     private final Metadata metadata;
     private SlotSet slots = SlotSet.NONE;
@@ -43,7 +43,7 @@ public final class LostMajorities {
                         .withText(TEXT));
     }
 
-    /** Returns these slots. They are computed once for each state of the metadata. */
+    /** Returns the slots that have lost a majority. They are computed once for each state of the metadata. */
     SlotSet slots() {
         if (version != metadata.version()) {
             version = metadata.version();

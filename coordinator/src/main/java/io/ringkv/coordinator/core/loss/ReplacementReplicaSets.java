@@ -96,7 +96,7 @@ final class ReplacementReplicaSets {
         return voters;
     }
 
-    /** Returns the target's replica set for a slot of whose stores and nodes none is left. */
+    /** Returns the target's replica set for a slot that has lost all its stores and nodes. */
     private List<Disk> fromTarget(int slot) {
         List<Disk> voters = new ArrayList<>();
         for (String id : placed.of(slot)) {

@@ -87,7 +87,7 @@ public final class Heartbeats {
     private void admit(long now, Member member, NodeStates.Node node) {
         if (node.format < metadata.view().format()) {
             node.notAdmittedReason =
-                    "it runs an older version, which does not know the formats of this"
+                    "it runs an older version, which does not support the data format of this"
                             + " cluster; upgrade it";
         } else if (node.reachableAtAddress) {
             proposals.propose(() -> membership.up(member.id()));

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  */
 public final class LeaderMaintenance {
     private static final String SUSPECT_STORES_ACCEPTED =
-            "some slots have no majority of intact stores left: stores that may have lost writes count now; the last moments before the power cut may be lost";
+            "some slots have no majority of intact stores left: suspect stores now count for quorums; the last writes before the power cut may be lost";
 
     private static final long HEARTBEAT_NANOS = 500_000_000L;
 

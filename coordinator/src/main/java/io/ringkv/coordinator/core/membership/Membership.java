@@ -90,7 +90,9 @@ public final class Membership {
         return view.shares().stream().anyMatch(share -> share.assignment().countsInRecovery(disk));
     }
 
-    /** Whether the disk lacks its last registration. It is then an old copy, even if it seems intact. */
+    /**
+     * Whether the disk has no record of the node's last incarnation. It is then an old copy, even if it seems intact.
+     */
     private static boolean isOldCopy(@Nullable Member known, Request request) {
         return known != null && request.longOption(Option.PREVIOUS, 0) != known.incarnation();
     }
@@ -118,9 +120,9 @@ public final class Membership {
                             + ", of which this coordinator, at " + view.epoch()
                             + ", knows nothing: the coordinator's data directory is an older copy, or "
                             + id
-                            + " followed a coordinator that had one. Where this machine is a copy of one that"
-                            + " runs, start it in an empty data directory; else bring back the coordinator's newest one,"
-                            + " and only where that is lost start it in an empty one with --rebuild");
+                            + " followed a coordinator that had one. If this machine is a clone of one that"
+                            + " is running, start it in an empty data directory; otherwise restore the coordinator's newest directory,"
+                            + " and only if that is lost, start the coordinator in an empty one with --rebuild");
         }
         Member known = view.member(id);
         if (known != null
@@ -128,7 +130,7 @@ public final class Membership {
                 && known.dataId().equals(request.option(Option.DATA_ID))) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
-                    id + " was removed from the cluster, and what its disk has is out of date;"
+                    id + " was removed from the cluster, and its data is out of date;"
                             + " start it with an empty data directory to have it join again");
         }
         String dataId = request.option(Option.DATA_ID);
@@ -136,7 +138,7 @@ public final class Membership {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
                     id
-                            + " was removed from the cluster by force, and its disk given up: what it has"
+                            + " was removed from the cluster by force, and its disk was declared lost: its data"
                             + " may be out of date; start it with an empty data directory to have it"
                             + " join again");
         }

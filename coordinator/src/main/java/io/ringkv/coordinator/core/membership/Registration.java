@@ -116,7 +116,7 @@ public final class Registration {
         journal.accept(id + " registered from " + request.argument(1) + ":" + request.argument(2));
     }
 
-    /** Handles {@code ACTIVE}: the primaries of these terms have recovered everything. */
+    /** Handles {@code ACTIVE}: the primaries have finished the recovery of these terms. */
     public void active(long connection, long sequence, Request request) {
         List<SlotTerms.Entry> terms = SlotTerms.decode(request.requiredValue());
         proposals.submit(

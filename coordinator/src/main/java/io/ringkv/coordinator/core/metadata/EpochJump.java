@@ -13,19 +13,19 @@ public final class EpochJump {
     private final long increment;
     private boolean done;
 
-    /** @param increment 0 for no leap */
+    /** @param increment 0 for no jump */
     public EpochJump(long increment) {
         this.increment = increment;
     }
 
-    /** Adds the leap to the records. A log that this process has created needs none. */
+    /** Adds the jump to the records. A log that this process has created needs none. */
     List<MetadataRecord> addTo(List<MetadataRecord> records) {
         boolean createsCluster = records.get(0) instanceof MetadataRecord.ClusterCreated;
         if (done || increment == 0 || createsCluster || !new LogEntry(0, records).changesView()) {
             return records;
         }
         List<MetadataRecord> withLeap = new ArrayList<>(records);
-        // A rebuilt view brings its own epoch, and the leap starts there.
+        // A rebuilt view brings its own epoch, and the jump starts there.
         boolean rebuilds = records.get(0) instanceof MetadataRecord.ClusterRebuilt;
         withLeap.add(rebuilds ? 1 : 0, new MetadataRecord.EpochJumped(increment));
         return withLeap;

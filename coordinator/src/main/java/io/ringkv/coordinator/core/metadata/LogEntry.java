@@ -16,7 +16,10 @@ public record LogEntry(long basedOn, List<MetadataRecord> records) {
         records = List.copyOf(records);
     }
 
-    /** Whether the entry changes the view. Some reports only affect the base of later terms. */
+    /**
+     * Whether the entry changes the view. Active terms, the first write, users and acknowledged losses are not part of
+     * it.
+     */
     boolean changesView() {
         for (MetadataRecord record : records) {
             if (!(record instanceof MetadataRecord.TermsActive)

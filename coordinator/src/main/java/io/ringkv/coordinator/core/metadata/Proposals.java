@@ -120,6 +120,6 @@ public final class Proposals {
     private static Reply unknown() {
         return Reply.error(
                 ErrorCode.TIMEOUT,
-                "the change was not committed in time; it may still be. Ask again");
+                "the change was not committed in time; it may still be committed. Try again");
     }
 }

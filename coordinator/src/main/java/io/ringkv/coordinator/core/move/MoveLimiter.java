@@ -52,7 +52,7 @@ public final class MoveLimiter {
      * previous ones are done.
      *
      * @param withTransfer slots that need a transfer to a new replica
-     * @param others slots whose pending replica set has only current voters
+     * @param withoutTransfer slots whose pending replica set has only current voters
      * @param acceptsTransfers whether a node has space for transfers
      * @param isHealthy whether a node accepts all writes; slots without new replicas need nothing else
      */

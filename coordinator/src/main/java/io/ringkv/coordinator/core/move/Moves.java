@@ -115,7 +115,7 @@ public final class Moves {
     }
 
     /**
-     * Returns the slots of a share that need another replica set than their current or pending one, grouped by that
+     * Returns those of the given slots that need another replica set than their current or pending one, grouped by that
      * set.
      */
     private Map<List<Disk>, SlotSet> slotsNeedingOtherSet(View.AssignedSlots share) {
@@ -220,8 +220,8 @@ public final class Moves {
     }
 
     /**
-     * The current primary stays unless the slot's preferred primary is a new member. That member has everything now. A
-     * later handoff to it would need a term of its own, and requests would wait once more.
+     * The current primary stays unless the slot's preferred primary is a new member. That member is fully in sync now.
+     * A later handoff to it would need a term of its own, and requests would wait once more.
      */
     private String nextPrimary(Assignment now) {
         return now.next().stream()

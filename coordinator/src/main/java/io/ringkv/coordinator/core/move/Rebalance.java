@@ -56,7 +56,7 @@ public final class Rebalance {
         if (PlanOverride.isGiven(request) && !action.equals("PLAN")) {
             return Decision.refused(
                     "a weight and a zone are given to a node when it starts; --node,"
-                            + " --weight and --zone go with PLAN, which says what that would move");
+                            + " --weight and --zone apply only to PLAN, which shows what such a change would move");
         }
         return switch (action) {
             case "PLAN" -> plan(request, target);
@@ -69,7 +69,7 @@ public final class Rebalance {
             case "CANCEL" -> set(target.withMode(Target.Mode.CANCELLED));
             default ->
                 Decision.refused(
-                        "REBALANCE knows PLAN, START, PAUSE, RESUME, CANCEL and STATUS, not "
+                        "REBALANCE accepts PLAN, START, PAUSE, RESUME, CANCEL and STATUS, not "
                                 + request.argument(0));
         };
     }

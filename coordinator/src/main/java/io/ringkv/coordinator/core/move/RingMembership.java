@@ -34,7 +34,7 @@ public final class RingMembership {
     private static final long NEVER = -1;
 
     static final Decision NOT_FORMED = Decision.refused(
-            "the cluster has not formed yet, and no data is anywhere; start its nodes first");
+            "the cluster has not formed yet, so it has no data; start its nodes first");
 
     private final CoordinatorConfig config;
     private final Metadata metadata;
@@ -178,8 +178,8 @@ public final class RingMembership {
         Target target = metadata.target();
         if (kind == Target.Leaving.DRAINS && target.leaving().get(id) == Target.Leaving.GOES) {
             return Decision.refused(id
-                    + " is being removed, for which it is drained already; it stays a"
-                    + " member after: kv drain --cancel " + id + ", and then kv drain " + id);
+                    + " is being removed, which drains it too; to keep it as a"
+                    + " member, run: kv drain --cancel " + id + ", and then kv drain " + id);
         }
         if (member == null) {
             return Decision.refused("there is no node " + id + "; kv nodes lists all nodes");
@@ -212,11 +212,11 @@ public final class RingMembership {
         }
         return "without " + without + " there would be " + nodes + (nodes == 1 ? " node" : " nodes")
                 + " for " + replicas
-                + " copies of each key; start another node first, or keep fewer"
-                + " copies: kv set-replicas " + nodes;
+                + " replicas of each key; start another node first, or keep fewer"
+                + " replicas: kv set-replicas " + nodes;
     }
 
-    /** Returns the target with new nodes, unless an operator decides when they are added. */
+    /** Returns the target including newly joined nodes, unless moves are manual. */
     private Target currentTarget(long now) {
         Target target = metadata.target();
         return config.manualMoves() ? target : target.withMembers(ringMembers(now));
@@ -257,7 +257,7 @@ public final class RingMembership {
     /** Handles {@code SET_REPLICAS n}. */
     public Decision setReplicas(long now, String number) {
         if (!number.matches("[1-7]")) {
-            return Decision.refused("the number of copies is 1 to 7, not " + number);
+            return Decision.refused("the number of replicas is 1 to 7, not " + number);
         }
         int replicas = Integer.parseInt(number);
         if (!metadata.view().formed()) {
@@ -266,7 +266,7 @@ public final class RingMembership {
         Target target = currentTarget(now);
         long up = countUp(target);
         if (replicas > up) {
-            return Decision.refused(replicas + " copies need as many nodes, and " + up
+            return Decision.refused(replicas + " replicas need as many nodes, and " + up
                     + " are UP; start more nodes first" + manualMovesHint());
         }
         boolean shrinks = metadata.view().shares().stream()

@@ -132,12 +132,12 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     private String unregisteredText() {
         if (nodeStates.isolated()) {
             return "has sent no heartbeat for a while, nor has any other node: this coordinator may be cut"
-                    + " off from them, and they may serve";
+                    + " off from them, and they may still be serving";
         }
         return isInGracePeriod.getAsBoolean()
                 ? "was UP when this coordinator began to lead, a moment ago, and has not been"
                         + " heard yet"
-                : "is not connected to this coordinator; it is DOWN if it stays so";
+                : "is not connected to this coordinator; it will be declared DOWN unless it reconnects";
     }
 
     @Override
@@ -146,7 +146,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
         if (!blockedRecoveries.nodes().isEmpty()) {
             reasons.add(Item.of("REASON")
                     .with("slots", blockedRecoveries.slots())
-                    .withText("their failover needs stores that are away: "
+                    .withText("their failover needs stores that are down: "
                             + String.join(", ", blockedRecoveries.nodes()) + "; start them"));
         }
         reasons.addAll(unreachableCoordinators.get());
@@ -166,7 +166,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
         return switch (reason) {
             case "disk-full" -> "its store is full; puts to its slots are refused";
             case "leaving" -> "it is stopping, and hands its slots over";
-            default -> "it says that it is " + reason;
+            default -> "it reports that it is " + reason;
         };
     }
 

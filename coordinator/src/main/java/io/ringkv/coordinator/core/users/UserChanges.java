@@ -61,7 +61,7 @@ public final class UserChanges {
                         + " once every member runs this version; nothing was changed. "
                         + (older.isEmpty()
                                 ? "Try again soon"
-                                : "Not yet known of: " + String.join(", ", older))));
+                                : "Not known to be upgraded: " + String.join(", ", older))));
     }
 
     private Decision decide(Request request) {
@@ -85,7 +85,7 @@ public final class UserChanges {
         if (names.contains(User.DEFAULT)) {
             return Decision.refused("the user " + User.DEFAULT
                     + " cannot be deleted, and nothing was changed; SET_USER " + User.DEFAULT
-                    + " off keeps everybody out who has not logged in");
+                    + " off rejects all clients that have not logged in");
         }
         Users before = metadata.users();
         Users after = before.without(names);

@@ -51,7 +51,7 @@ public final class UserPropagation {
         pending = stillPending;
     }
 
-    /** Returns the nodes that may still enforce earlier users. */
+    /** Returns the nodes that may still enforce an older version of the users. */
     private List<String> missing(long version) {
         return metadata.view().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)

@@ -149,7 +149,7 @@ class RebuildTest {
             assertThat(result.epoch()).isGreaterThan(Math.max(copyEpoch, 2_000));
             assertThat(result.clusterName()).isEqualTo("whole");
             assertThat(result.lacksEpoch(copyEpoch))
-                    .as("whoever followed it may come back")
+                    .as("a node that followed the stale copy may rejoin")
                     .isFalse();
         }
     }
@@ -224,7 +224,7 @@ class RebuildTest {
         coordinator.seconds(10);
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             assertThat(coordinator.view().assignment(slot))
-                    .as("the data path does not notice")
+                    .as("the rebuild changes no assignment")
                     .isEqualTo(lost.view().assignment(slot));
         }
     }

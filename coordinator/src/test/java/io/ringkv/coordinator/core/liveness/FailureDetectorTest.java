@@ -133,7 +133,7 @@ class FailureDetectorTest {
 
         heartbeatAt(60 * SECOND, "n1");
         ticksUntil(60 * SECOND, 61 * SECOND);
-        assertThat(down).as("the others are given the time to come as well").isEmpty();
+        assertThat(down).as("the other nodes get time to reconnect").isEmpty();
         assertThat(cluster.nodeStates.isolated()).isFalse();
         for (long now = 62 * SECOND; now <= 70 * SECOND; now += SECOND) {
             heartbeatAt(now, "n1", "n2");
@@ -258,7 +258,7 @@ class FailureDetectorTest {
         disconnect("n1");
         failProbesTo("n1");
         probeReply("n2", "0");
-        assertThat(down).as("another one is asked still").isEmpty();
+        assertThat(down).as("the second probe is still pending").isEmpty();
         probeReply("n3", "1");
         assertThat(down).isEmpty();
     }

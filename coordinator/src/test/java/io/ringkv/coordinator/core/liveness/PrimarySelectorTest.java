@@ -214,7 +214,7 @@ class PrimarySelectorTest {
         connectedToAllBut("n3");
         assertThat(afterReconnecting()).isEqualTo("n3");
         handOff("n3", 3, "n1", testSlot());
-        assertThat(cluster.assignment(slot).primary()).as("while it is apart").isEqualTo("n3");
+        assertThat(cluster.assignment(slot).primary()).as("no handoff to a partitioned node").isEqualTo("n3");
         connectedToAllBut("n1");
         handOff("n3", 3, "n1", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
@@ -239,7 +239,7 @@ class PrimarySelectorTest {
         assertThat(afterReconnecting()).isEqualTo("n1");
         assertThat(cluster.slotsWhere(a -> a.primary().equals("n1") && a.voter("n3") == null)
                         .isEmpty())
-                .as("the others are gone")
+                .as("slots without a reachable majority have failed over")
                 .isTrue();
     }
 

@@ -124,7 +124,7 @@ class ForcedRemovalTest {
         assertThat(remove("n4").isOk()).isTrue();
         assertThat(new LostMajorities(cluster.metadata).slots().isEmpty()).isTrue();
         withBoth.forEach(slot -> assertThat(cluster.assignment(slot).voters())
-                .as("nothing is left, so it begins where it belongs")
+                .as("with no surviving store, the slot restarts on its target nodes")
                 .extracting(Disk::node)
                 .containsExactlyInAnyOrder("n1", "n2"));
     }

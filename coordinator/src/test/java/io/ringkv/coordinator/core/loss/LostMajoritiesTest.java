@@ -149,7 +149,7 @@ class LostMajoritiesTest {
         accept();
         rejoin("n3", 13, "e3");
         assertThat(BlockedRecoveries.of(cluster.metadata))
-                .as("it is here, and nothing that could be started has what is missing")
+                .as("n3 is back with a new disk, so starting a node cannot unblock the recovery")
                 .isEqualTo(new BlockedRecoveries(SlotSet.SLOTS, Set.of()));
         assertThat(lost.slots().size()).isEqualTo(SlotSet.SLOTS);
         assertThat(accept().isOk()).isTrue();

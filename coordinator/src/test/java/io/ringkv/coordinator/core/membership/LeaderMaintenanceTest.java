@@ -195,7 +195,7 @@ class LeaderMaintenanceTest {
                         .option(Option.STORE, "doubtful")
                         .build(),
                 false);
-        assertThat(cluster.primariesOf("n2")).as("nobody can follow").isEqualTo(slots);
+        assertThat(cluster.primariesOf("n2")).as("no other store can take over").isEqualTo(slots);
         cluster.apply(cluster.membership.up("n2"));
         assertThat(tick(6)).isEmpty();
         cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n2", false)));
@@ -239,7 +239,7 @@ class LeaderMaintenanceTest {
         cluster.nodeStates.clear();
         cluster.connect("n1");
         cluster.connect("n2");
-        assertThat(tick(10)).as("n3 is UP on record alone").isEmpty();
+        assertThat(tick(10)).as("n3 is UP in the metadata, but has not registered").isEmpty();
         cluster.connect("n3");
         assertThat(tick(11)).isNotEmpty();
     }
@@ -258,7 +258,7 @@ class LeaderMaintenanceTest {
     void a_trusted_store_that_stays_down_is_not_part_of_a_majority() {
         formCluster("n1", "n2", "n3");
         cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
-        assertThat(tick(10)).as("two of three are whole and here").isEmpty();
+        assertThat(tick(10)).as("two of three stores are intact and present").isEmpty();
         cluster.apply(cluster.membership.down("n3"));
         cluster.apply(tick(20));
         assertThat(cluster.slotsWhere(Assignment::forced).isEmpty()).isTrue();
@@ -297,7 +297,7 @@ class LeaderMaintenanceTest {
         assertThat(cluster.membership.suspectStores().slots().size()).isGreaterThan(first.size());
         cluster.apply(tick(60));
         cluster.apply(tick(70));
-        assertThat(tick(119.9)).as("of these n2 has a copy").isEmpty();
+        assertThat(tick(119.9)).as("the slots that became suspect later still wait for n2").isEmpty();
         assertThat(tick(120)).isNotEmpty();
     }
 
@@ -358,7 +358,7 @@ class LeaderMaintenanceTest {
         assertThat(cluster.primariesOf("n1").isEmpty()).isFalse();
         assertThat(tick(10)).isEmpty();
         cluster.nodeStates.of("n1").failedPings = 2;
-        assertThat(tick(10.5)).as("it may have come too early").isEmpty();
+        assertThat(tick(10.5)).as("two failed pings are below the limit").isEmpty();
         cluster.nodeStates.of("n1").failedPings = 3;
         cluster.apply(tick(11));
         assertThat(cluster.primariesOf("n1").isEmpty()).isTrue();

@@ -74,7 +74,7 @@ class MembershipTest {
         assertThat(cluster.member("n1").suspect()).isTrue();
         Reply again = cluster.register(
                 Cluster.registration("n1", 12, "d1").option(Option.PREVIOUS, 1).build(), false);
-        assertThat(again.field("store")).as("the first answer may be lost").isEqualTo("doubtful");
+        assertThat(again.field("store")).as("a retried registration gets the same reply").isEqualTo("doubtful");
     }
 
     @Test

@@ -23,7 +23,7 @@ class EpochJumpTest {
     void only_the_first_change_after_a_start_skips_epochs() {
         long before = cluster.view().epoch();
         List<MetadataRecord> first = leap.addTo(DOWN);
-        assertThat(leap.addTo(DOWN)).as("until one is committed").isEqualTo(first);
+        assertThat(leap.addTo(DOWN)).as("the jump is repeated until it is committed").isEqualTo(first);
         cluster.apply(first);
         leap.committed(new LogEntry(0, first));
         assertThat(cluster.view().epoch()).isEqualTo(before + 1 + 5_000);

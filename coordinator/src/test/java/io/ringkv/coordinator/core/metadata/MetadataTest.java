@@ -146,7 +146,7 @@ class MetadataTest {
                 .containsExactly(
                         new TermReplicaSet(3, List.of(a)), new TermReplicaSet(5, List.of(a, b)));
         assertThat(history.with(8, List.of(a)).othersThan(List.of(b)))
-                .as("the newest term that had it")
+                .as("a repeated replica set appears once, with its newest term")
                 .containsExactly(
                         new TermReplicaSet(5, List.of(a, b)), new TermReplicaSet(8, List.of(a)));
         SlotHistory late = history.activated(5);

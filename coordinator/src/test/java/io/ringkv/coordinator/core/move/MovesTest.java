@@ -105,7 +105,7 @@ class MovesTest {
                 before.primary(),
                 before.primaryIncarnation(),
                 List.of(new SlotTerms.Entry(before.term(), SlotSet.parse("" + slot))));
-        assertThat(late.records()).as("a change of an older term").isEmpty();
+        assertThat(late.records()).as("a promotion for an older term is ignored").isEmpty();
     }
 
     @Test
@@ -203,7 +203,7 @@ class MovesTest {
         startMoves();
         SlotSet lost = cluster.slotsWhere(
                 a -> a.next().size() == 2 && a.next().contains(new Disk("n1", "d1")));
-        assertThat(lost.isEmpty()).as("n1 and one more would need n1").isTrue();
+        assertThat(lost.isEmpty()).as("a set of two that includes the down n1 has no live majority").isTrue();
     }
 
     @Test
@@ -268,7 +268,7 @@ class MovesTest {
                 .orElseThrow();
         assertThat(released(outgoing, slot)).as("it is a voter").isEqualTo(SlotSet.NONE);
         cluster.apply(cluster.promote(slot).records());
-        assertThat(released(outgoing, slot)).as("a take-over may need it").isEqualTo(SlotSet.NONE);
+        assertThat(released(outgoing, slot)).as("the term recovery may still need it").isEqualTo(SlotSet.NONE);
         cluster.activateAllTerms();
         assertThat(released(outgoing, slot)).isEqualTo(SlotSet.parse("" + slot));
         assertThat(released(N4, slot)).isEqualTo(SlotSet.NONE);

@@ -145,7 +145,7 @@ public class RingMembershipTest {
                 SlotSet.ALL)));
         runRingUpdates(5, 6);
         assertThat(cluster.state("n2"))
-                .as("a take-over may need it")
+                .as("a term recovery may still need it")
                 .isEqualTo(MemberState.DRAINING);
         cluster.activateAllTerms();
         runRingUpdates(6, 7);
@@ -175,7 +175,7 @@ public class RingMembershipTest {
                 .extracting(RingMember::id)
                 .containsExactly("n2");
         assertThat(newCluster.drain(0, "n2").records())
-                .as("nobody would be left")
+                .as("the last node cannot be drained")
                 .isEmpty();
         two.apply(two.moves.next());
         assertThat(two.assignment(0).next()).extracting(Disk::node).containsExactly("n2");

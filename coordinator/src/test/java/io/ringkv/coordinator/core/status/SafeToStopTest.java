@@ -41,7 +41,7 @@ class SafeToStopTest {
     void with_another_one_down_the_slots_of_both_are_at_risk() {
         cluster.apply(cluster.membership.down("n2"));
         assertThat(atRisk("n1")).isEqualTo(slotsOf("n1", "n2"));
-        assertThat(atRisk("n2")).as("it is gone already").isEqualTo(SlotSet.NONE);
+        assertThat(atRisk("n2")).as("stopping a down node risks nothing").isEqualTo(SlotSet.NONE);
     }
 
     @Test

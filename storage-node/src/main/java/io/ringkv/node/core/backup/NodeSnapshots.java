@@ -46,7 +46,7 @@ final class NodeSnapshots {
         if (!isRead || request.arguments().size() != 2) {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
-                    "BACKUP knows BEGIN, READ with the id of a backup, and SAVED");
+                    "BACKUP takes BEGIN, READ with a backup id, or SAVED");
         }
         String id = request.argument(1);
         OpenSnapshot open = byId.get(id);

@@ -94,7 +94,7 @@ final class SnapshotParticipant {
     private @Nullable Reply refusal(Request request, String id) {
         if (id.isEmpty() || !request.argument(2).matches("[0-9]{1,18}")) {
             return Reply.error(
-                    ErrorCode.BAD_ARGUMENT, "only nodes send this, with an id and a time");
+                    ErrorCode.BAD_ARGUMENT, "this step is internal to nodes, and needs a backup id and a timestamp");
         }
         return request.longOption(Option.EPOCH, -1) == views.epoch()
                 ? unconfirmed.refusal()

@@ -3,7 +3,9 @@ package io.ringkv.node.core.cluster;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.protocol.Reply;
 
-/** How far a peer's store is over its size limit, in millionths of the limit, as reported in the peer's replies. */
+/**
+ * How far a peer's store is over its size limit, in parts per million of the limit, as reported in the peer's replies.
+ */
 public final class StoreOverLimit {
     private long reported;
     private boolean isNew;

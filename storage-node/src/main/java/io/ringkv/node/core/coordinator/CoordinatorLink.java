@@ -272,7 +272,7 @@ public final class CoordinatorLink {
         if (!views.accepting()) {
             throw new RefusedByCluster(reason);
         }
-        logProblem(now, "reads and writes go on without this coordinator: " + reason);
+        logProblem(now, "reads and writes continue without this coordinator: " + reason);
         drop(now);
     }
 
@@ -303,7 +303,7 @@ public final class CoordinatorLink {
                     "no coordinator answers at " + addresses.all()
                             + (views.view().isNone()
                                     ? "; start one of them"
-                                    : "; reads and writes go on, joining and failover wait"));
+                                    : "; reads and writes continue, but joins and failovers must wait"));
         }
         forgetConnection(now + config.timing().reconnectNanos());
     }

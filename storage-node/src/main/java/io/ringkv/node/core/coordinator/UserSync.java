@@ -107,7 +107,7 @@ public final class UserSync {
                     sequence,
                     Reply.error(
                             ErrorCode.UNAVAILABLE,
-                            "no coordinator answers this node now, and they keep the users; nothing was"
+                            "this node cannot reach a coordinator, which stores the users; nothing was"
                                     + " changed. Try again soon"));
             return;
         }

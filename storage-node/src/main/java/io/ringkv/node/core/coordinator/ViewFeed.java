@@ -54,7 +54,7 @@ final class ViewFeed {
         if (views.isForeign(view)) {
             return "this data directory belongs to cluster " + views.clusterId()
                     + ", and the coordinator serves " + view.clusterId()
-                    + "; start the node with a coordinator of its cluster. If that has lost its data"
+                    + "; start the node with a coordinator of its cluster. If that coordinator has lost its data"
                     + " directory, start it in an empty one with --rebuild";
         }
         boolean outdated = views.isOutdated(view);
@@ -63,7 +63,7 @@ final class ViewFeed {
                 ? "the coordinator's view, of epoch " + view.epoch()
                         + ", lacks views that this node has seen: its disk is an older copy. If"
                         + " this machine is a copy of a running one, start it in empty directories;"
-                        + " otherwise restore the coordinator's newest one, and only if that is"
+                        + " otherwise restore the coordinator's newest data directory, and only if that is"
                         + " lost start it in an empty one with --rebuild"
                 : null;
     }

@@ -84,7 +84,7 @@ final class PrimaryFeeds implements AppendListener {
             return;
         }
         if (request.arguments().size() < 2) {
-            throw new IllegalArgumentException("only nodes send this, with a step and an id");
+            throw new IllegalArgumentException("this request is internal to nodes, and needs a step and a feed id");
         }
         usedAt = now;
         String id = request.argument(1);

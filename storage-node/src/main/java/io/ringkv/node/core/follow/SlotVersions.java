@@ -80,7 +80,7 @@ final class SlotVersions {
                 receiver.version((int) slot, new Version(numbers[at + 1], numbers[at + 2]));
             }
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a list of versions ends in the middle of one", e);
+            throw new IllegalArgumentException("the list of versions is truncated", e);
         }
     }
 

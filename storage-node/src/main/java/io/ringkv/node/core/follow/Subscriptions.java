@@ -118,7 +118,7 @@ public final class Subscriptions {
                 ? null
                 : Reply.error(
                                 ErrorCode.OVERLOADED,
-                                SUBSCRIBERS_MAX + " clients follow this node; ask another one")
+                                SUBSCRIBERS_MAX + " clients are already subscribed to this node; use another node")
                         .with("retry-after", "1s");
     }
 
@@ -157,7 +157,7 @@ public final class Subscriptions {
             } else if (now - subscriber.readAt > UNREAD_TIMEOUT_NANOS) {
                 end(subscriber, "this client has read nothing for a minute");
             } else if (subscriber.feed != null && subscriber.feed.isCutOff(now)) {
-                end(subscriber, "this node does not reach the primary of some keys");
+                end(subscriber, "this node cannot reach the primary of some keys");
             }
         }
     }
@@ -168,7 +168,7 @@ public final class Subscriptions {
             if (subscriber.feed == null) {
                 refuse(subscriber);
             } else {
-                end(subscriber, "this node stops");
+                end(subscriber, "this node is shutting down");
             }
         }
     }

@@ -19,7 +19,8 @@ import java.util.Map;
  * The primary's side of forwarding: unpacks frames, and batches the replies of a turn for each connection. Requests finish
  * independently, so their replies travel as pushes, and one slow slot does not delay the others.
  *
- * <p>A request in a frame has no sequence of its own on the connection. It gets the complement of its id, which is negative.
+ * <p>A request in a frame has no sequence of its own on the connection. It gets the bitwise complement of its id, which
+ * is negative.
  */
 public final class FrameReceiver {
     /** Takes the requests of a frame. */
@@ -31,7 +32,10 @@ public final class FrameReceiver {
     private static final class Outbox {
         ByteBuf replies = Unpooled.buffer();
 
-        /** The sequences of frames without their own reply. It leaves with the first replies, which saves a packet. */
+        /**
+         * The sequences of frames that are not acknowledged yet. Their OK is sent with the first replies, which saves a
+         * packet.
+         */
         final List<Long> frames = new ArrayList<>();
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The side of the node that forwards: batches the requests of a turn for each primary, and dispatches the replies. */
+/** The sending side of forwarding: batches the requests of a turn for each primary, and dispatches the replies. */
 public final class FrameSender implements Peers.Listener {
     /** The primary executes a frame without yielding to its other connections. */
     private static final int REQUESTS_MAX = 256;
@@ -153,7 +153,7 @@ public final class FrameSender implements Peers.Listener {
 
         @Override
         public void lost() {
-            // FrameSender.lost tells the handlers of the requests.
+            // FrameSender.lost notifies the handlers of the requests.
         }
     }
 }

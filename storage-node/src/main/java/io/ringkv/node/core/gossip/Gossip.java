@@ -37,8 +37,8 @@ public final class Gossip {
     private static final int HELPERS = 3;
     private static final long NOT_STARTED = Long.MIN_VALUE;
     /**
-     * Coordinators push views unasked. This grace period avoids fetching such a view as well, because full views are
-     * large.
+     * Coordinators push new views to all nodes. This grace period avoids fetching such a view as well, because full
+     * views are large.
      */
     private static final long VIEW_GRACE_NANOS = 200_000_000L;
 

@@ -138,7 +138,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
             if (condition == null) {
                 return rejected(
                         ErrorCode.BAD_ARGUMENT,
-                        "--has names one or several of none, some, sooner and later, with commas");
+                        "--has takes a comma-separated list of none, some, sooner and later");
             }
             holds &= condition.holds(live.expiryMs(), newExpiryMs);
         }

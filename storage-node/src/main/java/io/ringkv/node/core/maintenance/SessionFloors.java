@@ -31,8 +31,8 @@ public final class SessionFloors {
     public void tick(long now) {
         long floor = clock.floorMillis(now) - lifetimeMs;
         for (PrimaryRole role : passes.due(now)) {
-            // The check is needed because the slot may still count ids below the floor as kept, and
-            // the coordinators' clock may go back a little.
+            // The floor must only rise. oldestSessionMs may still reflect ids that were already
+            // dropped, and the coordinators' clock may go back a little.
             boolean isHigher = floor > role.slot().watermarks().floorMs();
             if (role.active()
                     && isHigher

@@ -197,7 +197,7 @@ public final class PlannedTermSwitch {
         }
     }
 
-    /** Whether the role need not wait longer. That includes a role that no other node can take any more. */
+    /** Whether the role need not wait longer. That includes a role that no longer has an eligible successor. */
     private boolean isDrained(PrimaryRole role) {
         return !role.holdsRequests()
                 || role.isDrained()

@@ -27,8 +27,8 @@ import java.util.Map;
  * Brings followers in sync. It queries a follower's state and then sends what the follower lacks, in the cheapest
  * correct way. An equal digest and position need no message. Equal digests alone need a term bump, which is one message
  * for all slots together. A follower with a prefix of this term, or of the state with which the term started, gets only
- * the tail. Any other follower gets the whole slot. The limit on a peer's unacknowledged bytes throttles slot
- * transfers.
+ * the newer keys (a partial sync). Any other follower gets the whole slot. The limit on a peer's unacknowledged bytes
+ * throttles slot transfers.
  */
 public final class CatchUp implements StatsSource {
     private static final long RETRY_NANOS = 100_000_000L;

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The primary's state for one other replica of its slot. The state goes from OUT to ASKED, COPYING and IN_SYNC. It
- * returns to OUT when the connection breaks or the replica refuses a message. Records are sent only in COPYING and
- * IN_SYNC. An acknowledgement counts only for a replication stream position at or after {@link #validFrom} (rule W0).
+ * The primary's state for one other replica of its slot. The state goes from OUT_OF_SYNC to REPORT_REQUESTED, COPYING
+ * and IN_SYNC. It returns to OUT_OF_SYNC when the connection breaks or the replica refuses a message. Records are sent
+ * only in COPYING and IN_SYNC. An acknowledgement counts only for a replication stream position at or after {@link
+ * #validFrom} (rule W0).
  */
 public final class Follower {
     public enum State {
@@ -56,7 +57,7 @@ public final class Follower {
     private @Nullable SlotTransfer transfer;
     private @Nullable SyncedRange syncedRange;
 
-    /** @param index the position in the replica set; -1 for a learner, which counts for no majority */
+    /** @param index the position in the replica set; -1 for a learner, which does not count toward a majority */
     public Follower(
             PrimaryRole role,
             Disk voter,
@@ -79,8 +80,8 @@ public final class Follower {
     }
 
     /**
-     * Returns whether the follower should stay in the out-of-sync list, because it is still OUT. A follower that leaves
-     * the list adds itself when it is OUT again.
+     * Returns whether the follower should stay in the out-of-sync list, because it is still out of sync. A follower
+     * that leaves the list adds itself when it falls out of sync again.
      */
     boolean keepListedIfOut() {
         inOutOfSyncList = state == State.OUT_OF_SYNC && !role.hasEnded();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The followers in state OUT, grouped by peer. They are usually few, even if a node has many roles. A follower that has
- * caught up, or whose role has ended, is removed lazily at the next check.
+ * The followers in state OUT_OF_SYNC, grouped by peer. They are usually few, even if a node has many roles. A follower
+ * that has caught up, or whose role has ended, is removed lazily at the next check.
  */
 public final class FollowersOutOfSync {
     private final Map<Peer, List<Follower>> followers = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ public final class FollowersOutOfSync {
         return List.copyOf(followers.keySet());
     }
 
-    /** Returns the number of listed followers. Some of them may no longer be OUT. */
+    /** Returns the number of listed followers. Some of them may no longer be out of sync. */
     int size() {
         return followers.values().stream().mapToInt(List::size).sum();
     }

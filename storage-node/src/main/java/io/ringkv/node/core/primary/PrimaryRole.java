@@ -251,7 +251,7 @@ public final class PrimaryRole extends WriteQuorum {
         roles.end(this);
     }
 
-    /** Returns false if so many followers have a backlog above the limit that the others are no majority. */
+    /** Returns false if so many followers have a backlog above the limit that the others do not form a majority. */
     public boolean followersKeepUp(long backlogBytesMax) {
         int slow = 0;
         int fast = 1;

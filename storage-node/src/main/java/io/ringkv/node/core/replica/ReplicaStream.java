@@ -107,7 +107,7 @@ public final class ReplicaStream implements StatsSource {
         List<ReplicatedRecord> records = ReplicatedRecord.decodeAll(request.requiredValue());
         if (records.size() != request.longOption(Option.COUNT, -1)) {
             throw new IllegalArgumentException(
-                    "a REPLICATE message does not carry as many records as it says");
+                    "the number of records in a REPLICATE message does not match its --count");
         }
         prefetch(records);
         for (int i = 0; i < records.size(); ) {
@@ -164,7 +164,7 @@ public final class ReplicaStream implements StatsSource {
                     || record.term() != first.term()
                     || record.row().sequence() != first.row().sequence() + i) {
                 throw new IllegalArgumentException(
-                        "the records of one operation are not next to each other");
+                        "the records of one operation are not consecutive");
             }
         }
         if (accepts(from, first, bytes)) {

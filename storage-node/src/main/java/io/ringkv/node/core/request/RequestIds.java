@@ -35,7 +35,7 @@ public final class RequestIds {
                     + " Use the session that HELLO returns";
 
     private static final String TOO_OLD =
-            "the results of this session are no longer kept; nothing was applied now, and the"
+            "this session has expired; nothing was applied now, and the"
                     + " request may have been applied before. Read the key; for a new write take a new"
                     + " session with HELLO";
 

@@ -66,8 +66,8 @@ public final class StoredReply {
                 return reply;
             }
         } catch (ProtocolException e) {
-            throw new InvariantViolation("a remembered reply cannot be read: " + e.getMessage());
+            throw new InvariantViolation("a stored reply cannot be read: " + e.getMessage());
         }
-        throw new InvariantViolation("a remembered reply is truncated");
+        throw new InvariantViolation("a stored reply is truncated");
     }
 }

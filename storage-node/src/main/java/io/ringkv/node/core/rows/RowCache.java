@@ -47,7 +47,7 @@ final class RowCache {
     /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free bucket. */
     private final long[] index;
 
-    /** @param bytesMax for the rows; the index takes an eighth of that in addition, or half as much */
+    /** @param bytesMax the capacity for rows; the index takes another 1/16 to 1/8 of that */
     RowCache(long bytesMax) {
         // A position is an int.
         int bytes = (int) Math.min(bytesMax, Integer.MAX_VALUE);

@@ -62,7 +62,7 @@ public final class Rows {
     }
 
     /**
-     * Returns the space for further values, with this turn's already deducted. In the heap, a value may take up to
+     * Returns the space left for values, after deducting this turn's batch. In the heap, a value may take up to
      * twice its size.
      */
     public long bytesLeft() {

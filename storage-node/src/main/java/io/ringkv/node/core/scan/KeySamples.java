@@ -23,7 +23,7 @@ final class KeySamples {
     private static final int KEYS_MAX = 100;
     private static final int RANDOM_BYTES = 4;
 
-    /** After this many rows of deleted and expired keys, there is no sample. */
+    /** Sampling gives up after this many deleted or expired rows. */
     private static final int ROWS_MAX = 2_000;
 
     private final Rows rows;

@@ -102,7 +102,7 @@ abstract class ScatterGatherRequest {
     }
 
     final void startRound(long now) {
-        InvariantViolation.require(state == State.READY, "one round begins after the other");
+        InvariantViolation.require(state == State.READY, "rounds never overlap");
         List<String> nodes = targets();
         if (nodes.isEmpty()) {
             state = State.WAITING;

@@ -212,7 +212,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
                     ? null
                     : Reply.error(
                                     ErrorCode.TIMEOUT,
-                                    "the time was too short for all keys; some "
+                                    "timed out before all keys were deleted; some "
                                             + (deleted == 0 ? "may be" : "are")
                                             + " deleted. See the nodes with kv status, and repeat the request"
                                             + " with a longer --timeout")

@@ -101,7 +101,7 @@ public final class ScriptTable implements Peers.Listener {
         }
         return Reply.error(
                 ErrorCode.SYNTAX,
-                "write SCRIPT LOAD --length=n, SCRIPT EXISTS sha1, SCRIPT FLUSH or SCRIPT KILL");
+                "expected SCRIPT LOAD --length=n, SCRIPT EXISTS sha1, SCRIPT FLUSH or SCRIPT KILL");
     }
 
     private void load(byte[] source, Consumer<Reply> respond) {

@@ -36,7 +36,7 @@ final class RequestAdmission {
 
     private static final Reply UNSUPPORTED_FORMAT = Reply.error(
             ErrorCode.STARTING,
-            "some members of this cluster run an older version, or have just started, and do not know this"
+            "some members of this cluster run an older version, or have just started, and do not support this"
                     + " request; nothing was applied. kv status names them. Try again once all are"
                     + " upgraded");
 

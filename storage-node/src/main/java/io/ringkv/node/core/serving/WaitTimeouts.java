@@ -30,7 +30,7 @@ final class WaitTimeouts {
         if (longOperations.isLocked(operation.slot())) {
             answers.overloaded(
                     operation,
-                    "a script runs in this key's slot; nothing was applied."
+                    "a script is running in this key's slot; nothing was applied."
                             + " Wait for it to finish, or stop it with SCRIPT KILL",
                     "1s");
         } else if (isServedHere(operation.slot())) {

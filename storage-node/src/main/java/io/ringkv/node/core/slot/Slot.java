@@ -74,7 +74,7 @@ public final class Slot {
 
     /** Marks the slot as in sync with this term, up to this sequence. */
     public void markSynced(long term, long newPosition) {
-        InvariantViolation.require(term >= syncedTerm, "a synced term never falls");
+        InvariantViolation.require(term >= syncedTerm, "a synced term never decreases");
         syncedTerm = term;
         position = newPosition;
         transferring = false;
@@ -235,8 +235,8 @@ public final class Slot {
     }
 
     /**
-     * Returns the bytes of the slot's keys with their rows. Request ids in rows of their own do not count. During a
-     * transfer the sum is that of the old content.
+     * Returns the bytes of the slot's keys with their rows. Request ids in rows of their own do not count. A transfer
+     * updates the sum as its chunks are applied.
      */
     public long bytes() {
         return bytes;

@@ -52,7 +52,7 @@ public final class StoreCapacity {
         return Math.min(rows.bytesLeft() - reserveBytes, limit.bytesMax() - stored.sum());
     }
 
-    /** Returns how far the store is over its limit, in millionths of the limit. */
+    /** Returns how far the store is over its limit, in parts per million of the limit. */
     public long overLimit() {
         long over = -bytesFree();
         return over <= 0 ? 0 : 1 + (long) ((double) over / limit.bytesMax() * MILLION);
@@ -71,7 +71,7 @@ public final class StoreCapacity {
         return !evicts() ? 0 : nothingEvictable ? MILLION / SMALL_MARGIN_DIVISOR : evictionLagMax;
     }
 
-    /** Adds the excess to a reply to another node. */
+    /** Adds {@link #overLimit} to a reply to another node, unless it is 0. */
     public Reply withExcess(Reply reply) {
         long overLimit = overLimit();
         return overLimit == 0 ? reply : reply.with(EXCESS, overLimit);

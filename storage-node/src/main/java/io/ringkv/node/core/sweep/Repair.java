@@ -60,7 +60,7 @@ public final class Repair implements StatsSource {
             default ->
                 Reply.error(
                         ErrorCode.BAD_ARGUMENT,
-                        "REPAIR knows STATUS and START, not " + request.argument(0));
+                        "REPAIR takes STATUS or START, not " + request.argument(0));
         };
         return reply.isOk() ? readRepair.addedTo(reply) : reply;
     }

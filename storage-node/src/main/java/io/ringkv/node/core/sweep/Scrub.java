@@ -67,7 +67,7 @@ final class Scrub implements SlotChecks.CheckSource {
         }
         if (mismatches.localRowsCorrupt()) {
             return Reply.error(
-                    ErrorCode.STORE_ERROR, "the rows of this node are not what it wrote");
+                    ErrorCode.STORE_ERROR, "this node's stored rows are corrupt");
         }
         begin(now, true);
         return status(now);

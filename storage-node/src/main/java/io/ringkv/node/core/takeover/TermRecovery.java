@@ -269,8 +269,9 @@ public final class TermRecovery implements StatsSource {
     }
 
     /**
-     * Lets the roles serve whose recovered state has been sent to a majority. If too many replicas need a slot transfer
-     * first, requests wait until the term is active. Until then they can still be refused with nothing applied.
+     * Starts serving the roles whose recovered state has been sent to a majority. If too many replicas need a slot
+     * transfer first, requests wait until the term is active. Until then they can still be refused with nothing
+     * applied.
      *
      * @return the roles that serve from now on
      */

@@ -43,7 +43,7 @@ public final class MultiKeyWrites {
     private static final Reply REPLY_TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the reply is longer than the " + (StoredReply.BYTES_MAX >> 10)
-                    + " KiB that are kept under a request id; nothing was written. Read large values in a"
+                    + " KiB that can be stored under a request id; nothing was written. Read large values in a"
                     + " request of their own, or leave out the request id");
 
     private final Rows rows;

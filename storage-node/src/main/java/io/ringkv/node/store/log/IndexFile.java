@@ -71,7 +71,7 @@ final class IndexFile {
             long length = LittleEndian.getLong(segmentList, at + 8);
             String name = Segment.name(number);
             if (!names.contains(name)) {
-                throw guard.corrupt("its file " + name + " is gone");
+                throw guard.corrupt("its file " + name + " is missing");
             }
             LogFile segment = files.open(name);
             if (segment.size() < length) {

@@ -273,7 +273,7 @@ final class IndexSaver {
         return segmentList;
     }
 
-    /** Call this method when no work is left. */
+    /** Call this method only after all background work has finished. */
     void close() throws IOException {
         writer.close();
     }

@@ -64,7 +64,7 @@ final class IndexTable {
                 ByteBuffer read = ByteBuffer.wrap(earlier, 0, length);
                 file.read(read, at);
                 if (read.hasRemaining()) {
-                    throw new IOException(IndexFormat.TEMP_TABLE_FILE + " has lost its end");
+                    throw new IOException(IndexFormat.TEMP_TABLE_FILE + " is truncated");
                 }
                 consumer.part(earlier, length);
                 at += length;

@@ -10,8 +10,8 @@ import java.lang.management.ManagementFactory;
  *
  * @param segmentBytesMin size of a segment of a small store
  * @param segmentBytesMax size of a segment of a large store
- * @param segmentsMin with fewer segments than these, none is cleaned
- * @param indexBytesMax direct memory up to which puts may grow the index; deletes may take as much again
+ * @param segmentsMin compaction starts only at this number of segments
+ * @param indexBytesMax direct memory up to which puts may grow the index; deletes may grow it to twice that
  */
 public record LogConfig(
         long segmentBytesMin, long segmentBytesMax, int segmentsMin, long indexBytesMax) {

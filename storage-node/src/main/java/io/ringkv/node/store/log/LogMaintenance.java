@@ -192,7 +192,7 @@ final class LogMaintenance {
                 emptied(emptied);
             }
         } catch (IOException e) {
-            LOG.warn("cannot clean the log of the store, and will try again: {}", e.toString());
+            LOG.warn("cannot compact the log of the store, and will try again: {}", e.toString());
             cleaner.stop();
             retryLater();
         }

@@ -88,7 +88,7 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
     public boolean next() {
         scans.check();
         if (areGivenUp) {
-            throw new IllegalStateException("the old rows are given up");
+            throw new IllegalStateException("the snapshot was invalidated");
         }
         while (found.isEmpty() && slot < SlotSet.SLOTS) {
             readHashRange();

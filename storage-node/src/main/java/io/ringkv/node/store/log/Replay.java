@@ -90,7 +90,7 @@ final class Replay {
         }
         SegmentHeader header = SegmentHeader.decode(bytes);
         if (header.storeId() != storeId || header.number() != number) {
-            throw guard.corrupt(name + " belongs to another store, or had another name");
+            throw guard.corrupt(name + " belongs to another store, or was renamed");
         }
         if (header.kind() == SegmentHeader.LOG && number >= first) {
             headers.put(number, header);
@@ -171,17 +171,17 @@ final class Replay {
         files.sync();
     }
 
-    /** Describes what is wrong with a log that has lost its end. */
+    /** Describes what is wrong with a truncated log. */
     String describeDamage() {
         if (!headers.isEmpty()) {
             int before = headers.values().iterator().next().previousSegment();
             if (before != lastSegment) {
-                return Segment.name(before) + " or " + IndexFormat.FILE + " is gone or damaged";
+                return Segment.name(before) + " or " + IndexFormat.FILE + " is missing or damaged";
             }
         }
         return lastSegment == 0
-                ? "all its segments are gone or damaged"
-                : Segment.name(lastSegment) + " is whole up to byte " + lastLength;
+                ? "all its segments are missing or damaged"
+                : Segment.name(lastSegment) + " is intact up to byte " + lastLength;
     }
 
     /** Whether written batches are missing before later ones. */

@@ -27,7 +27,7 @@ import java.util.List;
 
 /**
  * Rows on disk, in RocksDB with its log, tables, checksums and bloom filters. Any number of threads may read.
- * {@link RocksDbOpening} does the checks at the opening.
+ * {@link RocksDbOpening} checks the store when it is opened.
  */
 public final class RocksDbStore implements KeyValueStore {
 

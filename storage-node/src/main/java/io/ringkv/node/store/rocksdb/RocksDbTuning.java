@@ -42,7 +42,7 @@ public final class RocksDbTuning implements AutoCloseable {
     private final BloomFilter bloom;
     private final Options options;
 
-    /** @param logsTracked the next opening notices if a synced log is missing or too short */
+    /** @param logsTracked RocksDB notices at the next open if a synced log is missing or too short */
     public RocksDbTuning(RocksDbConfig config, boolean logsTracked) {
         cache = new LRUCache(config.blockCacheBytes(), CACHE_SHARD_BITS, false, INDEX_SHARE);
         bloom = new BloomFilter(config.bloomBitsPerKey());

@@ -23,7 +23,7 @@ class BackupSnapshotProtocolTest {
         node.client(Request.builder(Verb.BACKUP).argument("BEGIN"));
         replyFrom("n2", Reply.ok());
         assertThat(stepsOf("n2"))
-                .as("n3 has not tried yet")
+                .as("n3 has not replied to TRY yet")
                 .containsExactly(BackupSnapshotProtocol.TRY);
         replyFrom("n3", Reply.ok());
     }

@@ -126,11 +126,11 @@ class SnapshotParticipantTest {
         primary.send("PUT" + KEY + "a 1");
         primary.send(step(BackupSnapshotProtocol.HOLD));
         primary.send(step(BackupSnapshotProtocol.FREEZE));
-        assertThat(newReplies()).as("of the first step").hasSize(1);
+        assertThat(newReplies()).as("only the reply to HOLD").hasSize(1);
         primary.node.confirms("n2");
         assertThat(newReplies()).isEmpty();
         primary.acknowledgeAll();
-        assertThat(newReplies()).as("of the write and the second step").hasSize(2);
+        assertThat(newReplies()).as("the replies to the write and to FREEZE").hasSize(2);
     }
 
     @Test
@@ -144,7 +144,7 @@ class SnapshotParticipantTest {
                 .singleElement()
                 .matches(refused -> refused.isError(ErrorCode.STALE_EPOCH));
         primary.send(step(BackupSnapshotProtocol.END));
-        assertThat(primary.rows()).as("the write goes on").hasSize(1);
+        assertThat(primary.rows()).as("the paused write resumes").hasSize(1);
     }
 
     @Test

@@ -97,7 +97,7 @@ class DurableViewTest {
         offer(keeper, view(6, 6, "n1", "n1"));
         assertThat(keeper.isOutdated(outdated)).isTrue();
         offer(keeper, outdated);
-        assertThat(keeper.needsEpoch(900)).as("asked for again and again").isFalse();
+        assertThat(keeper.needsEpoch(900)).as("a refused view is not requested again").isFalse();
         assertThat(keeper(6).isOutdated(outdated)).as("after a restart").isTrue();
         assertThat(keeper(4).isOutdated(outdated)).isFalse();
         offer(keeper, withGap(view(901, 901, "n1", "n1"), 7, 900));

@@ -95,7 +95,7 @@ class CoordinatorAddressesTest {
         assertThat(addresses.allUnresponsive()).isFalse();
         addresses.failed();
         assertThat(addresses.allUnresponsive())
-                .as("it has answered, and may again")
+                .as("a coordinator that replied before it disconnected is not unresponsive")
                 .isFalse();
     }
 

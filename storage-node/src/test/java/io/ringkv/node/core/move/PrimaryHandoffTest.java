@@ -275,7 +275,7 @@ class PrimaryHandoffTest {
         node.coordinatorReplies(node.toCoordinator(Verb.HAND_OVER), Reply.ok());
         node.seconds(0.02);
         assertThat(node.sentTo("n2", Verb.REPLICATE))
-                .as("the view may come yet")
+                .as("the write is held while the new view may still arrive")
                 .isEmpty();
         SlotSet stays = SlotSet.parse("" + SLOT);
         node.push(many(

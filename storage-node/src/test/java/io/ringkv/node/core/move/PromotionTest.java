@@ -83,10 +83,10 @@ class PromotionTest {
     void no_promotion_is_requested_before_the_learner_has_everything() {
         node.becomesPrimary();
         learnerReportsEmpty();
-        assertThat(promotionRequests()).as("it has not acknowledged").isZero();
+        assertThat(promotionRequests()).as("the learner has not acknowledged the transfer").isZero();
         node.acknowledges("n3", 1);
         node.seconds(0.4);
-        assertThat(promotionRequests()).as("a power cut could take it").isZero();
+        assertThat(promotionRequests()).as("the learner has not fsynced the transfer").isZero();
         assertThat(node.newestTo("n3", Verb.DIGEST).option(Option.MODE)).isEqualTo("synced");
         node.syncs("n3");
         node.seconds(1.2);
@@ -111,7 +111,7 @@ class PromotionTest {
                 .as("a learner gets every write")
                 .hasSize(1);
         outgoing.acknowledges("n3", 2);
-        assertThat(outgoing.clientReplies()).as("and counts for nothing").isEmpty();
+        assertThat(outgoing.clientReplies()).as("a learner does not count toward the quorum").isEmpty();
         outgoing.acknowledges("n2", 2);
         assertThat(outgoing.lastClientReply().isOk()).isTrue();
     }
@@ -152,7 +152,7 @@ class PromotionTest {
         assertThat(leaves.lastClientReply().isOk()).isTrue();
         leaves.acknowledges("n2", 2);
         leaves.seconds(0.4);
-        assertThat(promotionRequests(leaves)).as("n3 lacks it").isZero();
+        assertThat(promotionRequests(leaves)).as("n3 lacks the write").isZero();
         leaves.acknowledges("n3", 2);
         leaves.seconds(1.2);
         assertThat(promotionRequests(leaves)).isEqualTo(1);
@@ -164,7 +164,7 @@ class PromotionTest {
         three.becomesPrimary();
         three.seconds(1.2);
         assertThat(promotionRequests(three))
-                .as("n3 has not said that it is in sync")
+                .as("n3 is not in sync yet")
                 .isZero();
     }
 

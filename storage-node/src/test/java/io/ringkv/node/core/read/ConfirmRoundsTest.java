@@ -50,7 +50,7 @@ class ConfirmRoundsTest {
         assertThat(recipientsDuring(() -> node.client(get()))).containsExactly(fast);
         node.confirms(slow);
         assertThat(node.clientReplies())
-                .as("after an answer to an earlier round")
+                .as("a reply to an earlier round does not confirm the read")
                 .isEmpty();
         node.confirms(fast);
         assertThat(node.clientReplies()).hasSize(1);

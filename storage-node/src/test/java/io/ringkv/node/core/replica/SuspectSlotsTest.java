@@ -111,7 +111,7 @@ class SuspectSlotsTest {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
         node.push(forced(view(4, 4, "n2", "n2")));
         assertThat(node.core.suspectSlotCount()).isEqualTo(SlotSet.SLOTS);
-        assertThat(confirms()).as("of an epoch that it may have seen before").isFalse();
+        assertThat(confirms()).as("no confirmation from a view that may predate the restart").isFalse();
         node.joined(view(5, 5, "n2", "n2"));
         assertThat(node.core.suspectSlotCount()).isEqualTo(1);
     }
@@ -156,7 +156,7 @@ class SuspectSlotsTest {
     void in_a_forced_term_a_new_primary_recovers_from_the_best_of_all_live_voters() {
         node.joined(forced(view(5, 5, "n1", "n1")));
         node.promiseFrom("n2", report(4, 7));
-        assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("n3 may have more").isEmpty();
+        assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("it waits for n3, which may have newer writes").isEmpty();
         node.promiseFrom("n3", report(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
     }
@@ -165,7 +165,7 @@ class SuspectSlotsTest {
     void in_a_forced_term_voters_of_prior_replica_sets_are_waited_for_too() {
         node.joined(forced(view(5, 5, "n1", voters("n1"), List.of(list(4, "n1", "n2", "n3")))));
         node.promiseFrom("n2", report(4, 7));
-        assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("n3 may have more").isEmpty();
+        assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("it waits for n3, which may have newer writes").isEmpty();
         node.promiseFrom("n3", report(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
     }

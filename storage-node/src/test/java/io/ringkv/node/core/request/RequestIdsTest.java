@@ -157,9 +157,9 @@ class RequestIdsTest {
         bounded.client(put("c").option(Option.REQUEST_ID, "1700000000000-c-1"));
         assertThat(bounded.clientReplies()).hasSize(1);
         bounded.client(put("d").option(Option.REQUEST_ID, "1700000000000-d-1"));
-        assertThat(bounded.clientReplies()).as("twice as many").hasSize(2);
+        assertThat(bounded.clientReplies()).as("refused at twice the limit").hasSize(2);
         bounded.client(put("e"));
-        assertThat(bounded.clientReplies()).as("it would keep the id of c").hasSize(3);
+        assertThat(bounded.clientReplies()).as("refused, because the id of the overwritten value c would need a row").hasSize(3);
         bounded.acknowledges("n2", 7);
         assertThat(bounded.lastClientReply().field("v")).isEqualTo("5.6");
     }

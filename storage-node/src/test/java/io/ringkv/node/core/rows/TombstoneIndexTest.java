@@ -77,7 +77,7 @@ class TombstoneIndexTest {
         assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 12), replicated, 3))
                 .isEqualTo(replicated);
         assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
-                .as("none is left above")
+                .as("with few tombstones left, the wanted watermark is returned")
                 .isEqualTo(new Version(6, 1));
     }
 }

@@ -48,7 +48,7 @@ class LocalScanHandlerTest {
         assertThat(keys(primary.execute(SCAN + " --reverse")))
                 .containsExactly("{user:alice}d", "{user:alice}a");
         assertThat(primary.execute("COUNT --forwarded --epoch=5").longField("keys", 0))
-                .as("nobody has deleted the expired one yet")
+                .as("an expired key counts until it is deleted")
                 .isEqualTo(3);
     }
 

@@ -92,7 +92,7 @@ class ExpiryTest {
     void a_write_that_expects_no_value_replaces_an_expired_one() {
         putAndLetExpire("");
         Reply reply = primary.execute("PUT --if=absent" + KEY + " b");
-        assertThat(reply.field("v")).as("behind the tombstone").isEqualTo("5.3");
+        assertThat(reply.field("v")).as("the tombstone took version 5.2").isEqualTo("5.3");
         assertThat(primary.execute("GET" + KEY).field("v")).isEqualTo("5.3");
     }
 
@@ -118,7 +118,7 @@ class ExpiryTest {
                     few.execute("PUT --ttl=0s --request-id=1700000000000-a-" + number + KEY + " a");
             refused += reply.isError(ErrorCode.OVERLOADED) ? 1 : 0;
         }
-        assertThat(refused).as("the slot keeps 2 * 2 ids").isEqualTo(6);
+        assertThat(refused).as("the slot stores at most twice its limit of 2 ids").isEqualTo(6);
     }
 
     // ---- active expiry

@@ -85,7 +85,7 @@ class StoredSessionsTest {
         assertThat(sessions.mayHave(id(1000, 5))).isFalse();
         assertThat(sessions.mayHave(id(2000, 5))).isTrue();
         assertThat(sessions.oldestMs()).isEqualTo(2000);
-        assertThat(sessions.ids()).as("never more than before").isEqualTo(2);
+        assertThat(sessions.ids()).as("the count never grows").isEqualTo(2);
     }
 
     @Test

@@ -64,10 +64,10 @@ class ReadRepairQueueTest {
         enqueue(7);
         assertThat(takeAll(0)).containsExactly(7);
         enqueue(7);
-        assertThat(takeAll(9 * SECOND)).as("under way").isEmpty();
+        assertThat(takeAll(9 * SECOND)).as("the check is in progress").isEmpty();
         queue.finished(9 * SECOND, 7);
         enqueue(7);
-        assertThat(takeAll(10 * SECOND - 1)).as("at rest").isEmpty();
+        assertThat(takeAll(10 * SECOND - 1)).as("during the cooldown").isEmpty();
         assertThat(takeAll(10 * SECOND)).containsExactly(7);
     }
 

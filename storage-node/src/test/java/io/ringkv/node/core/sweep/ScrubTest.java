@@ -197,7 +197,7 @@ public class ScrubTest {
         node.replies("n3", node.newestTo("n3", Verb.DIGEST), replyOf(reportOf(5, 1, digestOf(1))));
         List<Request> transfer = node.sentTo("n3", Verb.SYNC_SLOT);
         assertThat(transfer.get(transfer.size() - 1).has(Option.SLOT))
-                .as("it is not believed")
+                .as("a full sync is sent although the reported digest matches")
                 .isTrue();
         node.seconds(1);
         assertThat(repair(node, "STATUS").field("state")).isEqualTo("running");

@@ -49,8 +49,8 @@ class TermRecoveryTest {
         node.seconds(0.1);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).isEmpty();
         node.promiseFrom("n2", report(0, 0, 0));
-        assertThat(node.core.recovering()).as("promised, and not raised yet").isEqualTo(1);
-        assertThat(node.sentTo("n2", Verb.REPLICATE)).as("behind the raise").hasSize(1);
+        assertThat(node.core.recovering()).as("n2 has promised, but not acknowledged the term bump").isEqualTo(1);
+        assertThat(node.sentTo("n2", Verb.REPLICATE)).as("the write follows the term bump").hasSize(1);
         node.confirms("n2");
         assertThat(node.clientReplies()).isEmpty();
         node.acknowledges("n2", 1);
@@ -93,7 +93,7 @@ class TermRecoveryTest {
     void how_long_a_slot_made_requests_wait_is_counted() {
         node.client(put("a"));
         node.seconds(0.1);
-        assertThat(counter("slot-holds")).as("it is not over").isZero();
+        assertThat(counter("slot-holds")).as("the hold has not ended yet").isZero();
         node.becomesPrimary();
         assertThat(counter("slot-holds")).isEqualTo(1);
         assertThat(counter("slot-hold-max-us")).isBetween(100_000L, 200_000L);
@@ -156,7 +156,7 @@ class TermRecoveryTest {
         ScriptedNode moved = afterAMove();
         moved.promiseFrom("n2", report(4, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT))
-                .as("n1 and n2 are a majority of the new list, not of the old one")
+                .as("n1 and n2 are a majority of the new replica set, not of the old one")
                 .isEmpty();
         moved.promiseFrom("n3", report(4, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);

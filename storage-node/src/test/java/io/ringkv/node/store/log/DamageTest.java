@@ -102,7 +102,7 @@ class DamageTest {
             assertThat(e.kind()).as(e.getMessage()).isEqualTo(Kind.CORRUPT);
             assertThat(e.getMessage()).contains(damaged.toString()).contains(reasons);
         });
-        assertThat(withSuffix(damaged, "")).as("what can be read stays").containsAll(files);
+        assertThat(withSuffix(damaged, "")).as("the readable files are not deleted").containsAll(files);
     }
 
     private Path segment() {

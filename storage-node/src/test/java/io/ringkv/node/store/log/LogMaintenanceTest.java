@@ -202,7 +202,7 @@ class LogMaintenanceTest {
                 delete(store, 0, "k" + i);
             }
             rest(store, 1_000, false);
-            assertThat(bytesOfFiles()).as("not worth the work").isGreaterThan(before);
+            assertThat(bytesOfFiles()).as("too little garbage to compact while the disk has space").isGreaterThan(before);
             rest(store, 100, true);
             assertThat(bytesOfFiles()).isLessThan(before * 3 / 4);
         }

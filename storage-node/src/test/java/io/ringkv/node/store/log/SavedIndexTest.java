@@ -134,7 +134,7 @@ class SavedIndexTest {
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("index is damaged");
         assertThatThrownBy(() -> get(store, 1, "key-00000"))
-                .as("nobody may rely on the others either")
+                .as("after the failure, reads of intact slots fail too")
                 .hasMessageContaining("the store failed before");
         store.close();
     }

@@ -228,7 +228,7 @@ public final class OrderedKeys {
         @Override
         public boolean next() {
             if (changesAtOpen != changes) {
-                throw new IllegalStateException("the keys have changed under their cursor");
+                throw new IllegalStateException("the keys were modified while the cursor was open");
             }
             current = -1;
             while (entry != null) {

@@ -33,7 +33,7 @@ public final class StoreGuard {
                         ? failure
                         : new StoreException(
                                 failure.kind(),
-                                failure.getMessage() + "; make room, and start this node again",
+                                failure.getMessage() + "; make room, and restart this node",
                                 cause));
     }
 

@@ -31,7 +31,7 @@ public final class StoreId {
         }
         if (names.stream().anyMatch(name -> Segment.numberOf(name) > 0)) {
             throw guard.corrupt("it has lost its file " + FILE
-                    + ", which tells that its segments are one store");
+                    + ", which identifies the store that its segments belong to");
         }
         return create(files);
     }
