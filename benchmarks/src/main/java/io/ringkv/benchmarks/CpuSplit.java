@@ -41,13 +41,13 @@ public final class CpuSplit {
                 }
             }
         }
-        int all = samples.values().stream().mapToInt(Integer::intValue).sum();
-        System.out.printf(Locale.ROOT, "node event loop samples: %d%n", all);
+        int totalSamples = samples.values().stream().mapToInt(Integer::intValue).sum();
+        System.out.printf(Locale.ROOT, "node event loop samples: %d%n", totalSamples);
         samples.forEach((part, count) -> System.out.printf(
                 Locale.ROOT,
                 "%-10s %5.1f %%%n",
                 part.name().toLowerCase(Locale.ROOT),
-                100.0 * count / all));
+                100.0 * count / totalSamples));
     }
 
     private static void count(RecordedEvent event, Map<Part, Integer> samples) {
@@ -55,15 +55,15 @@ public final class CpuSplit {
         boolean isSample =
                 type.equals("jdk.ExecutionSample") || type.equals("jdk.NativeMethodSample");
         RecordedStackTrace stack = event.getStackTrace();
-        if (!isSample || stack == null || !isLoop(event.getThread("sampledThread"))) {
+        if (!isSample || stack == null || !isEventLoopThread(event.getThread("sampledThread"))) {
             return;
         }
         for (RecordedFrame frame : stack.getFrames()) {
-            String owner = frame.getMethod().getType().getName();
+            String className = frame.getMethod().getType().getName();
             if (frame.getMethod().getName().startsWith("epollWait")) {
                 return;
             }
-            Part part = partOf(owner);
+            Part part = partOf(className);
             if (part != null) {
                 samples.merge(part, 1, Integer::sum);
                 return;
@@ -71,21 +71,21 @@ public final class CpuSplit {
         }
     }
 
-    private static boolean isLoop(@Nullable RecordedThread thread) {
+    private static boolean isEventLoopThread(@Nullable RecordedThread thread) {
         return thread != null
                 && thread.getJavaName() != null
                 && thread.getJavaName().startsWith("node");
     }
 
-    private static @Nullable Part partOf(String owner) {
-        if (owner.startsWith("org.rocksdb") || owner.startsWith("io.ringkv.node.store")) {
+    private static @Nullable Part partOf(String className) {
+        if (className.startsWith("org.rocksdb") || className.startsWith("io.ringkv.node.store")) {
             return Part.STORE;
         }
-        if (owner.startsWith("io.netty")
-                || owner.startsWith("io.ringkv.transport")
-                || owner.startsWith("io.ringkv.protocol.codec")) {
+        if (className.startsWith("io.netty")
+                || className.startsWith("io.ringkv.transport")
+                || className.startsWith("io.ringkv.protocol.codec")) {
             return Part.TRANSPORT;
         }
-        return owner.startsWith("io.ringkv") ? Part.CORE : null;
+        return className.startsWith("io.ringkv") ? Part.CORE : null;
     }
 }

@@ -85,7 +85,7 @@ public final class LoadCommand {
                         (keys, seed) -> new RingKvWorkload(mix, keys, seed));
             }
             case "cluster" ->
-                redis(
+                redisTargets(
                         ClusterNodes.byPrimary(
                                 new InetSocketAddress(server.host(), server.port()), KEYS),
                         switch (operation) {
@@ -94,7 +94,7 @@ public final class LoadCommand {
                             default -> RedisWorkload.Kind.SET;
                         });
             default ->
-                redis(
+                redisTargets(
                         Map.of(server.toString(), KEYS),
                         switch (operation) {
                             case "put" -> RedisWorkload.Kind.SET_AND_WAIT_EACH;
@@ -110,12 +110,12 @@ public final class LoadCommand {
         }
     }
 
-    private static List<LoadTarget> redis(Map<String, NumberedKeys> keys, RedisWorkload.Kind kind) {
+    private static List<LoadTarget> redisTargets(Map<String, NumberedKeys> keys, RedisWorkload.Kind kind) {
         return Placements.targets(
                 keys,
                 CONNECTIONS,
                 ConnectionSetup.PLAIN,
-                (own, seed) -> new RedisWorkload(kind, VALUES, own, seed));
+                (serverKeys, seed) -> new RedisWorkload(kind, VALUES, serverKeys, seed));
     }
 
     /**

@@ -32,7 +32,7 @@ final class RedisWorkload extends Workload {
 
     private final Kind kind;
     private final Values values;
-    private int batch;
+    private int batchSize;
 
     RedisWorkload(Kind kind, Values values, NumberedKeys keys, long seed) {
         super(keys, seed);
@@ -75,7 +75,7 @@ final class RedisWorkload extends Workload {
 
     @Override
     public void endBatch(int operations, ByteBuffer out) {
-        batch = operations;
+        batchSize = operations;
         if (kind == Kind.SETS_THEN_ONE_WAIT) {
             out.put(WAIT);
         }
@@ -83,17 +83,17 @@ final class RedisWorkload extends Workload {
 
     @Override
     public ReplyLine parseReply(ByteBuffer in, int end) {
-        byte second = in.get(in.position() + 1);
+        byte secondByte = in.get(in.position() + 1);
         return switch (in.get(in.position())) {
             // With a WAIT, a SET is complete only after the WAIT's reply.
             case '+' -> kind == Kind.SET ? ReplyLine.DONE : new ReplyLine(0, 0, null);
             case ':' ->
                 new ReplyLine(
-                        kind == Kind.SETS_THEN_ONE_WAIT ? batch : 1,
+                        kind == Kind.SETS_THEN_ONE_WAIT ? batchSize : 1,
                         0,
-                        second == '0' ? "NO_REPLICA" : null);
+                        secondByte == '0' ? "NO_REPLICA" : null);
             case '$' ->
-                second == '-' ? ReplyLine.DONE : ReplyLine.value(number(in, in.position() + 1));
+                secondByte == '-' ? ReplyLine.DONE : ReplyLine.value(number(in, in.position() + 1));
             default -> ReplyLine.failed(word(in, end, 0));
         };
     }

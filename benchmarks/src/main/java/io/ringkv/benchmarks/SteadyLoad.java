@@ -102,16 +102,16 @@ public final class SteadyLoad {
         var unused = client.put(key, value).whenComplete((written, failure) -> {
             permits.release();
             if (failure == null) {
-                count(System.nanoTime() - due);
+                recordLatency(System.nanoTime() - due);
             } else if (failed.getAndIncrement() == 0) {
                 System.err.println(failure);
             }
         });
     }
 
-    private synchronized void count(long took) {
+    private synchronized void recordLatency(long tookNanos) {
         if (latencyCount < latencyNanos.length) {
-            latencyNanos[latencyCount++] = took;
+            latencyNanos[latencyCount++] = tookNanos;
         }
     }
 
@@ -125,20 +125,20 @@ public final class SteadyLoad {
                 second,
                 System.currentTimeMillis() / 1000,
                 sorted.length,
-                millis(sorted, 0.5),
-                millis(sorted, 0.99),
-                millis(sorted, 1),
+                quantileMillis(sorted, 0.5),
+                quantileMillis(sorted, 0.99),
+                quantileMillis(sorted, 1),
                 failed.get());
     }
 
-    private static double millis(long[] sorted, double quantile) {
+    private static double quantileMillis(long[] sorted, double quantile) {
         return sorted.length == 0
                 ? 0
                 : sorted[(int) Math.min(sorted.length - 1L, (long) (quantile * sorted.length))]
                         / 1e6;
     }
 
-    private void awaitAll(int all) throws InterruptedException {
-        permits.acquire(all);
+    private void awaitAll(int inFlightMax) throws InterruptedException {
+        permits.acquire(inFlightMax);
     }
 }
