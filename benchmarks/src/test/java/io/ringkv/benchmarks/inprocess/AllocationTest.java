@@ -32,7 +32,7 @@ class AllocationTest {
     }
 
     @Test
-    void requests_allocate_no_more_than_they_did() throws IOException {
+    void allocations_per_request_stay_within_budget() throws IOException {
         CoreBenchmark benchmark = new CoreBenchmark();
         benchmark.fill();
         try {
