@@ -65,9 +65,9 @@ public class CoreBenchmark {
             puts[i] = ("PUT " + key + " " + "v".repeat(VALUE_BYTES) + "\n")
                     .getBytes(StandardCharsets.US_ASCII);
         }
-        Path stores = Files.createTempDirectory("ringkv-cores");
-        directory = stores;
-        Cores formed = new Cores(node -> StoreKind.LOG.open(stores.resolve("n" + node)), leases);
+        Path storesDir = Files.createTempDirectory("ringkv-cores");
+        directory = storesDir;
+        Cores formed = new Cores(node -> StoreKind.LOG.open(storesDir.resolve("n" + node)), leases);
         for (int i = 0; i < KEYS; i++) {
             requests.clear().writeBytes(puts[i]);
             formed.serve(requests, 1);
@@ -76,19 +76,19 @@ public class CoreBenchmark {
     }
 
     @TearDown
-    public void remove() throws IOException {
+    public void tearDown() throws IOException {
         Objects.requireNonNull(cores).close();
-        try (Stream<Path> all = Files.walk(Objects.requireNonNull(directory))) {
-            for (Path one : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(one);
+        try (Stream<Path> paths = Files.walk(Objects.requireNonNull(directory))) {
+            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
             }
         }
     }
 
-    private void serve(byte[][] some) {
+    private void serve(byte[][] encodedRequests) {
         requests.clear();
         for (int i = 0; i < BATCH; i++) {
-            requests.writeBytes(some[random.nextInt(KEYS)]);
+            requests.writeBytes(encodedRequests[random.nextInt(KEYS)]);
         }
         Objects.requireNonNull(cores).serve(requests, BATCH);
     }

@@ -157,7 +157,7 @@ final class CoreNode implements Network, NodeDisk {
 
     @Override
     public void allowOutOfOrderReplies(long connection) {
-        cluster.link(connection).allowOvertaking();
+        cluster.link(connection).allowOutOfOrderReplies();
     }
 
     @Override

@@ -37,7 +37,7 @@ final class Cores implements AutoCloseable {
     private final List<Link> links = new ArrayList<>();
     private final RequestDecoder decoder = new RequestDecoder(Limits.DEFAULT);
     private final ByteBuf replies = Unpooled.directBuffer();
-    private long connections = CLIENT;
+    private long lastConnectionId = CLIENT;
     private long now = 1_000_000_000_000L;
     private long sequence;
     private int replied;
@@ -67,7 +67,7 @@ final class Cores implements AutoCloseable {
                     "n" + i, "d" + i, i, "n" + i, 5000, "", 1, MemberState.UP, 0, false));
             disks.add(new Disk("n" + i, "d" + i));
         }
-        Assignment all = new Assignment(5, "n1", 1, disks, List.of(), false, List.of());
+        Assignment assignment = new Assignment(5, "n1", 1, disks, List.of(), false, List.of());
         return new View(
                 "c",
                 "",
@@ -75,24 +75,24 @@ final class Cores implements AutoCloseable {
                 NODES,
                 100,
                 members,
-                List.of(new View.AssignedSlots(all, SlotSet.ALL)),
+                List.of(new View.AssignedSlots(assignment, SlotSet.ALL)),
                 EpochGaps.NONE);
     }
 
     /** Delivers each node's incoming messages and ends its event loop turn. Returns whether anything was delivered. */
     private boolean exchange() {
-        boolean any = false;
+        boolean delivered = false;
         for (int i = 0; i < nodes.size(); i++) {
             CoreNode node = nodes.get(i);
             for (int j = 0; j < links.size(); j++) {
                 if (links.get(j).hasDataFor(node)) {
                     links.get(j).deliver(node, now);
-                    any = true;
+                    delivered = true;
                 }
             }
             node.core().endTurn(now);
         }
-        return any;
+        return delivered;
     }
 
     /** Serves a batch of requests until all have replies. */
@@ -127,7 +127,7 @@ final class Cores implements AutoCloseable {
     }
 
     long newConnection() {
-        return ++connections;
+        return ++lastConnectionId;
     }
 
     void add(Link link) {

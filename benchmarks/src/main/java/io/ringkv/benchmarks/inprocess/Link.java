@@ -40,7 +40,7 @@ final class Link {
         order.complete(sequence, reply, (number, next) -> ReplyEncoder.encode(next, replies));
     }
 
-    void allowOvertaking() {
+    void allowOutOfOrderReplies() {
         order.allowOutOfOrder();
     }
 

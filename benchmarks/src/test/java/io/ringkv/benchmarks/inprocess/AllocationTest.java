@@ -39,7 +39,7 @@ class AllocationTest {
             assertThat(bytesPerRequest(benchmark::get)).isLessThan(1_100);
             assertThat(bytesPerRequest(benchmark::put)).isLessThan(4_700);
         } finally {
-            benchmark.remove();
+            benchmark.tearDown();
         }
     }
 }
