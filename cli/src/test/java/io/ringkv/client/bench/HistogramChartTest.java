@@ -12,7 +12,7 @@ class HistogramChartTest {
     }
 
     @Test
-    void each_range_has_its_share_of_reads_and_of_writes() {
+    void each_bucket_shows_its_share_of_reads_and_writes() {
         LoadStats stats = new LoadStats();
         add(stats, Operation.READ, 750, 150);
         add(stats, Operation.READ, 250, 200);

@@ -16,9 +16,9 @@ class PlacementsTest {
                         keys,
                         connections,
                         ConnectionSetup.PLAIN,
-                        (own, number) -> new RingKvWorkload(MIX, own, number))
+                        (serverKeys, number) -> new RingKvWorkload(MIX, serverKeys, number))
                 .stream()
-                .map(seat -> seat.server().getPort())
+                .map(target -> target.server().getPort())
                 .toList();
     }
 
@@ -35,8 +35,8 @@ class PlacementsTest {
         Map<String, NumberedKeys> keys =
                 NumberedKeys.of("k", 12).groupBy(key -> key[key.length - 1] == '1' ? "a" : null);
         assertThat(keys).containsOnlyKeys("a");
-        NumberedKeys own = keys.values().iterator().next();
-        assertThat(own.size()).isEqualTo(2);
-        assertThat(new String(own.key(1), StandardCharsets.US_ASCII)).isEqualTo("k000000011");
+        NumberedKeys serverKeys = keys.values().iterator().next();
+        assertThat(serverKeys.size()).isEqualTo(2);
+        assertThat(new String(serverKeys.key(1), StandardCharsets.US_ASCII)).isEqualTo("k000000011");
     }
 }

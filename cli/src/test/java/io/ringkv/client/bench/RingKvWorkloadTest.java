@@ -63,7 +63,7 @@ class RingKvWorkloadTest {
     void a_reply_completes_one_operation(String line, int blockBytes, String error) {
         byte[] reply = ("before" + line + "\r\nbehind").getBytes(US_ASCII);
         ByteBuffer in = ByteBuffer.wrap(reply).position("before".length());
-        ReplyLine answer = workload(0, 1, "").parseReply(in, reply.length - "behind".length());
-        assertThat(answer).isEqualTo(new ReplyLine(1, blockBytes, error));
+        ReplyLine parsed = workload(0, 1, "").parseReply(in, reply.length - "behind".length());
+        assertThat(parsed).isEqualTo(new ReplyLine(1, blockBytes, error));
     }
 }
