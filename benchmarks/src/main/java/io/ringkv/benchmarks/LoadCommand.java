@@ -51,7 +51,7 @@ public final class LoadCommand {
         List<LoadTarget> targets = targets(args[0], args[1], HostAndPort.parse(args[2]));
         try (LoadGenerator generator = new LoadGenerator(targets, pipeline, TIMEOUT)) {
             if (generator.connect() < CONNECTIONS) {
-                throw new IOException(generator.problem());
+                throw new IOException(generator.connectError());
             }
             generator.run(LoadGenerator.CLOSED_LOOP, time.dividedBy(2));
             requireNoErrors(generator.takeStats());

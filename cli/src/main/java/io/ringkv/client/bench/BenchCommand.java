@@ -77,12 +77,12 @@ public final class BenchCommand extends InspectCommand {
         CountDownLatch ended = new CountDownLatch(1);
         Thread self = Thread.currentThread();
         // On Ctrl-C, delay the exit until the keys are deleted.
-        Runnable end = () -> {
+        Runnable onInterrupt = () -> {
             self.interrupt();
             await(ended);
         };
         try (RingKvClient client = options().connect("kv-bench", servers(view));
-                InterruptHook interruption = new InterruptHook(end)) {
+                InterruptHook interruption = new InterruptHook(onInterrupt)) {
             Objects.requireNonNull(interruption);
             return run(client.database(options().database()));
         } finally {
@@ -137,7 +137,7 @@ public final class BenchCommand extends InspectCommand {
                 Placements.byPrimary(view, options().database(), keys.keys()),
                 bench.connections(),
                 setup,
-                (own, number) -> new RingKvWorkload(mix, own, number));
+                (serverKeys, number) -> new RingKvWorkload(mix, serverKeys, number));
         View view = Window.await(Placements.view(client, 0));
         int nodes =
                 Placements.byPrimary(view, options().database(), keys.keys()).size();
@@ -174,7 +174,7 @@ public final class BenchCommand extends InspectCommand {
     private void requireConnections(LoadGenerator generator) throws IOException {
         int open = generator.connect();
         String summary = open + " of " + bench.connections() + " connections could be opened: "
-                + generator.problem();
+                + generator.connectError();
         if (open == 0) {
             throw new CommandException(ExitCode.CANNOT_CONNECT, summary + "; try: kv doctor");
         }
@@ -192,7 +192,7 @@ public final class BenchCommand extends InspectCommand {
                             ? "no request was answered in this time; use a longer --duration"
                             : "no request was answered: " + BenchReport.text(stats.errors()));
         }
-        Map<String, Object> settings = bench.all();
+        Map<String, Object> settings = bench.settings();
         settings.put("database", options().database());
         settings.put("prefix", keys.prefix());
         write(BenchReport.of(stats, run, settings, format()));

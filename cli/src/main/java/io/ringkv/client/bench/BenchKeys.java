@@ -72,7 +72,7 @@ final class BenchKeys {
 
     void write(Values values) {
         TransferProgress transfer = new TransferProgress(options, "wrote");
-        Window<Written> window = new Window<>(one -> {
+        Window<Written> window = new Window<>(result -> {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CommandException(ExitCode.INTERRUPTED, "interrupted");
             }
@@ -120,10 +120,10 @@ final class BenchKeys {
     }
 
     private void printDeleteHint(String why) {
-        String where = options.toArguments().stream()
+        String connectionArguments = options.toArguments().stream()
                 .filter(word -> CONNECTION_OPTIONS.stream().anyMatch(word::startsWith))
                 .map(word -> " " + word)
                 .collect(Collectors.joining());
-        options.printMessage(why + ". To delete them: kv delete-all " + prefix + " --yes" + where);
+        options.printMessage(why + ". To delete them: kv delete-all " + prefix + " --yes" + connectionArguments);
     }
 }

@@ -153,18 +153,18 @@ final class BenchOptions {
     }
 
     /** Returns all settings by their names. */
-    Map<String, Object> all() {
-        Map<String, Object> all = new LinkedHashMap<>();
-        all.put("duration", duration);
-        all.put("connections", connections);
-        all.put("pipeline", pipeline);
+    Map<String, Object> settings() {
+        Map<String, Object> settings = new LinkedHashMap<>();
+        settings.put("duration", duration);
+        settings.put("connections", connections);
+        settings.put("pipeline", pipeline);
         if (rate() != LoadGenerator.CLOSED_LOOP) {
-            all.put("rate", rate());
+            settings.put("rate", rate());
         }
-        all.put("reads", reads);
-        all.put("keys", keys);
-        all.put("value-bytes", valueBytes);
-        all.put("level", level);
-        return all;
+        settings.put("reads", reads);
+        settings.put("keys", keys);
+        settings.put("value-bytes", valueBytes);
+        settings.put("level", level);
+        return settings;
     }
 }

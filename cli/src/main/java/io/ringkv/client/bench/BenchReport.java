@@ -69,7 +69,7 @@ final class BenchReport {
     /** Returns the number of each error, such as {@code OVERLOADED 12, CONNECTION_LOST 3}. */
     static String text(Map<String, Long> errors) {
         return errors.entrySet().stream()
-                .map(one -> one.getKey() + " " + one.getValue())
+                .map(entry -> entry.getKey() + " " + entry.getValue())
                 .collect(Collectors.joining(", "));
     }
 

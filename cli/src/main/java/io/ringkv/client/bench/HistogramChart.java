@@ -26,14 +26,14 @@ final class HistogramChart {
                     line("up to", "", reads == 0 ? "" : "reads", "", writes == 0 ? "" : "writes"));
         }
         for (LatencyBucket bucket : buckets) {
-            double ofReads = share(bucket.reads(), reads);
-            double ofWrites = share(bucket.writes(), writes);
+            double readShare = share(bucket.reads(), reads);
+            double writeShare = share(bucket.writes(), writes);
             lines.add(line(
                     millis(bucket.micros()),
-                    percent(ofReads),
-                    bar(ofReads / maxShare),
-                    percent(ofWrites),
-                    bar(ofWrites / maxShare)));
+                    percent(readShare),
+                    bar(readShare / maxShare),
+                    percent(writeShare),
+                    bar(writeShare / maxShare)));
         }
         return lines;
     }
@@ -42,8 +42,8 @@ final class HistogramChart {
         return String.format(Locale.ROOT, LINE, cells).stripTrailing();
     }
 
-    private static double share(long some, long all) {
-        return all == 0 ? 0 : some / (double) all;
+    private static double share(long count, long total) {
+        return total == 0 ? 0 : count / (double) total;
     }
 
     private static String millis(long micros) {

@@ -17,7 +17,7 @@ record LatencyBucket(long micros, long reads, long writes) {
         long longest = stats.micros().getMaxValue();
         List<LatencyBucket> buckets = new ArrayList<>();
         long from = -1;
-        for (long to = 1; from < longest; to = next(to)) {
+        for (long to = 1; from < longest; to = nextBound(to)) {
             long reads = count(stats.micros(Operation.READ), from, to);
             long writes = count(stats.micros(Operation.WRITE), from, to);
             if (!buckets.isEmpty() || reads + writes > 0) {
@@ -28,16 +28,16 @@ record LatencyBucket(long micros, long reads, long writes) {
         return buckets;
     }
 
-    private static long next(long end) {
-        boolean isTwo = Long.toString(end).startsWith("2");
-        return isTwo ? end / 2 * 5 : end * 2;
+    private static long nextBound(long end) {
+        boolean startsWithTwo = Long.toString(end).startsWith("2");
+        return startsWithTwo ? end / 2 * 5 : end * 2;
     }
 
     private static long count(Histogram latencies, long above, long to) {
         long count = 0;
-        for (HistogramIterationValue one : latencies.recordedValues()) {
-            long micros = one.getValueIteratedTo();
-            count += micros > above && micros <= to ? one.getCountAtValueIteratedTo() : 0;
+        for (HistogramIterationValue recorded : latencies.recordedValues()) {
+            long micros = recorded.getValueIteratedTo();
+            count += micros > above && micros <= to ? recorded.getCountAtValueIteratedTo() : 0;
         }
         return count;
     }

@@ -95,22 +95,22 @@ final class LoadConnection {
     }
 
     /** Whether this connection's server is that of the given target. */
-    boolean isAt(LoadTarget wanted) {
-        return wanted.server().equals(target.server());
+    boolean hasSameServerAs(LoadTarget newTarget) {
+        return newTarget.server().equals(target.server());
     }
 
     /** Switches to a target while no request is in flight. Reconnects if the target has another server. */
-    void retarget(LoadTarget wanted, long now) {
-        boolean sameServer = isAt(wanted);
-        target = wanted;
+    void retarget(LoadTarget newTarget, long now) {
+        boolean sameServer = hasSameServerAs(newTarget);
+        target = newTarget;
         if (!sameServer) {
             disconnect(now);
-            connect(wanted, now);
+            connect(newTarget, now);
         }
     }
 
-    void connect(LoadTarget wanted, long now) {
-        target = wanted;
+    void connect(LoadTarget newTarget, long now) {
+        target = newTarget;
         enter(State.OPENING, now);
         in.clear();
         replies = new ReplyLineReader();
@@ -135,12 +135,12 @@ final class LoadConnection {
     }
 
     private void open(SocketChannel connected, long now) throws IOException {
-        LoadSocket made =
+        LoadSocket newSocket =
                 new LoadSocket(connected, target.server(), target.setup().tls());
-        socket = made;
+        socket = newSocket;
         out.clear().flip();
         flush();
-        if (made.isReady()) {
+        if (newSocket.isReady()) {
             logIn(now);
         }
     }
@@ -197,14 +197,14 @@ final class LoadConnection {
     private void flush() throws IOException {
         LoadSocket to = socket;
         if (to != null) {
-            interest(
+            setInterestOps(
                     to.write(out)
                             ? SelectionKey.OP_READ | SelectionKey.OP_WRITE
                             : SelectionKey.OP_READ);
         }
     }
 
-    private void interest(int operation) {
+    private void setInterestOps(int operation) {
         SelectionKey registered = key;
         if (registered != null && registered.interestOps() != operation) {
             registered.interestOps(operation);

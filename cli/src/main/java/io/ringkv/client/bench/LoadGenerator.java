@@ -82,7 +82,7 @@ public final class LoadGenerator implements AutoCloseable {
     }
 
     /** Returns why a connection is not open; empty if all are. */
-    public String problem() {
+    public String connectError() {
         return connections.stream()
                 .filter(connection -> connection.state() != State.IDLE)
                 .map(LoadConnection::lastError)
@@ -177,12 +177,12 @@ public final class LoadGenerator implements AutoCloseable {
 
     /** Sends the requests that are due by the time {@code due}. */
     private void send(long due, long now) {
-        List<LoadTarget> wanted = targets;
+        List<LoadTarget> currentTargets = targets;
         for (LoadConnection next = idle.peek();
                 next != null && next.schedule().next() <= due;
                 next = idle.peek()) {
             idle.remove();
-            next.retarget(wanted.get(next.number()), now);
+            next.retarget(currentTargets.get(next.number()), now);
             if (next.state() == State.IDLE) {
                 next.send(due, now);
             }
@@ -202,12 +202,12 @@ public final class LoadGenerator implements AutoCloseable {
             return;
         }
         nextCheckAt = now + CHECK_INTERVAL_NANOS;
-        List<LoadTarget> wanted = targets;
+        List<LoadTarget> currentTargets = targets;
         for (LoadConnection connection : connections) {
             long elapsed = now - connection.stateSince();
             // Use a shorter timeout if the server is no longer the primary: it may have died
             // without closing its connections.
-            long timeout = connection.isAt(wanted.get(connection.number()))
+            long timeout = connection.hasSameServerAs(currentTargets.get(connection.number()))
                     ? timeoutNanos
                     : Math.min(timeoutNanos, OLD_PRIMARY_TIMEOUT_NANOS);
             if (connection.state() == State.CLOSED && elapsed >= RECONNECT_NANOS) {

@@ -17,7 +17,7 @@ final class LoadSocket {
     private static final int CHUNK_BYTES = 64 << 10;
 
     private final SocketChannel channel;
-    private final @Nullable TlsBuffers secure;
+    private final @Nullable TlsBuffers tlsBuffers;
     private final ByteBuf toSend = Unpooled.buffer();
     private final ByteBuf decrypted = Unpooled.buffer();
 
@@ -25,44 +25,44 @@ final class LoadSocket {
     LoadSocket(SocketChannel channel, InetSocketAddress server, @Nullable ClientTls tls)
             throws IOException {
         this.channel = channel;
-        this.secure = tls == null
+        this.tlsBuffers = tls == null
                 ? null
                 : new TlsBuffers(tls.newEngine(server.getHostString(), server.getPort()));
     }
 
     /** Whether requests can be sent. With TLS, the handshake must have finished. */
     boolean isReady() {
-        return secure == null || secure.handshakeDone();
+        return tlsBuffers == null || tlsBuffers.handshakeDone();
     }
 
     /** Writes as much as the socket accepts now. Returns whether data remains. */
     boolean write(ByteBuffer from) throws IOException {
-        TlsBuffers bytes = secure;
-        if (bytes == null) {
+        TlsBuffers buffers = tlsBuffers;
+        if (buffers == null) {
             channel.write(from);
             return from.hasRemaining();
         }
         toSend.writeBytes(from);
-        bytes.exchange(toSend, decrypted);
+        buffers.exchange(toSend, decrypted);
         toSend.discardReadBytes();
-        bytes.encryptedOut().readBytes(channel, bytes.encryptedOut().readableBytes());
-        bytes.encryptedOut().discardReadBytes();
-        return bytes.encryptedOut().isReadable();
+        buffers.encryptedOut().readBytes(channel, buffers.encryptedOut().readableBytes());
+        buffers.encryptedOut().discardReadBytes();
+        return buffers.encryptedOut().isReadable();
     }
 
     /** Reads the available bytes, up to the buffer's free space. Throws once the server has closed the connection. */
     void read(ByteBuffer into) throws IOException {
-        TlsBuffers bytes = secure;
+        TlsBuffers buffers = tlsBuffers;
         boolean eof;
-        if (bytes == null) {
+        if (buffers == null) {
             eof = channel.read(into) < 0;
         } else {
-            eof = bytes.encryptedIn().writeBytes(channel, CHUNK_BYTES) < 0;
-            bytes.exchange(toSend, decrypted);
+            eof = buffers.encryptedIn().writeBytes(channel, CHUNK_BYTES) < 0;
+            buffers.exchange(toSend, decrypted);
             int count = Math.min(into.remaining(), decrypted.readableBytes());
             into.put(decrypted.nioBuffer(decrypted.readerIndex(), count));
             decrypted.skipBytes(count).discardReadBytes();
-            eof = (eof || bytes.peerClosed()) && count == 0;
+            eof = (eof || buffers.peerClosed()) && count == 0;
         }
         if (eof) {
             throw new IOException("the server closed the connection");

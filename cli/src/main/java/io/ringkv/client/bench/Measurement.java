@@ -64,9 +64,9 @@ final class Measurement {
     LoadGenerator.Run run(int perSecond, Duration time, LoadStats stats) {
         shownAt = System.nanoTime();
         long began = shownAt;
-        LoadGenerator.Run run = run(perSecond, time, more -> {
-            stats.add(more);
-            intervalStats.add(more);
+        LoadGenerator.Run run = run(perSecond, time, newStats -> {
+            stats.add(newStats);
+            intervalStats.add(newStats);
             show(began);
         });
         line.end();
@@ -113,10 +113,10 @@ final class Measurement {
         View view = nextView.isCompletedExceptionally() ? View.none() : nextView.join();
         if (view.epoch() > epoch) {
             epoch = view.epoch();
-            List<LoadTarget> moved = targetsForView.apply(view);
+            List<LoadTarget> newTargets = targetsForView.apply(view);
             // While no node serves any of the keys, the connections keep their targets.
-            if (!moved.isEmpty()) {
-                generator.retarget(moved);
+            if (!newTargets.isEmpty()) {
+                generator.retarget(newTargets);
             }
         }
         nextView = Placements.view(client, epoch);

@@ -31,16 +31,16 @@ public final class NumberedKeys {
 
     /** Groups the keys by owner. A key without an owner is omitted. */
     public Map<String, NumberedKeys> groupBy(Function<byte[], @Nullable String> owner) {
-        Map<String, IntStream.Builder> found = new TreeMap<>();
+        Map<String, IntStream.Builder> numbersByOwner = new TreeMap<>();
         for (int i = 0; i < numbers.length; i++) {
             String name = owner.apply(key(i));
             if (name != null) {
-                found.computeIfAbsent(name, one -> IntStream.builder()).add(numbers[i]);
+                numbersByOwner.computeIfAbsent(name, ignored -> IntStream.builder()).add(numbers[i]);
             }
         }
         Map<String, NumberedKeys> keys = new TreeMap<>();
-        found.forEach((name, some) ->
-                keys.put(name, new NumberedKeys(prefix, some.build().toArray())));
+        numbersByOwner.forEach((name, ownedNumbers) ->
+                keys.put(name, new NumberedKeys(prefix, ownedNumbers.build().toArray())));
         return keys;
     }
 

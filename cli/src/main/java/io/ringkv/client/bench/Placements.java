@@ -53,13 +53,13 @@ public final class Placements {
             int connections,
             ConnectionSetup setup,
             BiFunction<NumberedKeys, Integer, Workload> workload) {
-        long all = keys.values().stream().mapToLong(NumberedKeys::size).sum();
+        long totalKeys = keys.values().stream().mapToLong(NumberedKeys::size).sum();
         List<LoadTarget> targets = new ArrayList<>();
         long cumulativeKeys = 0;
         for (Map.Entry<String, NumberedKeys> server : keys.entrySet()) {
             cumulativeKeys += server.getValue().size();
             HostAndPort address = HostAndPort.parse(server.getKey());
-            while (targets.size() < Math.round((double) cumulativeKeys * connections / all)) {
+            while (targets.size() < Math.round((double) cumulativeKeys * connections / totalKeys)) {
                 targets.add(new LoadTarget(
                         new InetSocketAddress(address.host(), address.port()),
                         setup,
