@@ -159,9 +159,9 @@ public final class KvCommands implements Commands {
             if (helpExitCode != null) {
                 return helpExitCode;
             }
-            refuseIgnored(parsed);
+            rejectInapplicableOptions(parsed);
             validate(kv, parsed);
-            refuseDatabase(parsed);
+            rejectInapplicableDatabase(parsed);
             return new CommandLine.RunLast().execute(parsed);
         });
         command.setParameterExceptionHandler((error, given) -> {
@@ -198,10 +198,10 @@ public final class KvCommands implements Commands {
     /** Registers the commands that accept one of these options, so that the error message can name them. */
     private static void addCommandsWithOptions(List<String> options, CommandLine kv) {
         AllCommands.SPEC.subcommands().forEach((name, other) -> {
-            boolean owns = options.stream()
+            boolean acceptsOption = options.stream()
                     .anyMatch(word ->
                             other.getCommandSpec().findOption(word.split("=", 2)[0]) != null);
-            if (owns && !kv.getSubcommands().containsKey(name)) {
+            if (acceptsOption && !kv.getSubcommands().containsKey(name)) {
                 kv.addSubcommand(other.getCommand().getClass());
             }
         });
@@ -245,7 +245,7 @@ public final class KvCommands implements Commands {
     }
 
     /** Rejects {@code --database} for a command that would ignore it. */
-    private void refuseDatabase(ParseResult parsed) {
+    private void rejectInapplicableDatabase(ParseResult parsed) {
         if (!parsed.hasSubcommand()) {
             return;
         }
@@ -262,14 +262,14 @@ public final class KvCommands implements Commands {
     }
 
     /** Rejects options that only work without a subcommand, and would otherwise be ignored. */
-    private static void refuseIgnored(ParseResult parsed) {
+    private static void rejectInapplicableOptions(ParseResult parsed) {
         String command =
                 parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";
         for (String option : List.of(LineOptions.LINE, LineOptions.ON_ERROR)) {
             // The shell also takes lines from stdin.
-            boolean taken = command.isEmpty()
+            boolean applies = command.isEmpty()
                     || command.equals("shell") && option.equals(LineOptions.ON_ERROR);
-            if (!taken && parsed.hasMatchedOption(option)) {
+            if (!applies && parsed.hasMatchedOption(option)) {
                 throw new ParameterException(
                         parsed.commandSpec().commandLine(),
                         option + " cannot be combined with a command, here " + command

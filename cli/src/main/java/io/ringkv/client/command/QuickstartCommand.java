@@ -121,7 +121,7 @@ final class QuickstartCommand implements Callable<Integer> {
         Bounds.number("--servers", servers == null ? 3 : servers, 1, Quickstart.COORDINATORS_MAX);
         Bounds.number("--base-port", firstPort(), 1, 65_000);
         Bounds.text("--dir", dir.toString(), "(?s).+", "a directory, such as ./ringkv-data");
-        refuseIgnored();
+        rejectInapplicableOptions();
         parseDir();
         if (Files.exists(dir) && !Files.isDirectory(dir)) {
             throw new CommandException(
@@ -134,8 +134,8 @@ final class QuickstartCommand implements Callable<Integer> {
         Quickstart quickstart = new Quickstart(dir, streams.out());
         Action given = action;
         if (given == null) {
-            int started = start(quickstart);
-            return started == 0 ? quickstart.demo() : started;
+            int startExitCode = start(quickstart);
+            return startExitCode == 0 ? quickstart.demo() : startExitCode;
         }
         return switch (given) {
             case start -> start(quickstart);
@@ -159,7 +159,7 @@ final class QuickstartCommand implements Callable<Integer> {
     }
 
     /** Rejects options that belong to another action and would be ignored. */
-    private void refuseIgnored() {
+    private void rejectInapplicableOptions() {
         boolean starts = action == null || action == Action.start;
         if (nodes != null && !starts) {
             throw ignored("--nodes", "start");
@@ -184,10 +184,10 @@ final class QuickstartCommand implements Callable<Integer> {
         }
     }
 
-    private CommandException ignored(String option, String owner) {
+    private CommandException ignored(String option, String requiredAction) {
         return new CommandException(
                 ExitCode.USAGE,
-                option + " goes with " + owner + ", and does nothing "
+                option + " goes with " + requiredAction + ", and does nothing "
                         + (action == null ? "without it" : "for " + action)
                         + "; leave one of the two out");
     }
@@ -268,10 +268,10 @@ final class QuickstartCommand implements Callable<Integer> {
                             "nothing was removed");
         }
         List<HostAndPort> addresses = quickstart.addresses();
-        int cleaned = quickstart.clean();
-        if (cleaned == 0) {
+        int exitCode = quickstart.clean();
+        if (exitCode == 0) {
             ServerCache.of(streams.env()).forget(addresses);
         }
-        return cleaned;
+        return exitCode;
     }
 }
