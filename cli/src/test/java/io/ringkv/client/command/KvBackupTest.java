@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 
 /** {@code kv backup} against a one-node cluster with scripted replies. */
 class KvBackupTest extends InProcessKv {
-    private static final long LATER = System.currentTimeMillis() + 3_600_000;
+    private static final long FUTURE_EXPIRY_MS = System.currentTimeMillis() + 3_600_000;
 
     @TempDir
     Path dir;
@@ -44,7 +44,7 @@ class KvBackupTest extends InProcessKv {
 
     @BeforeEach
     void fill() {
-        pages.add(page(0, entry("a", "1", Row.NEVER), entry("b\n", "\u0000", LATER)));
+        pages.add(page(0, entry("a", "1", Row.NEVER), entry("b\n", "\u0000", FUTURE_EXPIRY_MS)));
         pages.add(page(0));
         pages.add(page(3, entry("a", "3", Row.NEVER)).with("last", 1));
     }
@@ -91,7 +91,7 @@ class KvBackupTest extends InProcessKv {
         return kvAgainst(this::reply, args);
     }
 
-    private Path created() throws IOException {
+    private Path createBackup() throws IOException {
         assertThat(run("backup", "create", dir.toString())).as(err()).isZero();
         return Path.of(out().strip());
     }
@@ -104,7 +104,7 @@ class KvBackupTest extends InProcessKv {
 
     @Test
     void a_backup_is_an_owner_only_folder_and_is_listed() throws IOException {
-        Path folder = created();
+        Path folder = createBackup();
         assertThat(files(folder))
                 .extracting(file -> String.valueOf(file.getFileName()))
                 .containsExactly(
@@ -126,24 +126,24 @@ class KvBackupTest extends InProcessKv {
 
     @Test
     void a_corrupt_truncated_missing_or_swapped_file_is_detected() throws IOException {
-        Path folder = created();
+        Path folder = createBackup();
         for (Path file : files(folder)) {
-            byte[] whole = Files.readAllBytes(file);
-            byte[] flipped = whole.clone();
-            flipped[whole.length / 2] ^= 1;
-            byte[] cut = Arrays.copyOf(whole, whole.length - 1);
-            for (byte[] damaged : List.of(flipped, cut, new byte[0])) {
+            byte[] original = Files.readAllBytes(file);
+            byte[] flipped = original.clone();
+            flipped[original.length / 2] ^= 1;
+            byte[] truncated = Arrays.copyOf(original, original.length - 1);
+            for (byte[] damaged : List.of(flipped, truncated, new byte[0])) {
                 Path unused = Files.write(file, damaged);
                 assertDamageIsDetected(folder, file);
             }
             Files.delete(file);
             assertDamageIsDetected(folder, file);
-            Path unused = Files.write(file, whole);
+            Path unused = Files.write(file, original);
         }
-        Path one = folder.resolve("db0-0001.jsonl.gz");
-        Path other = folder.resolve("db3-0001.jsonl.gz");
-        Path unused = Files.write(one, Files.readAllBytes(other));
-        assertDamageIsDetected(folder, one);
+        Path db0File = folder.resolve("db0-0001.jsonl.gz");
+        Path db3File = folder.resolve("db3-0001.jsonl.gz");
+        Path unused = Files.write(db0File, Files.readAllBytes(db3File));
+        assertDamageIsDetected(folder, db0File);
     }
 
     private void assertDamageIsDetected(Path folder, Path file) throws IOException {
@@ -158,7 +158,7 @@ class KvBackupTest extends InProcessKv {
     @Test
     void the_maximum_expiry_time_is_restored() throws IOException {
         pages.set(1, page(0, entry("far", "x", Long.MAX_VALUE)));
-        assertThat(run("backup", "restore", created().toString())).as(err()).isZero();
+        assertThat(run("backup", "restore", createBackup().toString())).as(err()).isZero();
         assertThat(written)
                 .extracting(Request::toString)
                 .anyMatch(put -> put.contains("--until=" + Long.MAX_VALUE));
@@ -177,7 +177,7 @@ class KvBackupTest extends InProcessKv {
 
     @Test
     void a_backup_is_restored_into_an_empty_cluster_and_compared() throws IOException {
-        Path folder = created();
+        Path folder = createBackup();
         existingKeys = 2;
         assertThat(run("backup", "restore", folder.toString())).isEqualTo(ExitCode.REJECTED);
         assertThat(err()).contains("2 keys already; nothing was written", "--replace");
@@ -186,7 +186,7 @@ class KvBackupTest extends InProcessKv {
         assertThat(run("backup", "restore", folder.toString())).as(err()).isZero();
         assertThat(written)
                 .extracting(Request::toString)
-                .anyMatch(put -> put.contains("--until=" + LATER))
+                .anyMatch(put -> put.contains("--until=" + FUTURE_EXPIRY_MS))
                 .anyMatch(put -> put.contains("--db=3"))
                 .hasSize(3);
         pages.set(1, page(0, entry("c", "of another", Row.NEVER)));

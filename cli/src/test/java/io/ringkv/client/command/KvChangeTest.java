@@ -34,7 +34,7 @@ class KvChangeTest extends InProcessKv {
     }
 
     @Test
-    void incrPrintsTheSumInItsReceipt() throws IOException {
+    void incrPrintsTheNewValue() throws IOException {
         assertThat(kvAgainst(request -> WRITTEN.with("value", 47), "incr", "k"))
                 .isEqualTo(ExitCode.OK);
         assertThat(out()).isEqualTo("OK v=3.1 value=47\n");
@@ -54,7 +54,7 @@ class KvChangeTest extends InProcessKv {
     }
 
     @Test
-    void aValueThatIsNoNumberIsRejected() throws IOException {
+    void aNonNumericValueIsRejected() throws IOException {
         Reply refusal = Reply.error(ErrorCode.NOT_A_NUMBER, "the value is a text");
         assertThat(kvAgainst(request -> refusal, "incr", "k")).isEqualTo(ExitCode.REJECTED);
         assertThat(err()).contains("the value is a text");

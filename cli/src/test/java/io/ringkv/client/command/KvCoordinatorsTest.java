@@ -11,10 +11,10 @@ import java.io.IOException;
 
 /** {@code kv coordinators} against one of two coordinators. */
 class KvCoordinatorsTest extends InProcessKv {
-    private static Reply list(String leader, String roleOfTheOther) {
+    private static Reply list(String leader, String c2Role) {
         return Reply.ok()
                 .withItem(Item.of("COORDINATOR", "c1", "h1:5000").with("role", "follower"))
-                .withItem(Item.of("COORDINATOR", "c2", "h2:5000").with("role", roleOfTheOther))
+                .withItem(Item.of("COORDINATOR", "c2", "h2:5000").with("role", c2Role))
                 .with("leader", leader);
     }
 

@@ -37,9 +37,9 @@ import java.util.function.Function;
 /** The commands put, get and delete: the sources of values, and the output formats of replies. */
 class KvDataTest extends InProcessKv {
     @Test
-    void putPrintsTheReceiptAndExitsWith0() throws IOException {
-        Reply receipt = Reply.ok().with("v", "3.1").with("acks", "2/3");
-        assertThat(kvAgainst(request -> receipt, "put", "k", "v")).isEqualTo(ExitCode.OK);
+    void putPrintsTheReplyAndExitsWith0() throws IOException {
+        Reply reply = Reply.ok().with("v", "3.1").with("acks", "2/3");
+        assertThat(kvAgainst(request -> reply, "put", "k", "v")).isEqualTo(ExitCode.OK);
         assertThat(out()).isEqualTo("OK v=3.1 acks=2/3\n");
         assertThat(err()).isEmpty();
     }
@@ -179,16 +179,16 @@ class KvDataTest extends InProcessKv {
             for (Charset charset : List.of(UTF_8, UTF_16LE)) {
                 Files.write(file, "\uFEFF00 ff\r\n\u00A0".getBytes(charset));
                 assertThat(kv("put", "a", "--hex", "@" + file)).as(err()).isZero();
-                assertThat(last(node)).containsExactly(0, 0xFF);
+                assertThat(lastValue(node)).containsExactly(0, 0xFF);
             }
             byte[] withBom = "\uFEFFa\r\n".getBytes(UTF_8);
             Files.write(file, withBom);
             assertThat(kv("put", "a", "@" + file)).isZero();
-            assertThat(last(node)).as("data").isEqualTo(withBom);
+            assertThat(lastValue(node)).as("data").isEqualTo(withBom);
         }
     }
 
-    private static byte[] last(ScriptedServer node) {
+    private static byte[] lastValue(ScriptedServer node) {
         return node.requests().get(node.requests().size() - 1).requiredValue();
     }
 

@@ -98,12 +98,12 @@ class KvExitCodeTest extends InProcessKv {
                 throw new IOException(problem);
             }
         });
-        ByteArrayInputStream nothing = new ByteArrayInputStream(new byte[0]);
-        return Kv.run(new Streams(nothing, broken, err, false, Map.of()), "help");
+        ByteArrayInputStream emptyStdin = new ByteArrayInputStream(new byte[0]);
+        return Kv.run(new Streams(emptyStdin, broken, err, false, Map.of()), "help");
     }
 
     @Test
-    void aBrokenPipeIsNoFailureButAFullDiskIs() {
+    void aBrokenPipeIsNotAFailureButAFullDiskIs() {
         PrintStream stderr = new PrintStream(err, false, UTF_8);
         assertThat(helpWithOutputError("Broken pipe", stderr)).isZero();
         assertThat(helpWithOutputError("Connection reset by peer", stderr)).isZero();

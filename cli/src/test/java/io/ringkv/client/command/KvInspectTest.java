@@ -159,11 +159,11 @@ class KvInspectTest extends InProcessKv {
     }
 
     @Test
-    void withoutACoordinatorTheDoctorAdvisesStartingItAndNoNode() throws IOException {
-        Reply alone = Reply.ok()
+    void withoutACoordinatorTheDoctorAdvisesStartingItRatherThanRestartingNodes() throws IOException {
+        Reply unregistered = Reply.ok()
                 .with("health", "DEGRADED")
                 .withItem(Item.of("REASON").withText("not registered yet: no coordinator leads"));
-        assertThat(kvAgainst(request -> alone, "doctor")).isEqualTo(9);
+        assertThat(kvAgainst(request -> unregistered, "doctor")).isEqualTo(9);
         assertThat(out()).contains("fix: start the coordinator;").doesNotContain("fix: restart ");
     }
 }

@@ -143,7 +143,7 @@ class KvLinesTest extends InProcessKv {
                         completion -> assertThat(completion)
                                 .startsWith("kv: line 1: there is no verb 'completion'")
                                 .endsWith("; did you mean the command: kv completion"),
-                        start -> assertThat(start).endsWith("the command: kv quickstart"),
+                        quickstart -> assertThat(quickstart).endsWith("the command: kv quickstart"),
                         bogus -> assertThat(bogus).doesNotContain("command"));
     }
 
@@ -177,11 +177,11 @@ class KvLinesTest extends InProcessKv {
             private int lines;
 
             @Override
-            public void write(int one) throws IOException {
+            public void write(int b) throws IOException {
                 if (lines == 2) {
                     throw new IOException("Broken pipe");
                 }
-                lines += one == '\n' ? 1 : 0;
+                lines += b == '\n' ? 1 : 0;
             }
         };
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok())) {

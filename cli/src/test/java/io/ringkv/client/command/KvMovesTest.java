@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The commands that move data between nodes. */
 class KvMovesTest extends RebalanceTestBase {
     @Test
-    void aDrainIsWaitedForUntilTheNodeHoldsNothing() throws IOException {
+    void drainWaitsUntilTheNodeIsEmpty() throws IOException {
         progress.addAll(List.of(
                 progress(9, 9, "running"),
                 progress(9, 9, "running"),
@@ -89,9 +89,9 @@ class KvMovesTest extends RebalanceTestBase {
     @Test
     void aCancelledDrainEndsTheWait() throws IOException {
         progress.add(progress(9, 9, "running"));
-        Reply asOldAsTheView = Reply.ok().with("epoch", "3");
+        Reply replyAtViewEpoch = Reply.ok().with("epoch", "3");
         for (String command : new String[] {"drain", "remove"}) {
-            assertThat(kvWithReply(asOldAsTheView, command, "n1")).isEqualTo(ExitCode.NOT_FOUND);
+            assertThat(kvWithReply(replyAtViewEpoch, command, "n1")).isEqualTo(ExitCode.NOT_FOUND);
             assertThat(err())
                     .contains("another command has cancelled this: n1 stays")
                     .doesNotContain("goes on");
@@ -102,11 +102,11 @@ class KvMovesTest extends RebalanceTestBase {
     /** A DOWN node's state does not show the cancellation; the plan does, by assigning slots to the node again. */
     @Test
     void aCancelledRemovalOfADownNodeEndsTheWait() throws IOException {
-        Reply counted = Reply.ok()
+        Reply stillAssigned = Reply.ok()
                 .withItem(Item.of("NODE", "n1").with("needed", 9).with("then", 9))
                 .with("copies", "0")
                 .with("epoch", "3");
-        progress.add(counted);
+        progress.add(stillAssigned);
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
                 request -> reply(request, Reply.ok().with("epoch", "3")))) {
             server = coordinator.address().toString();
@@ -174,8 +174,8 @@ class KvMovesTest extends RebalanceTestBase {
                     .with("read", epoch.get())
                     .withBlock("n2 5,6\n".getBytes(StandardCharsets.US_ASCII));
         }
-        long more = request.longOption(Option.FORCE, 0) < 26 ? 1 : 99;
-        return Reply.error(ErrorCode.BAD_ARGUMENT, "the epoch is " + epoch.addAndGet(more));
+        long epochIncrement = request.longOption(Option.FORCE, 0) < 26 ? 1 : 99;
+        return Reply.error(ErrorCode.BAD_ARGUMENT, "the epoch is " + epoch.addAndGet(epochIncrement));
     }
 
     @Test

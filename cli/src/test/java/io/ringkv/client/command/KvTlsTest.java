@@ -54,10 +54,10 @@ class KvTlsTest extends InProcessKv {
 
     private ScriptedServer serverWith(ListenOptions.@Nullable Tls options) throws Exception {
         tls = ServerTls.open(options, "");
-        ScriptedServer made = ScriptedServer.node(request -> Reply.value(LARGE.getBytes(UTF_8)))
+        ScriptedServer created = ScriptedServer.node(request -> Reply.value(LARGE.getBytes(UTF_8)))
                 .with(tls);
-        server = made.address().toString();
-        return made;
+        server = created.address().toString();
+        return created;
     }
 
     @AfterEach
@@ -160,8 +160,8 @@ class KvTlsTest extends InProcessKv {
                 .with("default", List.of("-@all"));
         try (ScriptedServer secure = serverWith(signer.sign("localhost")).withUsers(users)) {
             assertThat(getAs("app", secure)).containsExactly(LARGE, LARGE);
-            for (String nobody : List.of("idle", "ghost")) {
-                assertThat(getAs(nobody, secure))
+            for (String invalidUser : List.of("idle", "ghost")) {
+                assertThat(getAs(invalidUser, secure))
                         .allMatch(text -> text.contains("user default lacks the permission +get"));
             }
             assertThat(getTrustingCa(secure))
@@ -170,9 +170,9 @@ class KvTlsTest extends InProcessKv {
     }
 
     private List<String> getAs(String user, ScriptedServer target) throws Exception {
-        TestCertificate made = signer.sign(user);
-        Path certificate = made.writeCertificate(dir.resolve(user + ".pem"));
-        Path key = made.writeKey(dir.resolve(user + ".key"));
+        TestCertificate created = signer.sign(user);
+        Path certificate = created.writeCertificate(dir.resolve(user + ".pem"));
+        Path key = created.writeKey(dir.resolve(user + ".key"));
         return getWithBothClients(
                 target,
                 Tls.trusting(caFile).with(certificate, key),

@@ -119,7 +119,7 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void anUnknownVerbInALineIsAnErrorOfHelpToo() {
+    void helpRejectsAnUnknownVerb() {
         assertThat(kv("--command", "HELP GTE")).isEqualTo(2);
         assertThat(err()).contains("there is no verb 'GTE'; did you mean GET?");
     }
@@ -161,9 +161,9 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void theTextsOfHelpFitOnATerminal() {
+    void helpTextsFitOnATerminal() {
         List<CommandSpec> commands = new ArrayList<>(List.of(Kv.spec()));
-        Kv.spec().subcommands().values().forEach(one -> commands.add(one.getCommandSpec()));
+        Kv.spec().subcommands().values().forEach(subcommand -> commands.add(subcommand.getCommandSpec()));
         assertThat(commands)
                 .flatExtracting(command -> List.of(command.usageMessage().footer()))
                 .allSatisfy(line -> assertThat(line.length()).as(line).isLessThan(81));
@@ -228,7 +228,7 @@ class KvUsageTest extends InProcessKv {
     }
 
     @Test
-    void kvKeysSuggestsKvScan() {
+    void kvListSuggestsKvScan() {
         assertThat(kv("list")).isEqualTo(2);
         assertThat(err()).contains("there is no such command; kv scan lists keys");
     }
