@@ -63,7 +63,7 @@ public final class AcknowledgeLossCommand extends InspectCommand {
     /** Returns the note's text without its advice, which the user is already following. */
     private static String description(Item note) {
         String text = note.line().text();
-        int next = text.indexOf(". Look at ");
-        return next < 0 ? text : text.substring(0, next);
+        int adviceStart = text.indexOf(". Look at ");
+        return adviceStart < 0 ? text : text.substring(0, adviceStart);
     }
 }

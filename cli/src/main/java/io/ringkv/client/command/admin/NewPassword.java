@@ -38,7 +38,7 @@ final class NewPassword {
     private @Nullable Path file;
 
     /** Rejects these options for an action that sets no password. */
-    void refuse() {
+    void rejectIfGiven() {
         if (asked || file != null) {
             throw new CommandException(
                     ExitCode.USAGE,

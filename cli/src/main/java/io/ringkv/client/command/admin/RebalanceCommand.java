@@ -70,17 +70,17 @@ public final class RebalanceCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        long given = throttle();
+        long throttleRate = throttle();
         Request.Builder request =
                 ifEpoch.addedTo(PendingMoves.request(action.name().toUpperCase(Locale.ROOT)));
         addWhatIf(request);
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
-        if (given >= 0) {
-            request.option(io.ringkv.protocol.Option.THROTTLE, Long.toString(given));
+        if (throttleRate >= 0) {
+            request.option(io.ringkv.protocol.Option.THROTTLE, Long.toString(throttleRate));
         }
         PendingMoves moves = new PendingMoves(coordinator.sendChecked(cluster, request.build()));
         boolean readOnly = action == Action.plan || action == Action.status;
-        write(MovesReport.of(readOnly ? moves : PendingMoves.fetch(cluster, coordinator), given));
+        write(MovesReport.of(readOnly ? moves : PendingMoves.fetch(cluster, coordinator), throttleRate));
         return ExitCode.OK;
     }
 

@@ -20,12 +20,12 @@ record SlotsAtRisk(long slots, long bytes, long blockedSlots, long epoch, List<G
     /** @param survivors the nodes that still have data, comma-separated; {@code -} for none */
     record Group(String survivors, String slots) {
         private String text() {
-            String which = slots.length() > SHOWN_MAX
+            String shownSlots = slots.length() > SHOWN_MAX
                     ? slots.substring(0, slots.lastIndexOf(',', SHOWN_MAX)) + ",..."
                     : slots;
             return survivors.equals("-")
-                    ? "no data is left: " + which
-                    : "the data of " + survivors + " is left: " + which;
+                    ? "no data is left: " + shownSlots
+                    : "the data of " + survivors + " is left: " + shownSlots;
         }
     }
 

@@ -81,7 +81,7 @@ public final class UsersCommand extends InspectCommand {
             }
             return ExitCode.OK;
         }
-        newPassword.refuse();
+        newPassword.rejectIfGiven();
         if (action == Action.delete) {
             if (given.isEmpty()) {
                 throw missingUser("delete app");
