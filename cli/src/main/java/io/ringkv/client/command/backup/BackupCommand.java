@@ -128,7 +128,7 @@ public final class BackupCommand extends InspectCommand {
                 .field("keys", manifest.keys())
                 .field("bytes", manifest.bytes())
                 .field("held-us", manifest.heldMicros());
-        manifest.databases().forEach(one -> report.row(one.number(), one.keys()));
+        manifest.databases().forEach(database -> report.row(database.number(), database.keys()));
         write(report);
     }
 
@@ -192,9 +192,9 @@ public final class BackupCommand extends InspectCommand {
     private int list() {
         Report report = new Report("backups", List.of("backup", "at", "keys", "bytes", "complete"));
         List<Path> folders = new ArrayList<>();
-        try (DirectoryStream<Path> all =
+        try (DirectoryStream<Path> entries =
                 Files.newDirectoryStream(Path.of(path), Files::isDirectory)) {
-            all.forEach(folders::add);
+            entries.forEach(folders::add);
         } catch (IOException e) {
             throw usage(path + " cannot be read: " + FileProblem.why(e) + "; check the path");
         }
@@ -214,7 +214,7 @@ public final class BackupCommand extends InspectCommand {
     private void row(Report report, String name, Path folder) {
         try {
             Manifest manifest = Manifest.read(folder);
-            List<String> missing = new BackupFiles(folder, manifest).missing();
+            List<String> missing = new BackupFiles(folder, manifest).missingOrWrongSize();
             missing.forEach(problem -> warn(name + ": " + problem));
             report.row(
                     name,

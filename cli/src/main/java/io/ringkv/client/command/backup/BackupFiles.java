@@ -68,7 +68,7 @@ final class BackupFiles {
     }
 
     /** Quickly checks for files that are missing or have the wrong size, and returns the problems. */
-    List<String> missing() {
+    List<String> missingOrWrongSize() {
         List<String> problems = new ArrayList<>();
         for (Manifest.DataFile file : manifest.files()) {
             try {
@@ -86,7 +86,7 @@ final class BackupFiles {
 
     /** Reads and verifies all files, and returns the problems. */
     List<String> problems() {
-        List<String> problems = new ArrayList<>(missing());
+        List<String> problems = new ArrayList<>(missingOrWrongSize());
         if (!problems.isEmpty()) {
             return problems;
         }

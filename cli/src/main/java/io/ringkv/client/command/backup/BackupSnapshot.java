@@ -74,7 +74,7 @@ final class BackupSnapshot implements AutoCloseable {
         try {
             return Cluster.throwIfError(reply.join());
         } catch (CompletionException e) {
-            throw e.getCause() instanceof KvException known ? known : e;
+            throw e.getCause() instanceof KvException kvFailure ? kvFailure : e;
         }
     }
 
@@ -104,14 +104,14 @@ final class BackupSnapshot implements AutoCloseable {
     /** Reads pages from the nodes round-robin, so that no node is idle for long. */
     void forEach(PageConsumer consumer) {
         while (!inFlight.isEmpty()) {
-            PendingPage part = inFlight.element();
+            PendingPage pending = inFlight.element();
             Reply page;
             try {
-                page = await(part.page);
+                page = await(pending.page);
             } catch (KvException e) {
                 throw new CommandException(
                         ExitCode.of(e),
-                        "node " + part.node + " did not return all its keys: " + e.getMessage()
+                        "node " + pending.node + " did not return all its keys: " + e.getMessage()
                                 + (e instanceof CannotConnectException
                                         ? ". A backup reads from each node at its advertised"
                                                 + " address; check these with: kv doctor"
@@ -120,7 +120,7 @@ final class BackupSnapshot implements AutoCloseable {
             inFlight.remove();
             sendUnsent();
             if (page.field("last") == null) {
-                requestPage(part.node, part.address, part.number + 1);
+                requestPage(pending.node, pending.address, pending.number + 1);
             }
             byte[] block = page.block();
             consumer.accept(

@@ -86,7 +86,7 @@ final class BackupWriter implements AutoCloseable {
             file.write(page);
             page.forEach(digest::add);
             keys += page.size();
-            file.check();
+            file.throwIfFailed();
             if (file.bytes() > FILE_BYTES_MAX) {
                 files.add(file.finish());
                 openFiles.remove(database);
@@ -97,9 +97,9 @@ final class BackupWriter implements AutoCloseable {
     }
 
     private Path nextFile(int database) {
-        long before = files.stream().filter(file -> file.database() == database).count();
+        long fileCount = files.stream().filter(file -> file.database() == database).count();
         return folder.resolve(
-                String.format(Locale.ROOT, "db%d-%04d.jsonl.gz", database, before + 1));
+                String.format(Locale.ROOT, "db%d-%04d.jsonl.gz", database, fileCount + 1));
     }
 
     private CommandException failed(IOException why) {

@@ -55,8 +55,8 @@ final class DataFileWriter implements AutoCloseable {
         }
 
         @Override
-        public void write(int one) throws IOException {
-            write(new byte[] {(byte) one}, 0, 1);
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
         }
 
         @Override
@@ -94,7 +94,7 @@ final class DataFileWriter implements AutoCloseable {
     }
 
     /** Throws if something could not be written. */
-    void check() throws IOException {
+    void throwIfFailed() throws IOException {
         IOException failure = sink.failure;
         if (failure != null) {
             throw failure;
@@ -104,7 +104,7 @@ final class DataFileWriter implements AutoCloseable {
     /** Finishes the file and syncs it to disk. */
     Manifest.DataFile finish() throws IOException {
         out.close();
-        check();
+        throwIfFailed();
         if (out.checkError()) {
             throw new IOException("a write to the file failed");
         }

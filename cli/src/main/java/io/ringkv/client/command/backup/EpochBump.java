@@ -30,13 +30,13 @@ final class EpochBump {
     /** Raises the epoch, and returns once all nodes have the new terms. */
     static void raiseEpoch(Cluster cluster, long epochOfBackup, Duration timeout) {
         // The random part separates two clusters that restore the same backup.
-        long wanted = epochOfBackup + ThreadLocalRandom.current().nextLong(MIN_BUMP, 2 * MIN_BUMP);
+        long targetEpoch = epochOfBackup + ThreadLocalRandom.current().nextLong(MIN_BUMP, 2 * MIN_BUMP);
         Request raise = Request.builder(Verb.RAISE_EPOCH)
-                .argument(Long.toString(wanted))
+                .argument(Long.toString(targetEpoch))
                 .build();
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
-            long epoch = cluster.sendToCoordinator(raise).longField("epoch", wanted);
+            long epoch = cluster.sendToCoordinator(raise).longField("epoch", targetEpoch);
             for (Member member : cluster.view().members()) {
                 if (member.isUp()) {
                     await(cluster, member, epoch, deadline);

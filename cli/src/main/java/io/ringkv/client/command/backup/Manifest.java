@@ -60,26 +60,26 @@ record Manifest(
         document.put("at", Instant.ofEpochMilli(atMs));
         document.put("at-ms", atMs);
         document.put("held-us", heldMicros);
-        List<Object> all = new ArrayList<>();
-        for (Database one : databases) {
+        List<Object> databaseEntries = new ArrayList<>();
+        for (Database item : databases) {
             Map<String, Object> entry = new LinkedHashMap<>();
-            entry.put("database", one.number);
-            entry.put("keys", one.keys);
-            entry.put("digest", one.digest);
-            all.add(entry);
+            entry.put("database", item.number);
+            entry.put("keys", item.keys);
+            entry.put("digest", item.digest);
+            databaseEntries.add(entry);
         }
-        document.put("databases", all);
-        List<Object> names = new ArrayList<>();
-        for (DataFile one : files) {
+        document.put("databases", databaseEntries);
+        List<Object> fileEntries = new ArrayList<>();
+        for (DataFile item : files) {
             Map<String, Object> entry = new LinkedHashMap<>();
-            entry.put("name", one.name);
-            entry.put("database", one.database);
-            entry.put("keys", one.keys);
-            entry.put("bytes", one.bytes);
-            entry.put("sha256", one.sha256);
-            names.add(entry);
+            entry.put("name", item.name);
+            entry.put("database", item.database);
+            entry.put("keys", item.keys);
+            entry.put("bytes", item.bytes);
+            entry.put("sha256", item.sha256);
+            fileEntries.add(entry);
         }
-        document.put("files", names);
+        document.put("files", fileEntries);
         String text = Json.write(document);
         String unclosedJson = text.substring(0, text.length() - 1);
         return (unclosedJson + CHECKSUM + Sha256.of(unclosedJson.getBytes(StandardCharsets.UTF_8))
@@ -109,18 +109,18 @@ record Manifest(
                     + " of kv, and this one cannot read it; use that version, or a later one");
         }
         List<Database> databases = new ArrayList<>();
-        for (Map<String, Object> one : list(document, "databases")) {
+        for (Map<String, Object> item : list(document, "databases")) {
             databases.add(new Database(
-                    (int) number(one, "database"), number(one, "keys"), text(one, "digest")));
+                    (int) number(item, "database"), number(item, "keys"), text(item, "digest")));
         }
         List<DataFile> files = new ArrayList<>();
-        for (Map<String, Object> one : list(document, "files")) {
+        for (Map<String, Object> item : list(document, "files")) {
             files.add(new DataFile(
-                    text(one, "name"),
-                    (int) number(one, "database"),
-                    number(one, "keys"),
-                    number(one, "bytes"),
-                    text(one, "sha256")));
+                    text(item, "name"),
+                    (int) number(item, "database"),
+                    number(item, "keys"),
+                    number(item, "bytes"),
+                    text(item, "sha256")));
         }
         return new Manifest(
                 text(document, "version"),
