@@ -101,10 +101,10 @@ class RoundTripTest extends InProcessKv {
                 put.key(), Version.NONE, put.longOption(Option.UNTIL, Row.NEVER), put.value());
     }
 
-    private static List<String> shown(List<ListedKey> entries) {
+    private static List<String> sortedDescriptions(List<ListedKey> entries) {
         return entries.stream()
-                .map(one ->
-                        Arrays.toString(one.key()) + Arrays.toString(one.value()) + one.expiryMs())
+                .map(entry ->
+                        Arrays.toString(entry.key()) + Arrays.toString(entry.value()) + entry.expiryMs())
                 .sorted()
                 .toList();
     }
@@ -157,7 +157,7 @@ class RoundTripTest extends InProcessKv {
         assertThat(err().contains("executes as a formula")).isEqualTo(format.equals("csv"));
         input = out.toByteArray();
         run("load", "-", "--format=" + format);
-        assertThat(shown(loaded)).isEqualTo(shown(stored));
+        assertThat(sortedDescriptions(loaded)).isEqualTo(sortedDescriptions(stored));
         assertThat(err()).doesNotContain("ignored");
     }
 
@@ -166,7 +166,7 @@ class RoundTripTest extends InProcessKv {
         stored = Stream.generate(this::entry).limit(KEYS).toList();
         run("backup", "create", dir.toString());
         run("backup", "restore", out().strip());
-        assertThat(shown(loaded)).isEqualTo(shown(stored));
+        assertThat(sortedDescriptions(loaded)).isEqualTo(sortedDescriptions(stored));
     }
 
     @Test
