@@ -24,10 +24,10 @@ final class ChangeWriter {
 
     private final OutputFormat format;
     private final PrintStream out;
-    private final boolean screen;
+    private final boolean toTerminal;
 
-    ChangeWriter(OutputFormat format, PrintStream out, boolean screen) {
-        this.screen = screen;
+    ChangeWriter(OutputFormat format, PrintStream out, boolean toTerminal) {
+        this.toTerminal = toTerminal;
         this.format = format;
         this.out = out;
         if (format == OutputFormat.csv) {
@@ -62,13 +62,13 @@ final class ChangeWriter {
                 out.print(push.event() + " " + displayText(key)
                         + (value == null ? "" : " " + displayText(value)) + "\n");
             case raw -> {
-                out.writeBytes(TerminalEscaper.escapeIf(screen, key));
+                out.writeBytes(TerminalEscaper.escapeIf(toTerminal, key));
                 out.print("\n");
             }
             case csv -> {
                 List<String> cells = EntryWriter.csvCells(
-                        TerminalEscaper.escapeIf(screen, key),
-                        TerminalEscaper.escapeIf(screen, value == null ? new byte[0] : value),
+                        TerminalEscaper.escapeIf(toTerminal, key),
+                        TerminalEscaper.escapeIf(toTerminal, value == null ? new byte[0] : value),
                         push.longField(EntryWriter.UNTIL, Row.NEVER));
                 out.print(event + "," + Csv.line(cells) + "\n");
             }

@@ -46,7 +46,7 @@ final class CsvRows {
 
     private final Cells cells = new Cells();
     private final Iterator<List<byte[]>> rows;
-    private final boolean declared;
+    private final boolean separatorDeclared;
     private final boolean padded;
     private long line = 1;
 
@@ -56,12 +56,12 @@ final class CsvRows {
         String start = new String(text.readNBytes(PEEKED_BYTES), StandardCharsets.ISO_8859_1);
         text.reset();
         Matcher declaration = SEPARATOR_DECLARATION.matcher(start);
-        declared = declaration.lookingAt();
+        separatorDeclared = declaration.lookingAt();
         Matcher first = FIRST_SEPARATOR.matcher(
-                start.substring(declared ? declaration.end() : 0).strip());
+                start.substring(separatorDeclared ? declaration.end() : 0).strip());
         boolean found = first.lookingAt();
         padded = found && !first.group(2).isEmpty();
-        String separator = declared ? declaration.group(1) : found ? first.group(1) : ",";
+        String separator = separatorDeclared ? declaration.group(1) : found ? first.group(1) : ",";
         // ISO 8859-1 passes every byte through, so that invalid UTF-8 can be reported with its line
         // number.
         rows = CsvReader.builder()
@@ -97,7 +97,7 @@ final class CsvRows {
                 if (isEnd(row) && !rows.hasNext()) {
                     break;
                 }
-                if (!isEmpty(row) && !(declared && line == 1)) {
+                if (!isEmpty(row) && !(separatorDeclared && line == 1)) {
                     for (byte[] cell : row) {
                         requireText(cell);
                     }

@@ -41,19 +41,19 @@ public final class EntryWriter {
     private final FileFormat format;
     private final PrintStream out;
     private final Writer text;
-    private final boolean screen;
-    private long formulas;
+    private final boolean toTerminal;
+    private long formulaRows;
     private long lostExpiries;
 
     /**
      * @param isNewFile whether the output is a new file, rather than a resumed export
-     * @param screen whether the output goes to a terminal
+     * @param toTerminal whether the output goes to a terminal
      */
-    public EntryWriter(FileFormat format, PrintStream out, boolean isNewFile, boolean screen) {
+    public EntryWriter(FileFormat format, PrintStream out, boolean isNewFile, boolean toTerminal) {
         this.format = format;
         this.out = out;
         this.text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
-        this.screen = screen;
+        this.toTerminal = toTerminal;
         if (isNewFile && format == FileFormat.csv) {
             out.print(CSV_HEADER + "\n");
         }
@@ -87,8 +87,8 @@ public final class EntryWriter {
 
     /** Returns a warning about the entries written so far, if any is needed. */
     Optional<String> warning() {
-        if (formulas > 0) {
-            return Optional.of(formulas + " rows have a cell that starts with =, +, - or @, which a"
+        if (formulaRows > 0) {
+            return Optional.of(formulaRows + " rows have a cell that starts with =, +, - or @, which a"
                     + " spreadsheet executes as a formula; import their columns as text");
         }
         return lostExpiries == 0
@@ -99,7 +99,7 @@ public final class EntryWriter {
     }
 
     private byte[] escapeForTerminal(byte[] bytes) {
-        return TerminalEscaper.escapeIf(screen, bytes);
+        return TerminalEscaper.escapeIf(toTerminal, bytes);
     }
 
     private void json(byte[] key, byte[] value, long expiryMs) throws IOException {
@@ -116,7 +116,7 @@ public final class EntryWriter {
     private void csv(byte[] key, byte[] value, long expiryMs) throws IOException {
         List<String> cells = csvCells(key, value, expiryMs);
         if (Csv.isFormula(cells.get(0)) || Csv.isFormula(cells.get(1))) {
-            formulas++;
+            formulaRows++;
         }
         Csv.write(cells, text);
         text.write('\n');

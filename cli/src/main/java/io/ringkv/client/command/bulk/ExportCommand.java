@@ -55,7 +55,7 @@ public final class ExportCommand extends InspectCommand {
         KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
         TransferProgress transfer = new TransferProgress(options(), "exported");
         try (InterruptHook interruption = new InterruptHook(
-                () -> options().printMessage("interrupted; " + pages.interrupted()))) {
+                () -> options().printMessage("interrupted; " + pages.stopAndGetResumeHint()))) {
             Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
                 writer.write(page);

@@ -49,7 +49,7 @@ final class KeyPages {
      * Called by the shutdown hook: stops further pages, and returns a hint on how to resume. Waits for the current
      * page, unless the output is blocked.
      */
-    String interrupted() {
+    String stopAndGetResumeHint() {
         try {
             if (!pageLock.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 return "the last lines may be cut off; start over";

@@ -105,8 +105,8 @@ public final class LoadCommand implements Callable<Integer> {
                     EntryFields.IGNORE + " applies only to jsonl and csv, and " + format
                             + " has no fields; leave it out");
         }
-        List<String> names = ignored == null ? List.of() : List.of(ignored.split(",", -1));
-        if (names.contains("")) {
+        List<String> ignoredFields = ignored == null ? List.of() : List.of(ignored.split(",", -1));
+        if (ignoredFields.contains("")) {
             throw new CommandException(
                     ExitCode.USAGE,
                     EntryFields.IGNORE + " has an empty name; separate the names by commas, as in "
@@ -119,7 +119,7 @@ public final class LoadCommand implements Callable<Integer> {
                         () -> options().printMessage("interrupted; " + progress.resumeHint()))) {
             Objects.requireNonNull(interruption);
             format.rejectBinaryFile(in);
-            load(in, client.database(options().database()), names, progress);
+            load(in, client.database(options().database()), ignoredFields, progress);
         } catch (IOException e) {
             throw progress.failure(
                     progress.done() + 1, ExitCode.REJECTED, String.valueOf(e.getMessage()));
@@ -135,10 +135,10 @@ public final class LoadCommand implements Callable<Integer> {
     }
 
     private void load(
-            InputStream in, RingKvClient client, List<String> names, LoadProgress progress)
+            InputStream in, RingKvClient client, List<String> ignoredFields, LoadProgress progress)
             throws IOException {
         EntryLoader entries = new EntryLoader(client, options().requestTimeout(), progress);
-        EntryFields fields = new EntryFields(options().database(), names, progress::warnOnce);
+        EntryFields fields = new EntryFields(options().database(), ignoredFields, progress::warnOnce);
         switch (format()) {
             case jsonl -> entries.load(new JsonEntries(in, fields), skip);
             case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Tracks and displays the progress of a load. The shutdown hook reads it from another thread. */
 final class LoadProgress {
     private final CommonOptions options;
-    private final boolean commands;
+    private final boolean countsCommands;
     private final long skipped;
     private final TransferProgress transfer;
     private final Set<String> warned = new HashSet<>();
@@ -22,14 +22,14 @@ final class LoadProgress {
     private long expired;
 
     /**
-     * @param commands whether the file has commands, and not entries
+     * @param countsCommands whether the file has commands, and not entries
      * @param skipped entries at the start that are not written
      */
-    LoadProgress(CommonOptions options, boolean commands, long skipped) {
+    LoadProgress(CommonOptions options, boolean countsCommands, long skipped) {
         this.options = options;
-        this.commands = commands;
+        this.countsCommands = countsCommands;
         this.skipped = skipped;
-        this.transfer = new TransferProgress(options, "loaded", commands ? "commands" : "keys");
+        this.transfer = new TransferProgress(options, "loaded", countsCommands ? "commands" : "keys");
     }
 
     /** Returns the number of entries or commands that are written or skipped. */
@@ -58,7 +58,7 @@ final class LoadProgress {
     }
 
     void end() {
-        transfer.end(done() - skipped - (commands ? 0 : expired));
+        transfer.end(done() - skipped - (countsCommands ? 0 : expired));
         if (expired > 0) {
             options.printMessage(expired + " keys had already expired, and are not stored");
         }
@@ -69,7 +69,7 @@ final class LoadProgress {
         transfer.clearLine();
         return new CommandException(
                 exitCode,
-                (commands ? "command " : "entry ") + number + ": " + problem + "; " + resumeHint());
+                (countsCommands ? "command " : "entry ") + number + ": " + problem + "; " + resumeHint());
     }
 
     /**
@@ -81,7 +81,7 @@ final class LoadProgress {
         if (sent.get() == 0) {
             return "nothing is written";
         }
-        if (commands) {
+        if (countsCommands) {
             return "the first " + finished + " commands are executed, and maybe later ones";
         }
         String written = finished == 0

@@ -56,8 +56,8 @@ public final class RequestPipeline {
             awaitOldest();
         }
         inFlightBytes += request.valueBytes();
-        Duration allowed = LargeValues.timeout(timeout, inFlightBytes);
-        inFlight.add(new Sent(client.request(request, allowed), request.valueBytes(), keys));
+        Duration requestTimeout = LargeValues.timeout(timeout, inFlightBytes);
+        inFlight.add(new Sent(client.request(request, requestTimeout), request.valueBytes(), keys));
         inFlightKeys.addAll(keys);
         while (isBarrier
                 ? !inFlight.isEmpty()

@@ -72,9 +72,9 @@ public final class ScanCommand extends InspectCommand {
         return ExitCode.OK;
     }
 
-    private void write(ListedKey one, OutputFormat format, PrintStream out) {
-        String text = new String(one.key(), StandardCharsets.UTF_8);
-        byte[] shown = TerminalEscaper.escapeIf(options().context().screen(), one.key());
+    private void write(ListedKey entry, OutputFormat format, PrintStream out) {
+        String text = new String(entry.key(), StandardCharsets.UTF_8);
+        byte[] shown = TerminalEscaper.escapeIf(options().context().screen(), entry.key());
         switch (format) {
             case table -> out.print(TerminalEscaper.key(text) + "\n");
             case raw -> {
@@ -83,9 +83,9 @@ public final class ScanCommand extends InspectCommand {
             }
             case csv ->
                 out.print(Csv.line(List.of(new String(shown, StandardCharsets.UTF_8))) + "\n");
-            case json -> out.print(Json.write(Json.bytes(one.key())));
+            case json -> out.print(Json.write(Json.bytes(entry.key())));
             case jsonl ->
-                out.print(Json.write(Map.of(EntryWriter.KEY, Json.bytes(one.key()))) + "\n");
+                out.print(Json.write(Map.of(EntryWriter.KEY, Json.bytes(entry.key()))) + "\n");
         }
     }
 }
