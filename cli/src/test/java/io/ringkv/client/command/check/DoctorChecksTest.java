@@ -29,7 +29,7 @@ class DoctorChecksTest {
         cluster.close();
     }
 
-    private static ServerProcessInfo facts(String version, long clock, long filesMax) {
+    private static ServerProcessInfo processInfo(String version, long clock, long filesMax) {
         return new ServerProcessInfo(version, "Some 17", "4s", clock, filesMax);
     }
 
@@ -42,12 +42,12 @@ class DoctorChecksTest {
 
     @Test
     void theClockCheckAllowsForTheRoundTripTime() {
-        checks.checkProcess("slow", facts("1", NOW + 9_000, -1), NOW, NOW + 10_000);
-        checks.checkProcess("near", facts("1", NOW - 500, -1), NOW, NOW);
-        checks.checkProcess("unknown", facts("1", -1, -1), NOW, NOW);
+        checks.checkProcess("slow", processInfo("1", NOW + 9_000, -1), NOW, NOW + 10_000);
+        checks.checkProcess("near", processInfo("1", NOW - 500, -1), NOW, NOW);
+        checks.checkProcess("unknown", processInfo("1", -1, -1), NOW, NOW);
         assertThat(problems()).isEmpty();
-        checks.checkProcess("late", facts("1", NOW - 501, -1), NOW, NOW + 10);
-        checks.checkProcess("early", facts("1", NOW + 700, -1), NOW, NOW + 10);
+        checks.checkProcess("late", processInfo("1", NOW - 501, -1), NOW, NOW + 10);
+        checks.checkProcess("early", processInfo("1", NOW + 700, -1), NOW, NOW + 10);
         assertThat(problems())
                 .containsExactly(
                         "late: its clock differs from this machine's by 501 ms",
@@ -56,16 +56,16 @@ class DoctorChecksTest {
 
     @Test
     void aLowOpenFileLimitIsAProblem() {
-        checks.checkProcess("many", facts("1", NOW, 16_384), NOW, NOW);
+        checks.checkProcess("many", processInfo("1", NOW, 16_384), NOW, NOW);
         assertThat(problems()).isEmpty();
-        checks.checkProcess("few", facts("1", NOW, 1_024), NOW, NOW);
+        checks.checkProcess("few", processInfo("1", NOW, 1_024), NOW, NOW);
         assertThat(problems()).containsExactly("few: it may open 1024 files and sockets");
     }
 
     @Test
     void passedChecksAreReportedToo() {
-        checks.checkProcess("n1", facts("1", NOW - 120, 20_000), NOW, NOW);
-        checks.checkProcess("n2", facts("1", NOW, 1_048_576), NOW, NOW);
+        checks.checkProcess("n1", processInfo("1", NOW - 120, 20_000), NOW, NOW);
+        checks.checkProcess("n2", processInfo("1", NOW, 1_048_576), NOW, NOW);
         checks.compare();
         assertThat(checks.findings())
                 .contains(
@@ -108,8 +108,8 @@ class DoctorChecksTest {
 
     @Test
     void versionsAreComparedAmongTheServersThatReplied() {
-        checks.checkProcess("n1", facts("1.0", NOW, -1), NOW, NOW);
-        checks.checkProcess("n2", facts("1.1", NOW, -1), NOW, NOW);
+        checks.checkProcess("n1", processInfo("1.0", NOW, -1), NOW, NOW);
+        checks.checkProcess("n2", processInfo("1.1", NOW, -1), NOW, NOW);
         checks.compare();
         assertThat(problems()).containsExactly("version: differs: {1.0=[n1], 1.1=[n2]}");
         assertThat(checks.findings()).contains(Finding.fine("Java", "Some 17"));
@@ -122,7 +122,7 @@ class DoctorChecksTest {
 
     @Test
     void differentValueSizeLimitsAreReported() {
-        checks.checkProcess("n1", facts("1.0", NOW, -1), NOW, NOW);
+        checks.checkProcess("n1", processInfo("1.0", NOW, -1), NOW, NOW);
         checks.recordValueLimit("n1", hello("1048576"));
         checks.recordValueLimit("old", Reply.ok());
         checks.compare();
