@@ -154,10 +154,10 @@ final class DoctorChecks {
 
     private void probe(String subject, HostAndPort address, String fix) {
         long before = System.currentTimeMillis();
-        ServerProcessInfo facts;
+        ServerProcessInfo info;
         try {
             Request request = Request.builder(Verb.INFO).argument("process").build();
-            facts = ServerProcessInfo.of(
+            info = ServerProcessInfo.of(
                     Cluster.throwIfError(cluster.send(request, address, PROBE_TIMEOUT)));
         } catch (KvException e) {
             String problem = String.valueOf(e.getMessage());
@@ -169,7 +169,7 @@ final class DoctorChecks {
             findings.add(Finding.wrong(subject, problem, next));
             return;
         }
-        checkProcess(subject, facts, before, System.currentTimeMillis());
+        checkProcess(subject, info, before, System.currentTimeMillis());
     }
 
     private void checkStore(String subject, HostAndPort address) {
@@ -197,17 +197,17 @@ final class DoctorChecks {
     }
 
     /** Checks a server that replied between these two local timestamps. */
-    void checkProcess(String subject, ServerProcessInfo facts, long before, long after) {
-        responders.put(subject, facts);
-        findings.add(Finding.fine(subject, "answers; " + facts.summary()));
-        checkClock(subject, facts, before, after);
-        if (facts.filesMax() >= 0) {
-            minFileLimit = Math.min(minFileLimit, facts.filesMax());
+    void checkProcess(String subject, ServerProcessInfo info, long before, long after) {
+        responders.put(subject, info);
+        findings.add(Finding.fine(subject, "answers; " + info.summary()));
+        checkClock(subject, info, before, after);
+        if (info.filesMax() >= 0) {
+            minFileLimit = Math.min(minFileLimit, info.filesMax());
         }
-        if (facts.filesMax() >= 0 && facts.filesMax() < FILES_MIN) {
+        if (info.filesMax() >= 0 && info.filesMax() < FILES_MIN) {
             findings.add(Finding.wrong(
                     subject,
-                    "it may open " + facts.filesMax() + " files and sockets",
+                    "it may open " + info.filesMax() + " files and sockets",
                     "start it with a higher limit: ulimit -n " + FILES_MIN));
         }
     }
@@ -216,12 +216,12 @@ final class DoctorChecks {
      * Compares the server's clock with the local one. The server read its clock at some time between request and reply,
      * so only a difference beyond that interval is certain.
      */
-    private void checkClock(String subject, ServerProcessInfo facts, long before, long after) {
-        long skew = Math.max(Math.max(before - facts.clock(), facts.clock() - after), 0);
-        if (facts.clock() > 0) {
+    private void checkClock(String subject, ServerProcessInfo info, long before, long after) {
+        long skew = Math.max(Math.max(before - info.clock(), info.clock() - after), 0);
+        if (info.clock() > 0) {
             maxSkewMillis = Math.max(maxSkewMillis, skew);
         }
-        if (facts.clock() > 0 && skew > SKEW_MILLIS_MAX) {
+        if (info.clock() > 0 && skew > SKEW_MILLIS_MAX) {
             findings.add(Finding.wrong(
                     subject,
                     "its clock differs from this machine's by " + skew + " ms",
@@ -229,9 +229,9 @@ final class DoctorChecks {
         }
     }
 
-    private void checkUniform(String what, Function<ServerProcessInfo, String> fact, String fix) {
+    private void checkUniform(String what, Function<ServerProcessInfo, String> property, String fix) {
         Map<String, String> values = new LinkedHashMap<>();
-        responders.forEach((subject, facts) -> values.put(subject, fact.apply(facts)));
+        responders.forEach((subject, info) -> values.put(subject, property.apply(info)));
         checkUniform(what, values, fix);
     }
 

@@ -20,7 +20,7 @@ import java.util.Set;
  * when busy. They are considered stuck once their number stops falling.
  */
 final class OrphanedReplicas implements ProgressWaiter.Progress {
-    private static final Set<String> HELD = Set.of("slots-held", "databases-held");
+    private static final Set<String> HELD_SLOT_COUNTERS = Set.of("slots-held", "databases-held");
     private static final int STALLED_POLLS_MAX = 15;
 
     private final Cluster cluster;
@@ -45,7 +45,7 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
         }
         stalledPolls = count < before ? 0 : stalledPolls + 1;
         movesPending = view.shares().stream()
-                .anyMatch(share -> !share.assignment().next().isEmpty());
+                .anyMatch(assigned -> !assigned.assignment().next().isEmpty());
         return this;
     }
 
@@ -71,8 +71,8 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
 
     private static long assignedSlots(View view, Disk disk) {
         return view.shares().stream()
-                .filter(share -> share.assignment().isVoterOrLearner(disk))
-                .mapToLong(share -> share.slots().size())
+                .filter(assigned -> assigned.assignment().isVoterOrLearner(disk))
+                .mapToLong(assigned -> assigned.slots().size())
                 .sum();
     }
 
@@ -81,7 +81,7 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
             HostAndPort address = new HostAndPort(member.host(), member.port());
             Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address));
             return stats.items().stream()
-                    .filter(item -> HELD.contains(item.word(0)))
+                    .filter(item -> HELD_SLOT_COUNTERS.contains(item.word(0)))
                     .mapToLong(OrphanedReplicas::number)
                     .sum();
         } catch (KvException e) {

@@ -12,16 +12,16 @@ import java.util.Map;
 /** A server's reply to {@code INFO process}. Fields that an older server omits are unknown. */
 record ServerProcessInfo(String version, String jvm, String uptime, long clock, long filesMax) {
     static ServerProcessInfo of(Reply info) {
-        Map<String, String> facts = new HashMap<>();
+        Map<String, String> fields = new HashMap<>();
         for (Item item : info.items()) {
-            facts.put(item.word(0), item.word(1));
+            fields.put(item.word(0), item.word(1));
         }
         return new ServerProcessInfo(
-                facts.getOrDefault("version", "unknown"),
-                facts.getOrDefault("jvm", "unknown"),
-                facts.getOrDefault("uptime", "unknown"),
-                number(facts.get("clock")),
-                number(facts.get("files-max")));
+                fields.getOrDefault("version", "unknown"),
+                fields.getOrDefault("jvm", "unknown"),
+                fields.getOrDefault("uptime", "unknown"),
+                number(fields.get("clock")),
+                number(fields.get("files-max")));
     }
 
     private static long number(@Nullable String text) {
