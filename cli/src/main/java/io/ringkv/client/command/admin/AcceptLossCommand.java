@@ -41,7 +41,7 @@ public final class AcceptLossCommand extends InspectCommand {
             write(report.footer("no slot has lost a majority of its stores"));
             return ExitCode.OK;
         }
-        write(ConfirmedChange.decide(
+        write(ConfirmedChange.confirmAndApply(
                 () -> Loss.read(cluster),
                 Loss::isSameAs,
                 this::confirm,

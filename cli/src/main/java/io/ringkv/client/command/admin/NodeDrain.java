@@ -75,7 +75,7 @@ final class NodeDrain {
         boolean isCurrent = nodes.longField("epoch", 0) >= epoch
                 && pendingMoves.reply().longField("epoch", 0) >= epoch;
         boolean cancelled =
-                isCurrent && (state.equals("UP") || pendingMoves.slotsFor(node.id()) > 0);
+                isCurrent && (state.equals("UP") || pendingMoves.targetSlots(node.id()) > 0);
         return new Snapshot(
                 node.id(), state, pendingMoves.slotsNeeding(node.id()), cancelled, pendingMoves);
     }

@@ -170,7 +170,7 @@ public final class RemoveCommand extends InspectCommand {
 
     /** Shows which slots may lose writes, makes the user type their number, and starts the forced removal. */
     private SlotsAtRisk startForced(NodeDrain drain) {
-        return ConfirmedChange.decide(
+        return ConfirmedChange.confirmAndApply(
                 () -> SlotsAtRisk.of(drain.plan(forcedRequest(0))),
                 SlotsAtRisk::isSameAs,
                 this::confirmLoss,

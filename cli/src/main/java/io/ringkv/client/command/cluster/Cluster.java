@@ -113,9 +113,9 @@ public final class Cluster implements AutoCloseable {
                         .withLogin(credentials == null ? null : credentials.auth()),
                 loop,
                 new SplittableRandom());
-        ServerCache.CachedCluster known = serverCache.lookup(seeds);
-        if (known != null) {
-            client.addCachedServers(known.cluster(), known.servers());
+        ServerCache.CachedCluster cached = serverCache.lookup(seeds);
+        if (cached != null) {
+            client.addCachedServers(cached.cluster(), cached.servers());
         }
         return client;
     }

@@ -21,11 +21,11 @@ public final class ConfirmedChange {
      * Reads the state, asks the user to confirm, and sends the change. If the epoch has changed meanwhile, as when
      * slots move, it starts over. The user must confirm again only if the state differs.
      */
-    public static <S, R> R decide(
+    public static <S, R> R confirmAndApply(
             Supplier<S> read,
             BiPredicate<S, S> same,
             Consumer<S> confirm,
-            Function<S, R> decision) {
+            Function<S, R> change) {
         @Nullable S confirmed = null;
         for (int tries = 1; ; tries++) {
             S state = read.get();
@@ -34,7 +34,7 @@ public final class ConfirmedChange {
                 confirmed = state;
             }
             try {
-                return decision.apply(state);
+                return change.apply(state);
             } catch (KvException e) {
                 if (tries == ATTEMPTS_MAX || !e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
                     throw e;

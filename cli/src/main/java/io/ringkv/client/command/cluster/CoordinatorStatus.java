@@ -40,7 +40,7 @@ public record CoordinatorStatus(
         Reply status = cluster.sendChecked(Request.of(Verb.STATUS));
         String node = status.field(ANSWERED_BY_FIELD);
         if (node == null) {
-            return new CoordinatorStatus(LeaderlessStatus.resolve(cluster, status), null, "", "");
+            return new CoordinatorStatus(LeaderlessStatus.withNodeFallback(cluster, status), null, "", "");
         }
         Set<HostAndPort> unreachable = new LinkedHashSet<>();
         Deque<HostAndPort> candidates = new ArrayDeque<>(named(status));
@@ -55,7 +55,7 @@ public record CoordinatorStatus(
                         cluster.send(Request.of(Verb.STATUS), address, PROBE_TIMEOUT));
                 if (reply.field(ANSWERED_BY_FIELD) == null) {
                     return new CoordinatorStatus(
-                            LeaderlessStatus.resolve(cluster, reply), address, "", "");
+                            LeaderlessStatus.withNodeFallback(cluster, reply), address, "", "");
                 }
                 // The address belongs to another node; try the coordinators that it names.
                 candidates.addAll(named(reply));
@@ -75,14 +75,14 @@ public record CoordinatorStatus(
 
     private static List<HostAndPort> named(Reply status) {
         String named = status.field("coordinator");
-        List<HostAndPort> all = new ArrayList<>();
+        List<HostAndPort> addresses = new ArrayList<>();
         for (String address : (named == null ? "" : named).split(",", -1)) {
-            HostAndPort one = HostAndPort.orNull(address);
-            if (one != null) {
-                all.add(one);
+            HostAndPort parsed = HostAndPort.orNull(address);
+            if (parsed != null) {
+                addresses.add(parsed);
             }
         }
-        return all;
+        return addresses;
     }
 
     /** @throws CommandException if only a node replied */

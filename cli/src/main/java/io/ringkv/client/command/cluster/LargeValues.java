@@ -31,13 +31,13 @@ public final class LargeValues {
                 base,
                 cluster.view().members().stream()
                         .filter(Member::isUp)
-                        .flatMap(node -> limit(cluster, node, HELLO_TIMEOUT).stream())
+                        .flatMap(node -> maxValueBytes(cluster, node, HELLO_TIMEOUT).stream())
                         .findFirst()
                         .orElse(0L));
     }
 
     /** Returns the node's {@code --max-value-bytes}; empty if it does not reply. */
-    public static Optional<Long> limit(Cluster cluster, Member node, Duration timeout) {
+    public static Optional<Long> maxValueBytes(Cluster cluster, Member node, Duration timeout) {
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
         try {
             Reply reply = cluster.send(hello, new HostAndPort(node.host(), node.port()), timeout);

@@ -24,7 +24,7 @@ final class LeaderlessStatus {
      * Returns the coordinator's reply unchanged if there is a leader or the cluster is still forming; otherwise a
      * node's status.
      */
-    static Reply resolve(Cluster cluster, Reply coordinatorStatus) {
+    static Reply withNodeFallback(Cluster cluster, Reply coordinatorStatus) {
         if (!"no".equals(coordinatorStatus.field("led"))
                 || coordinatorStatus.items().stream()
                         .anyMatch(item -> item.field("forming") != null)) {

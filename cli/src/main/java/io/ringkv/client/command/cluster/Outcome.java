@@ -28,8 +28,8 @@ final class Outcome implements ClientCallback {
     }
 
     @Override
-    public void replied(Reply answer) {
-        reply = answer;
+    public void replied(Reply received) {
+        reply = received;
     }
 
     @Override

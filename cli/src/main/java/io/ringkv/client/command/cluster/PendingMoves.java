@@ -48,7 +48,7 @@ public record PendingMoves(Reply reply) implements ProgressWaiter.Progress {
     }
 
     /** Returns how many slots the node has in the target placement; 0 if it is leaving. */
-    public long slotsFor(String node) {
+    public long targetSlots(String node) {
         return sum(node, "then");
     }
 

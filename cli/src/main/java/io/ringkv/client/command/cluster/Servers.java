@@ -27,8 +27,8 @@ public final class Servers {
         Map<HostAndPort, String> names = new LinkedHashMap<>();
         servers.forEach(server -> names.put(server, server.toString()));
         View view = cluster.view();
-        for (Coordinator one : view.coordinators()) {
-            names.put(new HostAndPort(one.host(), one.port()), one.id());
+        for (Coordinator coordinator : view.coordinators()) {
+            names.put(new HostAndPort(coordinator.host(), coordinator.port()), coordinator.id());
         }
         nodes(view).forEach(node -> names.put(node.address(), node.name()));
         List<Server> all = new ArrayList<>();
