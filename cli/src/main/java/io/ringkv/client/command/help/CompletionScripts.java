@@ -69,12 +69,12 @@ final class CompletionScripts {
 
     static String fish(CompletionTable table) {
         StringBuilder script = new StringBuilder("# kv completion fish | source\n");
-        String none = "not __fish_seen_subcommand_from " + table.names();
+        String noSubcommand = "not __fish_seen_subcommand_from " + table.names();
         for (CompletionTable.Entry command : table.commands()) {
-            script.append("complete -c kv -f -n '" + none + "' -a " + command.name());
+            script.append("complete -c kv -f -n '" + noSubcommand + "' -a " + command.name());
             script.append(" -d " + quoted(command.description()) + "\n");
         }
-        fishOptions(script, table, none, table.root());
+        fishOptions(script, table, noSubcommand, table.root());
         for (CompletionTable.Entry command : table.commands()) {
             String seen = "__fish_seen_subcommand_from " + command.name();
             if (!command.words().isEmpty()) {

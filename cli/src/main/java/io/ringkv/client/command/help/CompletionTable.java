@@ -44,8 +44,8 @@ public final class CompletionTable {
             table.commands.add(entry(command.getCommandSpec()));
             table.addValues(command.getCommandSpec());
         });
-        Set<String> own = Set.copyOf(table.values.keySet());
-        ServerPrograms.ALL.forEach((name, program) -> table.addProgram(name, program, own));
+        Set<String> kvOptions = Set.copyOf(table.values.keySet());
+        ServerPrograms.ALL.forEach((name, program) -> table.addProgram(name, program, kvOptions));
         table.commands.replaceAll(command ->
                 command.name().equals(HelpCommand.NAME) ? table.withHelpTopics(command) : command);
         return table;
@@ -74,14 +74,14 @@ public final class CompletionTable {
     /**
      * Adds a server program. An option that several programs share gets the values of all.
      *
-     * @param own the options of {@code kv} itself, whose values are not merged
+     * @param kvOptions the options of {@code kv} itself, whose values are not merged
      */
-    private void addProgram(String name, ServerPrograms.ServerProgram program, Set<String> own) {
+    private void addProgram(String name, ServerPrograms.ServerProgram program, Set<String> kvOptions) {
         List<String> options = new ArrayList<>();
         for (String option : program.options()) {
             String[] parts = option.split("=", 2);
             options.add(parts[0]);
-            if (parts.length > 1 && !own.contains(parts[0])) {
+            if (parts.length > 1 && !kvOptions.contains(parts[0])) {
                 // Every alternative of such a label is a value, including upper-case rule names.
                 List<String> listed = parts[1].contains("|")
                         ? Arrays.asList(parts[1].split("\\|", -1))
@@ -92,8 +92,8 @@ public final class CompletionTable {
         commands.add(new Entry(name, program.description(), options, List.of(), false));
     }
 
-    private static List<String> union(List<String> one, List<String> other) {
-        return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    private static List<String> union(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
     /** Returns the entry for {@code help}, with every command and verb as a possible argument. */

@@ -66,7 +66,7 @@ public final class Help {
      *
      * @param commands the names of all commands of {@code kv}
      */
-    static String lines(Collection<String> commands) {
+    static String shellSyntax(Collection<String> commands) {
         return all()
                 + "In lower case, these work as they do after kv, with options, @FILE and quotes:\n"
                 + commands.stream()

@@ -57,7 +57,7 @@ public final class HelpCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         if (topic.equalsIgnoreCase(ALL)) {
-            out.print(Help.lines(parent.getSubcommands().keySet()));
+            out.print(Help.shellSyntax(parent.getSubcommands().keySet()));
             return ExitCode.OK;
         }
         ServerPrograms.ServerProgram program =
@@ -91,7 +91,7 @@ public final class HelpCommand implements Callable<Integer> {
                         Stream.of(Verb.values())
                                 .filter(verb -> verb.role() != Verb.Role.NODE && verb.supported())
                                 .map(Verb::name))
-                .flatMap(some -> some)
+                .flatMap(stream -> stream)
                 .toList();
         return new CommandException(
                 ExitCode.USAGE,
