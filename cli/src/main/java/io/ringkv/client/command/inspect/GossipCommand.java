@@ -72,9 +72,9 @@ public final class GossipCommand extends InspectCommand {
     }
 
     private static List<Servers.Server> others(Cluster cluster, List<Servers.Server> given) {
-        List<HostAndPort> asked = given.stream().map(Servers.Server::address).toList();
+        List<HostAndPort> queried = given.stream().map(Servers.Server::address).toList();
         return Servers.nodes(cluster).stream()
-                .filter(server -> !asked.contains(server.address()))
+                .filter(server -> !queried.contains(server.address()))
                 .toList();
     }
 
@@ -99,15 +99,15 @@ public final class GossipCommand extends InspectCommand {
         return null;
     }
 
-    private static Reply table(Cluster cluster, Servers.Server of) {
-        return Cluster.throwIfError(cluster.send(Request.of(Verb.GOSSIP), of.address()));
+    private static Reply table(Cluster cluster, Servers.Server server) {
+        return Cluster.throwIfError(cluster.send(Request.of(Verb.GOSSIP), server.address()));
     }
 
-    /** @param asked the server's name, used if the reply has no id */
-    private static Report report(String asked, Reply table) {
+    /** @param queried the server's name, used if the reply has no id */
+    private static Report report(String queried, Reply table) {
         String id = table.field("node");
         Report report = new Report("members", COLUMNS)
-                .field("told-by", id == null ? asked : id)
+                .field("told-by", id == null ? queried : id)
                 .field("epoch", table.longField("epoch", 0));
         for (Item item : table.items()) {
             long epoch = item.longField("epoch", 0);

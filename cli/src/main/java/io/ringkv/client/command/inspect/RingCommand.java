@@ -127,9 +127,9 @@ public final class RingCommand extends InspectCommand {
         report.field("epoch", view.epoch())
                 .field("replicas", view.replicas())
                 .field("virtual-nodes", view.virtualNodes());
-        double all = 0;
+        double totalSlots = 0;
         for (Item item : nodeList.items()) {
-            all += slots(item);
+            totalSlots += slots(item);
         }
         for (int i = 0; i < view.members().size(); i++) {
             Member member = view.members().get(i);
@@ -141,7 +141,7 @@ public final class RingCommand extends InspectCommand {
                     member.weight(),
                     member.state().name(),
                     slots(item),
-                    percent(all == 0 ? 0 : slots(item) / all),
+                    percent(totalSlots == 0 ? 0 : slots(item) / totalSlots),
                     item.longField("comes", 0),
                     item.longField("goes", 0),
                     primaries,

@@ -74,24 +74,24 @@ public final class TopCommand extends InspectCommand {
         boolean live = options().context().screen() && format() == OutputFormat.table;
         int updateCount = updateCount(live);
         List<Servers.Server> nodes = Servers.nodes(cluster);
-        Sample before = Sample.take(cluster, nodes);
+        Sample previous = Sample.take(cluster, nodes);
         for (int update = 0;
                 update < updateCount && !Output.isBrokenPipe(options().streams().out());
                 update++) {
             pause(pauseNanos);
             nodes = Servers.nodes(cluster);
-            Sample now = Sample.take(cluster, nodes);
+            Sample current = Sample.take(cluster, nodes);
             if (live) {
                 options().streams().out().print(CLEAR_SCREEN);
             }
-            write(report(nodes, before, now));
+            write(report(nodes, previous, current));
             if (live && update + 1 < updateCount) {
                 options().streams().out().print("Ctrl-C exits\n");
                 options().streams().out().flush();
             }
-            before = now;
+            previous = current;
         }
-        return before.nodes().size() == nodes.size() ? ExitCode.OK : ExitCode.CANNOT_CONNECT;
+        return previous.nodes().size() == nodes.size() ? ExitCode.OK : ExitCode.CANNOT_CONNECT;
     }
 
     private int updateCount(boolean live) {
@@ -112,50 +112,50 @@ public final class TopCommand extends InspectCommand {
         }
     }
 
-    private static Report report(List<Servers.Server> nodes, Sample before, Sample now) {
+    private static Report report(List<Servers.Server> nodes, Sample previous, Sample current) {
         Report report = new Report("nodes", COLUMNS);
-        double seconds = (now.nanos() - before.nanos()) / SECOND;
+        double seconds = (current.nanos() - previous.nanos()) / SECOND;
         long writes = 0;
         long reads = 0;
         for (Servers.Server server : nodes) {
             String node = server.name();
-            if (!now.nodes().containsKey(node)) {
+            if (!current.nodes().containsKey(node)) {
                 report.row(node, "away", "-", "-", "-", "-", "-", "-", "-", "-", "-");
                 continue;
             }
             report.row(
                     node,
-                    rate(before, now, node, "writes", seconds),
-                    rate(before, now, node, "reads", seconds),
-                    rate(before, now, node, "forwarded", seconds),
-                    rate(before, now, node, "records-applied", seconds),
-                    now.count(node, "p50-us"),
-                    now.count(node, "p99-us"),
-                    now.count(node, "max-us"),
-                    now.count(node, "keys-primary"),
-                    now.count(node, "unacknowledged-bytes"),
-                    now.count(node, "followers-out"));
-            writes += rate(before, now, node, "writes", seconds);
-            reads += rate(before, now, node, "reads", seconds);
+                    rate(previous, current, node, "writes", seconds),
+                    rate(previous, current, node, "reads", seconds),
+                    rate(previous, current, node, "forwarded", seconds),
+                    rate(previous, current, node, "records-applied", seconds),
+                    current.count(node, "p50-us"),
+                    current.count(node, "p99-us"),
+                    current.count(node, "max-us"),
+                    current.count(node, "keys-primary"),
+                    current.count(node, "unacknowledged-bytes"),
+                    current.count(node, "followers-out"));
+            writes += rate(previous, current, node, "writes", seconds);
+            reads += rate(previous, current, node, "reads", seconds);
         }
-        report.field("health", now.health() == null ? "unknown" : now.health())
+        report.field("health", current.health() == null ? "unknown" : current.health())
                 .field("writes/s", writes)
                 .field("reads/s", reads);
-        return moves(report, before, now, seconds);
+        return moves(report, previous, current, seconds);
     }
 
     /** Returns a counter's rate per second. The counters of a node that restarted between the samples start from 0. */
-    private static long rate(Sample before, Sample now, String node, String name, double seconds) {
-        long then = before.count(node, name);
-        long delta = now.count(node, name) - then;
+    private static long rate(Sample previous, Sample current, String node, String name, double seconds) {
+        long previousCount = previous.count(node, name);
+        long delta = current.count(node, name) - previousCount;
         return Math.round(
-                (delta < 0 ? now.count(node, name) : before.nodes().containsKey(node) ? delta : 0)
+                (delta < 0 ? current.count(node, name) : previous.nodes().containsKey(node) ? delta : 0)
                         / seconds);
     }
 
-    private static Report moves(Report report, Sample before, Sample now, double seconds) {
-        PendingMoves pending = now.pendingMoves();
-        PendingMoves pendingBefore = before.pendingMoves();
+    private static Report moves(Report report, Sample previous, Sample current, double seconds) {
+        PendingMoves pending = current.pendingMoves();
+        PendingMoves pendingBefore = previous.pendingMoves();
         if (pending == null || pending.isEmpty()) {
             return report;
         }
