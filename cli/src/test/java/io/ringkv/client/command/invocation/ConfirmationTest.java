@@ -19,7 +19,7 @@ import java.util.Map;
 class ConfirmationTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    private void demand(boolean terminal, boolean yes, String typed) {
+    private void require(boolean terminal, boolean yes, String typed) {
         PrintStream stderr = new PrintStream(err, false, UTF_8);
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(UTF_8));
         new Confirmation(Prompter.at(new Streams(in, stderr, stderr, terminal, Map.of())))
@@ -29,29 +29,29 @@ class ConfirmationTest {
     @ParameterizedTest
     @ValueSource(strings = {"y\n", "Yes\n"})
     void aTerminalUserIsPromptedAndYesContinues(String typed) {
-        assertThatCode(() -> demand(true, false, typed)).doesNotThrowAnyException();
+        assertThatCode(() -> require(true, false, typed)).doesNotThrowAnyException();
         assertThat(err.toString(UTF_8)).startsWith("it is removed. Go on? [y/N] ");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"n\n", "\n", ""})
     void everyOtherAnswerIsANo(String typed) {
-        assertThatThrownBy(() -> demand(true, false, typed)).hasMessage("nothing was removed");
+        assertThatThrownBy(() -> require(true, false, typed)).hasMessage("nothing was removed");
     }
 
     @Test
     void aScriptMustConfirmWithYes() {
-        assertThatThrownBy(() -> demand(false, false, "y\n"))
+        assertThatThrownBy(() -> require(false, false, "y\n"))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("it is removed; there is no terminal to ask on")
                 .hasMessageContaining("--yes")
                 .extracting(e -> ((CommandException) e).exitCode())
                 .isEqualTo(ExitCode.USAGE);
-        assertThatCode(() -> demand(false, true, "")).doesNotThrowAnyException();
+        assertThatCode(() -> require(false, true, "")).doesNotThrowAnyException();
         assertThat(err.toString(UTF_8)).isEmpty();
     }
 
-    private void demandTyped(boolean terminal, @Nullable String optionValue, String typed) {
+    private void requireTyped(boolean terminal, @Nullable String optionValue, String typed) {
         PrintStream stderr = new PrintStream(err, false, UTF_8);
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(UTF_8));
         new Confirmation(Prompter.at(new Streams(in, stderr, stderr, terminal, Map.of())))
@@ -65,14 +65,14 @@ class ConfirmationTest {
 
     @Test
     void theNumberOfSlotsAtRiskMustBeTypedOrPassedAsAnOption() {
-        assertThatCode(() -> demandTyped(true, null, "17\n")).doesNotThrowAnyException();
+        assertThatCode(() -> requireTyped(true, null, "17\n")).doesNotThrowAnyException();
         assertThat(err.toString(UTF_8)).isEqualTo("17 slots lose writes. Type 17 to go on: ");
-        assertThatCode(() -> demandTyped(false, "17", "")).doesNotThrowAnyException();
-        assertThatThrownBy(() -> demandTyped(true, null, "y\n")).hasMessage("nothing was removed");
-        assertThatThrownBy(() -> demandTyped(true, null, "")).hasMessage("nothing was removed");
-        assertThatThrownBy(() -> demandTyped(false, null, "17\n"))
+        assertThatCode(() -> requireTyped(false, "17", "")).doesNotThrowAnyException();
+        assertThatThrownBy(() -> requireTyped(true, null, "y\n")).hasMessage("nothing was removed");
+        assertThatThrownBy(() -> requireTyped(true, null, "")).hasMessage("nothing was removed");
+        assertThatThrownBy(() -> requireTyped(false, null, "17\n"))
                 .hasMessageContaining("confirm with --losing 17");
-        assertThatThrownBy(() -> demandTyped(true, "16", "17\n"))
+        assertThatThrownBy(() -> requireTyped(true, "16", "17\n"))
                 .hasMessage("--losing is 16, and 17 slots may lose writes; nothing was removed");
     }
 }
