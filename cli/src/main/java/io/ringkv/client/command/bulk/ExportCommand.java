@@ -47,7 +47,7 @@ public final class ExportCommand extends InspectCommand {
                 fileFormat,
                 out,
                 selection.cursor().isEmpty(),
-                options().context().screen());
+                options().context().stdoutIsTerminal());
         Request.Builder scan = selection.scan().option(Option.VALUES);
         scan.option(
                 Option.TIMEOUT,

@@ -92,7 +92,7 @@ public final class FollowCommand extends InspectCommand {
     private final class PrintingListener implements ChangeSubscriber.Listener {
         private final PrintStream out = options().streams().out();
         private final ChangeWriter writer =
-                new ChangeWriter(format(), out, options().context().screen());
+                new ChangeWriter(format(), out, options().context().stdoutIsTerminal());
         private final long startDeadline =
                 System.nanoTime() + options().requestTimeout().toNanos();
         private boolean hasCursor;

@@ -40,7 +40,7 @@ public final class ProgressWaiter {
     public ProgressWaiter(CommonOptions options, String detachMessage) {
         this.options = options;
         this.detachMessage = detachMessage;
-        this.line = new ProgressLine(options.streams().err(), options.context().screen());
+        this.line = new ProgressLine(options.streams().err(), options.context().stdoutIsTerminal());
     }
 
     /** Polls until the condition holds, and returns the last progress. */

@@ -71,7 +71,7 @@ public final class TopCommand extends InspectCommand {
                             + " is not a duration with its unit, from 1ms to "
                             + Durations.LARGEST + "; write --interval=1s");
         }
-        boolean live = options().context().screen() && format() == OutputFormat.table;
+        boolean live = options().context().stdoutIsTerminal() && format() == OutputFormat.table;
         int updateCount = updateCount(live);
         List<Servers.Server> nodes = Servers.nodes(cluster);
         Sample previous = Sample.take(cluster, nodes);

@@ -34,8 +34,8 @@ public final class ExitCode {
         if (errorClass != null) {
             return of(errorClass);
         }
-        boolean nothing = reply.status() == Status.NOT_FOUND || reply.status() == Status.CONFLICT;
-        return nothing ? NOT_FOUND : OK;
+        boolean notFoundOrConflict = reply.status() == Status.NOT_FOUND || reply.status() == Status.CONFLICT;
+        return notFoundOrConflict ? NOT_FOUND : OK;
     }
 
     private static int of(ErrorClass errorClass) {
@@ -50,8 +50,8 @@ public final class ExitCode {
 
     /** Returns the exit code for an exception that ended a command. */
     public static int of(Throwable failure) {
-        if (failure instanceof CommandException own) {
-            return own.exitCode();
+        if (failure instanceof CommandException commandFailure) {
+            return commandFailure.exitCode();
         }
         if (failure instanceof CannotConnectException) {
             return CANNOT_CONNECT;

@@ -14,7 +14,7 @@ import java.util.function.ToIntFunction;
  *
  * @param sharedSender sends a request over the shell's connection, prints the reply, and returns the exit code; null if the
  *     command opens its own connection
- * @param screen whether the output goes to a terminal
+ * @param stdoutIsTerminal whether the output goes to a terminal
  * @param knownServers supplies the servers discovered from the cluster, in addition to the configured ones
  * @param errorPrefix supplies the line number prefix for error messages; empty for a standalone command
  */
@@ -22,9 +22,9 @@ public record RunContext(
         Prompter prompter,
         @Nullable ToIntFunction<Request> sharedSender,
         Supplier<String> errorPrefix,
-        boolean screen,
+        boolean stdoutIsTerminal,
         Supplier<List<HostAndPort>> knownServers) {
     public static RunContext standalone(Streams streams) {
-        return new RunContext(Prompter.at(streams), null, () -> "", streams.screen(), List::of);
+        return new RunContext(Prompter.at(streams), null, () -> "", streams.stdoutIsTerminal(), List::of);
     }
 }

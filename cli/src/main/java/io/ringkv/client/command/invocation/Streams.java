@@ -22,11 +22,11 @@ public record Streams(
         PrintStream err,
         boolean terminal,
         Map<String, String> env) {
-    private static final String SCREEN = "terminal";
+    private static final String STDOUT_TERMINAL = "terminal";
 
     /** Whether stdout is a terminal, even if stdin is not. */
-    public boolean screen() {
-        return terminal || out instanceof Output && SCREEN.equals(System.getProperty("kv.stdout"));
+    public boolean stdoutIsTerminal() {
+        return terminal || out instanceof Output && STDOUT_TERMINAL.equals(System.getProperty("kv.stdout"));
     }
 
     public static Streams ofProcess() {

@@ -64,7 +64,7 @@ public final class BatchCommand implements Callable<Integer> {
         Request batch = batch();
         try (Cluster cluster = Cluster.of(options())) {
             Reply reply = Cluster.throwIfError(cluster.send(batch));
-            new ReplyWriter(options().streams().out(), options().context().screen())
+            new ReplyWriter(options().streams().out(), options().context().stdoutIsTerminal())
                     .write(batch, reply, options().output(OutputFormat.table));
             return ExitCode.of(reply);
         }

@@ -55,7 +55,7 @@ public final class CallCommand implements Callable<Integer> {
                 .toList());
         try (Cluster cluster = Cluster.of(common)) {
             Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
-            new ReplyWriter(common.streams().out(), common.context().screen())
+            new ReplyWriter(common.streams().out(), common.context().stdoutIsTerminal())
                     .write(request, reply, common.output(OutputFormat.table));
             return ExitCode.of(reply);
         }

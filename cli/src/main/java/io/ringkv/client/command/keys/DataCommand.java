@@ -79,7 +79,7 @@ public abstract class DataCommand implements Callable<Integer> {
 
     private void write(Request request, Reply reply, OutputFormat format) {
         Streams streams = options().streams();
-        ReplyWriter writer = new ReplyWriter(streams.out(), options().context().screen());
+        ReplyWriter writer = new ReplyWriter(streams.out(), options().context().stdoutIsTerminal());
         byte[] value = reply.block();
         boolean formatGiven =
                 options().output(OutputFormat.table) == options().output(OutputFormat.raw);
@@ -92,7 +92,7 @@ public abstract class DataCommand implements Callable<Integer> {
         boolean lacksNewline = value.length == 0 || value[value.length - 1] != '\n';
         // The newline only keeps the prompt off the value's line; it is not part of the value.
         boolean interactive = options().context().prompter().isInteractive()
-                && options().context().screen();
+                && options().context().stdoutIsTerminal();
         streams.out().print(interactive && lacksNewline ? "\n" : "");
         streams.out().flush();
     }

@@ -74,7 +74,7 @@ final class LineExecutor {
         this.commands = commands;
         this.redis = new RedisLines(cluster);
         this.out = streams.out();
-        this.toTerminal = streams.screen();
+        this.toTerminal = streams.stdoutIsTerminal();
         this.writer = new ReplyWriter(out, toTerminal);
         this.err = streams.err();
     }
