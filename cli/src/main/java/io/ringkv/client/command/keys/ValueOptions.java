@@ -50,8 +50,8 @@ public final class ValueOptions {
     }
 
     private String name() {
-        CommandSpec known = command;
-        return known == null ? "put" : known.name();
+        CommandSpec spec = command;
+        return spec == null ? "put" : spec.name();
     }
 
     /** @param source the VALUE argument of {@code kv put}, or the TEXT of {@code kv append} */
