@@ -50,9 +50,9 @@ final class LineBuffer {
             return null;
         }
         byte[] line = ByteBufUtil.getBytes(bytes, bytes.readerIndex(), length + 1);
-        int program = ScriptLine.programPrefixLength(line);
-        bytes.skipBytes(program);
-        return program == 0 ? line : line();
+        int prefixLength = ScriptLine.programPrefixLength(line);
+        bytes.skipBytes(prefixLength);
+        return prefixLength == 0 ? line : line();
     }
 
     private int lineLength() {

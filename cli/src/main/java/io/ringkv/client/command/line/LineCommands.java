@@ -158,17 +158,17 @@ final class LineCommands {
 
     /** Returns the fallback servers; none if the line names a server with {@code --server}. */
     private Supplier<List<HostAndPort>> known(List<String> lineArguments) {
-        boolean named =
+        boolean namesServer =
                 lineArguments.stream().anyMatch(word -> optionName(word).equals("--server"));
-        return named ? List::of : source.knownServers();
+        return namesServer ? List::of : source.knownServers();
     }
 
     private CommandSpec command(String name) {
-        CommandLine all = known == null
+        CommandLine root = known == null
                 ? commands.commandLine(streams, RunContext.standalone(streams))
                 : known;
-        known = all;
-        return Objects.requireNonNull(all.getSubcommands().get(name)).getCommandSpec();
+        known = root;
+        return Objects.requireNonNull(root.getSubcommands().get(name)).getCommandSpec();
     }
 
     /**

@@ -80,11 +80,11 @@ final class LineExecutor {
     }
 
     /** Resets the state for a line typed in the shell. Earlier lines do not affect its exit code. */
-    void startInteractiveLine(PrintStream to, boolean program) {
+    void startInteractiveLine(PrintStream to, boolean pipedToProgram) {
         out = to;
-        toTerminal = !program;
+        toTerminal = !pipedToProgram;
         writer = new ReplyWriter(to, toTerminal);
-        toProgram = program;
+        toProgram = pipedToProgram;
         interactive = true;
         exitCode = 0;
         unreachable = false;

@@ -58,7 +58,7 @@ public final class LineOptions {
                             cluster,
                             options.streams(),
                             options.output(OutputFormat.table),
-                            LineSource.option(options),
+                            LineSource.ofCommandOption(options),
                             commands)
                     .run(bytes);
         }
@@ -74,7 +74,7 @@ public final class LineOptions {
                     cluster,
                     options.streams(),
                     options.output(OutputFormat.table),
-                    LineSource.input(options),
+                    LineSource.ofStdin(options),
                     commands);
             return new PipedLines(runner, onError == OnError.STOP)
                     .run(options.streams().in());

@@ -27,7 +27,7 @@ final class LineRunner {
     private final LineExecutor executor;
     private final LineCommands commands;
     private final boolean numbered;
-    private final LineBuffer bytes = new LineBuffer();
+    private final LineBuffer buffer = new LineBuffer();
     private RequestDecoder decoder = decoder();
     private @Nullable AnnouncedBlocks pendingBlocks;
     /** The number of the line that is being executed. */
@@ -86,11 +86,11 @@ final class LineRunner {
     /**
      * Runs one line of the shell. Returns false if the line announced a block that has not arrived.
      *
-     * @param program whether the output is piped to a program, which gets only the bytes of a value, and no message
+     * @param pipedToProgram whether the output is piped to a program, which gets only the bytes of a value, and no message
      *     that it could mistake for a value
      */
-    boolean runLine(byte[] line, PrintStream to, boolean program) {
-        executor.startInteractiveLine(to, program);
+    boolean runLine(byte[] line, PrintStream to, boolean pipedToProgram) {
+        executor.startInteractiveLine(to, pipedToProgram);
         interactive = true;
         feed(line, line.length, false);
         return !waitsForBlock();
@@ -118,7 +118,7 @@ final class LineRunner {
     /** Drops the announced block, so that the next input is a new line. */
     void cancelBlock() {
         decoder = decoder();
-        bytes.clear();
+        buffer.clear();
         pendingBlocks = null;
     }
 
@@ -144,7 +144,7 @@ final class LineRunner {
 
     /** Whether unread input remains after the last executed line. */
     boolean hasMore() {
-        return bytes.unread().isReadable();
+        return buffer.unread().isReadable();
     }
 
     /** Reports a usage error in the current line, or in the input after it. */
@@ -158,7 +158,7 @@ final class LineRunner {
 
     /** Appends the bytes to the input, and runs every complete line. */
     void feed(byte[] input, int count, boolean stopOnError) {
-        bytes.add(input, count);
+        buffer.add(input, count);
         while (!ended && advanceAndCountLines()) {
             // Stops when the reader has closed the pipe, as SIGPIPE would.
             ended |= stopOnError && executor.exitCode() != 0 || executor.isPipeClosed();
@@ -167,10 +167,10 @@ final class LineRunner {
     }
 
     private boolean advanceAndCountLines() {
-        lineNumber = pendingBlocks == null ? bytes.lineNumber() : lineNumber;
-        int from = bytes.unread().readerIndex();
+        lineNumber = pendingBlocks == null ? buffer.lineNumber() : lineNumber;
+        int from = buffer.unread().readerIndex();
         boolean advanced = advance();
-        bytes.countLinesFrom(from);
+        buffer.countLinesFrom(from);
         return advanced;
     }
 
@@ -179,15 +179,15 @@ final class LineRunner {
         if (pendingBlocks != null || decoder.isInBatch()) {
             return advanceProtocol(null);
         }
-        byte[] line = bytes.line();
-        if (bytes.tooLong(line)) {
-            refuseTooLong(line == null ? ByteBufUtil.getBytes(bytes.unread()) : line);
+        byte[] line = buffer.line();
+        if (buffer.tooLong(line)) {
+            refuseTooLong(line == null ? ByteBufUtil.getBytes(buffer.unread()) : line);
             return true;
         }
         if (line == null || !isHandledByClient(line)) {
             return line != null && advanceProtocol(line);
         }
-        bytes.skipLine();
+        buffer.skipLine();
         runInClient(line);
         return true;
     }
@@ -201,7 +201,7 @@ final class LineRunner {
 
     /** @param line the part of the line that has arrived */
     private void refuseTooLong(byte[] line) {
-        bytes.skipLine();
+        buffer.skipLine();
         if (!ScriptLine.isIgnored(line)) {
             fail("the line is longer than " + Limits.DEFAULT.lineBytesMax() + " bytes, the "
                     + "limit of a line; nothing was done for it. Put a long value from a file: "
@@ -244,7 +244,7 @@ final class LineRunner {
     /** @param line null while the line's blocks or the requests of a BATCH are being read */
     private boolean advanceProtocol(byte @Nullable [] line) {
         AnnouncedBlocks blocks = pendingBlocks;
-        ByteBuf unread = bytes.unread();
+        ByteBuf unread = buffer.unread();
         int before = unread.readableBytes();
         Inbound found = decoder.next(unread);
         if (found == null) {
@@ -265,7 +265,7 @@ final class LineRunner {
             ended |= executor.quit() || executor.abortsScript(interactive);
         } else if (found instanceof Refusal refusal) {
             if (unread.readableBytes() == before) {
-                bytes.skipLine();
+                buffer.skipLine();
             }
             reportRefusal(refusal, line);
         }

@@ -26,13 +26,13 @@ record LineSource(
         boolean numbered,
         Supplier<List<HostAndPort>> knownServers) {
     /** The single line of {@code --command}. Its command may read stdin, because no other code does. */
-    static LineSource option(CommonOptions options) {
+    static LineSource ofCommandOption(CommonOptions options) {
         Streams streams = options.streams();
         return new LineSource(
                 streams.in(), options.toArguments(), Prompter.at(streams), false, List::of);
     }
 
-    static LineSource input(CommonOptions options) {
+    static LineSource ofStdin(CommonOptions options) {
         return new LineSource(
                 new NoInput("it is already used for the command lines"),
                 options.toArguments(),

@@ -88,9 +88,9 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
                 options.output(OutputFormat.table),
                 LineSource.shell(options, new ShellPrompter(() -> screen), () -> members),
                 commands);
-        CommandSpec all =
+        CommandSpec rootSpec =
                 commands.commandLine(streams, RunContext.standalone(streams)).getCommandSpec();
-        this.vocabulary = new Vocabulary(words(all), CompletionTable.arguments(all));
+        this.vocabulary = new Vocabulary(words(rootSpec), CompletionTable.arguments(rootSpec));
         this.prompt = new HealthPrompt(this::health);
     }
 
@@ -116,9 +116,9 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
      * Returns the completions for each command. A lower-case command has the same options as on the command line of
      * {@code kv}.
      */
-    private static Map<String, List<String>> words(CommandSpec all) {
+    private static Map<String, List<String>> words(CommandSpec rootSpec) {
         Map<String, List<String>> words =
-                new LinkedHashMap<>(CompletionTable.of(all).completions());
+                new LinkedHashMap<>(CompletionTable.of(rootSpec).completions());
         words.keySet().removeIf(name -> !Help.isAvailableInShell(name));
         words.put("refresh", List.of());
         words.put("exit", List.of());
