@@ -37,10 +37,10 @@ import java.util.function.Function;
 class LineRunnerTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final PrintStream to = new PrintStream(out, true, UTF_8);
+    private final PrintStream stdout = new PrintStream(out, true, UTF_8);
     private final Streams streams = new Streams(
             new ByteArrayInputStream(new byte[0]),
-            to,
+            stdout,
             new PrintStream(err, true, UTF_8),
             true,
             Map.of());
@@ -58,10 +58,10 @@ class LineRunnerTest {
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
-            runner.runLine(line("get nokey"), to, true);
+            runner.runLine(line("get nokey"), stdout, true);
             assertThat(out.toString(UTF_8)).isEmpty();
             assertThat(err.toString(UTF_8)).isEqualTo("kv: there is no nokey\n");
-            runner.runLine(line("get nokey"), to, false);
+            runner.runLine(line("get nokey"), stdout, false);
             assertThat(out.toString(UTF_8)).isEqualTo("NOT_FOUND\n");
         }
     }
@@ -74,7 +74,7 @@ class LineRunnerTest {
                 Reply.ok().with("health", "UNAVAILABLE").with("epoch", "5").withItem(lost);
         List<String> questions = new ArrayList<>();
         Deque<String> typed = new ArrayDeque<>(List.of("no", "yes", "y", "no", "no"));
-        Prompter person = new Prompter() {
+        Prompter prompter = new Prompter() {
             @Override
             public boolean isInteractive() {
                 return true;
@@ -92,19 +92,19 @@ class LineRunnerTest {
                         new Cluster(List.of(coordinator.address()), Duration.ofSeconds(5))) {
             List<String> common = List.of("--server=" + coordinator.address());
             LineSource shell =
-                    new LineSource(new NoInput("a test"), common, person, false, List::of);
+                    new LineSource(new NoInput("a test"), common, prompter, false, List::of);
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, shell, new KvCommands());
-            runner.runLine(line("accept-loss"), to, false);
+            runner.runLine(line("accept-loss"), stdout, false);
             assertThat(err.toString(UTF_8)).contains("nothing was changed");
             assertThat(coordinator.requests()).noneMatch(r -> r.verb() == Verb.ACCEPT_LOSS);
-            runner.runLine(line("accept-loss"), to, false);
-            runner.runLine(line("ACCEPT_LOSS 5"), to, false);
+            runner.runLine(line("accept-loss"), stdout, false);
+            runner.runLine(line("ACCEPT_LOSS 5"), stdout, false);
             assertThat(coordinator.requests())
                     .filteredOn(r -> r.verb() == Verb.ACCEPT_LOSS)
                     .hasSize(2);
-            runner.runLine(line("remove n1"), to, false);
-            runner.runLine(line("REMOVE_NODE n1"), to, false);
+            runner.runLine(line("remove n1"), stdout, false);
+            runner.runLine(line("REMOVE_NODE n1"), stdout, false);
             assertThat(coordinator.requests()).noneMatch(r -> r.verb() == Verb.REMOVE_NODE);
             assertThat(questions).hasSize(5).allMatch(q -> q.endsWith("Go on? [y/N] "));
         }
@@ -116,26 +116,26 @@ class LineRunnerTest {
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
-            assertThat(runner.runLine(line("put --length=5 k"), to, false)).isFalse();
+            assertThat(runner.runLine(line("put --length=5 k"), stdout, false)).isFalse();
             assertThat(runner.missingBlockBytes()).isEqualTo(5);
-            runner.runLine(line("he"), to, false);
+            runner.runLine(line("he"), stdout, false);
             assertThat(runner.missingBlockBytes()).isEqualTo(2);
-            assertThat(runner.runLine(line("lo"), to, false)).isTrue();
+            assertThat(runner.runLine(line("lo"), stdout, false)).isTrue();
             assertThat(runner.missingBlockBytes()).isZero();
         }
     }
 
     @Test
-    void aBatchIsSentOnceItsLastLineHasCome() throws IOException {
+    void aBatchIsSentOnceItsLastLineArrives() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok());
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
-            runner.runLine(line("BATCH --count=2"), to, false);
-            runner.runLine(line("PUT {a}x 1"), to, false);
+            runner.runLine(line("BATCH --count=2"), stdout, false);
+            runner.runLine(line("PUT {a}x 1"), stdout, false);
             assertThat(runner.waitsForBatch()).isTrue();
-            runner.runLine(line("PUT {a}y 1"), to, false);
-            runner.runLine(line("GET {a}y"), to, false);
+            runner.runLine(line("PUT {a}y 1"), stdout, false);
+            runner.runLine(line("GET {a}y"), stdout, false);
             assertThat(node.requests())
                     .filteredOn(request -> request.verb().isData())
                     .extracting(Request::verb)
@@ -151,9 +151,9 @@ class LineRunnerTest {
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
-            runner.runLine(line("get k"), to, true);
+            runner.runLine(line("get k"), stdout, true);
             assertThat(out.toString(UTF_8)).isEqualTo("abc");
-            runner.runLine(line("get k"), to, false);
+            runner.runLine(line("get k"), stdout, false);
             assertThat(out.toString(UTF_8)).isEqualTo("abcabc\n");
         }
     }
@@ -181,12 +181,12 @@ class LineRunnerTest {
                 Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
-            runner.runLine(line("PUT k old"), to, false);
+            runner.runLine(line("PUT k old"), stdout, false);
             assertThat(Thread.interrupted()).isTrue();
             assertThat(err.toString(UTF_8)).contains("interrupted");
-            runner.runLine(line("PUT k new"), to, false);
+            runner.runLine(line("PUT k new"), stdout, false);
             for (int i = 0; i < 30; i++) {
-                runner.runLine(line("GET k"), to, false);
+                runner.runLine(line("GET k"), stdout, false);
                 LockSupport.parkNanos(10_000_000L);
             }
             assertThat(puts).containsExactly("old", "new");
