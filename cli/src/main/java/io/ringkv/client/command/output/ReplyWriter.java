@@ -22,32 +22,32 @@ import java.util.Map;
  */
 public final class ReplyWriter {
     private final PrintStream out;
-    private final boolean screen;
+    private final boolean toTerminal;
     private String csvHeader = "";
 
-    /** @param screen whether the output goes to a terminal, which would interpret control characters in a value */
-    public ReplyWriter(PrintStream out, boolean screen) {
+    /** @param toTerminal whether the output goes to a terminal, which would interpret control characters in a value */
+    public ReplyWriter(PrintStream out, boolean toTerminal) {
         this.out = out;
-        this.screen = screen;
+        this.toTerminal = toTerminal;
     }
 
     public void write(Request request, Reply reply, OutputFormat format) {
-        RespValue ofCommand = redisReply(request, reply);
+        RespValue respReply = redisReply(request, reply);
         switch (format) {
             case table -> {
-                if (ofCommand == null) {
+                if (respReply == null) {
                     table(reply);
                 } else {
-                    RedisOutput.lines(ofCommand).forEach(line -> out.print(line + "\n"));
+                    RedisOutput.lines(respReply).forEach(line -> out.print(line + "\n"));
                 }
             }
             case json, jsonl -> out.print(Json.write(document(request, reply)) + "\n");
             case csv -> csv(document(request, reply));
             case raw -> {
-                if (ofCommand == null) {
+                if (respReply == null) {
                     raw(reply);
                 } else {
-                    RedisOutput.writeRaw(ofCommand, out);
+                    RedisOutput.writeRaw(respReply, out);
                 }
             }
         }
@@ -90,7 +90,7 @@ public final class ReplyWriter {
 
     /** Writes a value when no format was chosen: escaped on a terminal, raw otherwise. */
     public void value(byte[] block) {
-        if (screen) {
+        if (toTerminal) {
             out.print(TerminalEscaper.escape(block));
         } else {
             out.write(block, 0, block.length);
@@ -139,7 +139,7 @@ public final class ReplyWriter {
                             : cell + "");
         }
         String line = Csv.line(cells) + "\n";
-        out.print(screen ? TerminalEscaper.escape(line) : line);
+        out.print(toTerminal ? TerminalEscaper.escape(line) : line);
     }
 
     private static Map<String, Object> document(Request request, Reply reply) {
@@ -148,9 +148,9 @@ public final class ReplyWriter {
             document.put("key", Json.bytes(request.key()));
         }
         document.put("status", reply.line().words().get(0));
-        RespValue ofCommand = redisReply(request, reply);
-        if (ofCommand != null) {
-            document.put("value", RedisOutput.document(ofCommand));
+        RespValue respReply = redisReply(request, reply);
+        if (respReply != null) {
+            document.put("value", RedisOutput.document(respReply));
             return document;
         }
         add(document, reply.fields(), "value", reply.block());

@@ -29,8 +29,8 @@ public final class TerminalEscaper {
     }
 
     /** Returns the bytes to write: escaped for a terminal, and unchanged for a file or a pipe. */
-    public static byte[] escapeIf(boolean screen, byte[] bytes) {
-        return screen ? escape(bytes).getBytes(UTF_8) : bytes;
+    public static byte[] escapeIf(boolean toTerminal, byte[] bytes) {
+        return toTerminal ? escape(bytes).getBytes(UTF_8) : bytes;
     }
 
     public static String escape(String text) {
