@@ -12,8 +12,8 @@ import java.io.PrintStream;
 class ProgressLineTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    private String shown(boolean screen) {
-        ProgressLine line = new ProgressLine(new PrintStream(err, false, UTF_8), screen);
+    private String shown(boolean toTerminal) {
+        ProgressLine line = new ProgressLine(new PrintStream(err, false, UTF_8), toTerminal);
         line.show("10 left");
         line.show("10 left");
         line.show("9 left");
