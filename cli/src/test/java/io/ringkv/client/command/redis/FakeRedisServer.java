@@ -105,13 +105,13 @@ final class FakeRedisServer implements AutoCloseable {
     }
 
     private String reply(List<String> words) {
-        String replaced = replies.get(words.get(0));
-        if (replaced != null) {
-            return replaced;
+        String override = replies.get(words.get(0));
+        if (override != null) {
+            return override;
         }
         String key = words.size() < 2 ? "" : words.get(1);
         String value = strings.get(key);
-        boolean other = otherTypes.containsKey(key);
+        boolean wrongType = otherTypes.containsKey(key);
         return switch (words.get(0)) {
             case "INFO" -> bulk(info);
             case "SELECT" -> "+OK\r\n";
@@ -119,8 +119,8 @@ final class FakeRedisServer implements AutoCloseable {
             case "TYPE" ->
                 "+" + (value != null ? "string" : otherTypes.getOrDefault(key, "none")) + "\r\n";
             case "STRLEN" ->
-                other ? "-WRONGTYPE\r\n" : ":" + (value == null ? 0 : value.length()) + "\r\n";
-            case "GET" -> other ? "-WRONGTYPE\r\n" : bulk(value);
+                wrongType ? "-WRONGTYPE\r\n" : ":" + (value == null ? 0 : value.length()) + "\r\n";
+            case "GET" -> wrongType ? "-WRONGTYPE\r\n" : bulk(value);
             case "PTTL" -> ":" + (value == null ? -2 : ttlMs(key)) + "\r\n";
             default -> "-ERR unknown command\r\n";
         };

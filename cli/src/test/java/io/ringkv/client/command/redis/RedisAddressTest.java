@@ -13,10 +13,10 @@ class RedisAddressTest {
         assertThat(RedisAddress.parse("h:7")).hasToString("h:7");
         assertThat(RedisAddress.parse("redis://h")).hasToString("h:6379");
         assertThat(RedisAddress.parse("redis://[::1]:7/3")).hasToString("[::1]:7/3");
-        RedisAddress whole = RedisAddress.parse("redis://me:p%40+s@h:7/1");
-        assertThat(whole.user()).isEqualTo("me");
-        assertThat(whole.password()).isEqualTo("p@+s");
-        assertThat(whole).hasToString("h:7/1");
+        RedisAddress full = RedisAddress.parse("redis://me:p%40+s@h:7/1");
+        assertThat(full.user()).isEqualTo("me");
+        assertThat(full.password()).isEqualTo("p@+s");
+        assertThat(full).hasToString("h:7/1");
         assertThat(RedisAddress.parse("redis://:pw@h").password()).isEqualTo("pw");
     }
 

@@ -268,16 +268,16 @@ class RedisLoadTest {
 
     @Test
     void anUnresponsiveRedisTimesOut() {
-        CountDownLatch over = new CountDownLatch(1);
+        CountDownLatch testDone = new CountDownLatch(1);
         redis.strings.put("key", "1");
         redis.before = words -> {
             if (words.get(0).equals("GET")) {
-                await(over);
+                await(testDone);
             }
         };
         assertThat(load("--timeout=300ms")).isEqualTo(3);
         assertThat(err).contains("has not answered for 300 ms; nothing is written");
-        over.countDown();
+        testDone.countDown();
     }
 
     private static void await(CountDownLatch latch) {
@@ -327,7 +327,7 @@ class RedisLoadTest {
     }
 
     @Test
-    void aUserWithoutInfoCopiesButNotFromACluster() {
+    void withoutInfoPermissionTheLoadWorksAndStillRejectsACluster() {
         redis.strings.put("key", "1");
         redis.replies.put("INFO", "-NOPERM no permission to run info\r\n");
         redis.replies.put("HELLO", "*2\r\n+mode\r\n+cluster\r\n");
