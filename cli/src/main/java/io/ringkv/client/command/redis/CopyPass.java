@@ -70,7 +70,7 @@ final class CopyPass {
                 + (written == 0
                         ? ""
                         : writtenByDifference.entrySet().stream()
-                                .map(one -> one.getKey() + ": " + one.getValue())
+                                .map(result -> result.getKey() + ": " + result.getValue())
                                 .collect(Collectors.joining(", ", " that differed (", ")")));
     }
 
@@ -101,14 +101,14 @@ final class CopyPass {
     }
 
     private void copy(List<byte[]> page, boolean compares, Window<Copied> window) {
-        List<CompletableFuture<RedisKeyInfo>> kinds =
+        List<CompletableFuture<RedisKeyInfo>> keyInfos =
                 page.stream().map(redis::keyInfo).toList();
         for (int i = 0; i < page.size(); i++) {
             byte[] key = page.get(i);
-            RedisKeyInfo kind = Window.await(kinds.get(i));
-            if (kind.unsupportedReason(key, valueBytesMax).isEmpty()) {
+            RedisKeyInfo keyInfo = Window.await(keyInfos.get(i));
+            if (keyInfo.unsupportedReason(key, valueBytesMax).isEmpty()) {
                 // The value is read from both sides, so it takes twice its length.
-                window.add(copy(key, compares), 2 * kind.length());
+                window.add(copy(key, compares), 2 * keyInfo.length());
             } else {
                 skipped++;
             }
@@ -120,7 +120,7 @@ final class CopyPass {
         CompletableFuture<Optional<Entry>> inRingKv =
                 compares ? target.entry(key) : CompletableFuture.completedFuture(Optional.empty());
         return inRedis.thenCompose(found ->
-                inRingKv.thenCompose(own -> copy(key, found.orElse(null), own.orElse(null))));
+                inRingKv.thenCompose(existing -> copy(key, found.orElse(null), existing.orElse(null))));
     }
 
     private CompletableFuture<Copied> copy(
@@ -135,16 +135,16 @@ final class CopyPass {
                         .thenApply(version -> new Copied(key, difference, version, hyperLogLog));
     }
 
-    private void onResult(Copied one) {
+    private void onResult(Copied result) {
         keys++;
-        if (one.hyperLogLog && hyperLogLogs++ == 0) {
-            firstHyperLogLog = KeyText.of(one.key);
+        if (result.hyperLogLog && hyperLogLogs++ == 0) {
+            firstHyperLogLog = KeyText.of(result.key);
         }
-        if (!one.version.isNone()) {
+        if (!result.version.isNone()) {
             written++;
-            writtenByDifference.merge(one.difference, 1L, Long::sum);
-            copied.add(one.key, one.version);
-            Difference.add(differences, one.key, one.difference);
+            writtenByDifference.merge(result.difference, 1L, Long::sum);
+            copied.add(result.key, result.version);
+            Difference.add(differences, result.key, result.difference);
         }
         progress.show(keys);
     }

@@ -24,7 +24,7 @@ record Entry(byte[] value, long expiryMs) {
     private static final int HYPERLOGLOG_HEADER_BYTES = 16;
     private static final Pattern HYPERLOGLOG = Pattern.compile("HYLL[\\x00\\x01]\\x00{3}");
 
-    private static final long START = System.nanoTime();
+    private static final long START_NANOS = System.nanoTime();
 
     /** @param ttlMs the TTL; negative for a key that does not expire */
     static Entry of(byte[] value, long ttlMs) {
@@ -32,7 +32,7 @@ record Entry(byte[] value, long expiryMs) {
     }
 
     private static long now() {
-        return (System.nanoTime() - START) / 1_000_000;
+        return (System.nanoTime() - START_NANOS) / 1_000_000;
     }
 
     /** Redis stores a HyperLogLog as a string whose header is "HYLL", one of two encodings, and three zeros. */

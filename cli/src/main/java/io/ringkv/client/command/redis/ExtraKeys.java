@@ -36,7 +36,7 @@ final class ExtraKeys {
 
     private final List<Difference> others = new ArrayList<>();
     private long deleted;
-    private long otherKeys;
+    private long onlyInRingKvCount;
 
     ExtraKeys(RedisSource redis, Target target, CopiedKeys copied) {
         this.redis = redis;
@@ -49,8 +49,8 @@ final class ExtraKeys {
     }
 
     /** Returns the number of keys that only RingKV has. */
-    long otherKeys() {
-        return otherKeys;
+    long onlyInRingKvCount() {
+        return onlyInRingKvCount;
     }
 
     /** Returns the first of the keys that only RingKV has. */
@@ -91,12 +91,12 @@ final class ExtraKeys {
         batch.clear();
     }
 
-    private void count(Resolved one) {
-        if (one.disposition == Disposition.DELETED) {
+    private void count(Resolved resolved) {
+        if (resolved.disposition == Disposition.DELETED) {
             deleted++;
-        } else if (one.disposition == Disposition.KEPT) {
-            otherKeys++;
-            Difference.add(others, one.key, Entry.ONLY_IN_RINGKV);
+        } else if (resolved.disposition == Disposition.KEPT) {
+            onlyInRingKvCount++;
+            Difference.add(others, resolved.key, Entry.ONLY_IN_RINGKV);
         }
     }
 
@@ -111,7 +111,7 @@ final class ExtraKeys {
 
     private CompletableFuture<Disposition> others(byte[] key) {
         return target.entry(key)
-                .thenApply(here -> Entry.difference(null, here.orElse(null)).isEmpty()
+                .thenApply(inRingKv -> Entry.difference(null, inRingKv.orElse(null)).isEmpty()
                         ? Disposition.EXPIRED
                         : Disposition.KEPT);
     }

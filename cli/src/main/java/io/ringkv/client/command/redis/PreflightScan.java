@@ -34,8 +34,8 @@ final class PreflightScan {
         Window<CheckedKey> window = new Window<>(this::onChecked);
         redis.forEachPage(page -> page.forEach(key -> window.add(
                 redis.keyInfo(key)
-                        .thenApply(kind ->
-                                new CheckedKey(key, kind.unsupportedReason(key, valueBytesMax))),
+                        .thenApply(keyInfo ->
+                                new CheckedKey(key, keyInfo.unsupportedReason(key, valueBytesMax))),
                 0)));
         window.finish();
     }
@@ -43,11 +43,11 @@ final class PreflightScan {
     private void onChecked(CheckedKey checked) {
         keys++;
         if (!checked.reason.isEmpty()) {
-            UnsupportedKeys same =
+            UnsupportedKeys group =
                     unsupported.computeIfAbsent(checked.reason, reason -> new UnsupportedKeys());
-            same.keys++;
-            if (same.examples.size() < EXAMPLES) {
-                same.examples.add(KeyText.of(checked.key));
+            group.keys++;
+            if (group.examples.size() < EXAMPLES) {
+                group.examples.add(KeyText.of(checked.key));
             }
         }
         progress.show(keys);
@@ -58,18 +58,18 @@ final class PreflightScan {
     }
 
     long skipped() {
-        return unsupported.values().stream().mapToLong(one -> one.keys).sum();
+        return unsupported.values().stream().mapToLong(entry -> entry.keys).sum();
     }
 
     /** Returns a line for each reason, with the number of keys and a few examples. */
     List<String> lines() {
         return unsupported.entrySet().stream()
-                .map(one -> String.format(
+                .map(entry -> String.format(
                         Locale.ROOT,
                         "cannot be copied: %s: %,d keys, such as %s",
-                        one.getKey(),
-                        one.getValue().keys,
-                        one.getValue().examples.stream().collect(Collectors.joining(", "))))
+                        entry.getKey(),
+                        entry.getValue().keys,
+                        entry.getValue().examples.stream().collect(Collectors.joining(", "))))
                 .toList();
     }
 }

@@ -86,7 +86,7 @@ final class RedisLoad {
                 warnIfNoCopiedKeys();
                 return finish();
             }
-            CopyPass pass = copyWhileOthersWrite();
+            CopyPass pass = copyUntilConverged();
             Prompter prompter = options.context().prompter();
             String answer = prompter.isInteractive()
                     ? prompter.prompt("Stop every program that writes to " + redis
@@ -147,7 +147,7 @@ final class RedisLoad {
         }
     }
 
-    private CopyPass copyWhileOthersWrite() {
+    private CopyPass copyUntilConverged() {
         CopyPass pass = pass();
         while (pass.written() > pass.keys() / CONVERGENCE_RATIO && passes < redisOptions.passes()) {
             pass = pass();

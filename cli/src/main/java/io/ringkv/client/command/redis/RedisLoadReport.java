@@ -32,12 +32,12 @@ final class RedisLoadReport {
      * @param amongOthers whether RingKV may have keys that Redis does not
      */
     int compared(CopyPass pass, ExtraKeys extraKeys, boolean amongOthers) {
-        boolean hasUnexpectedKeys = extraKeys.otherKeys() > 0 && !amongOthers;
+        boolean hasUnexpectedKeys = extraKeys.onlyInRingKvCount() > 0 && !amongOthers;
         boolean equal = pass.written() == 0 && !hasUnexpectedKeys;
         Report report = report(equal ? "equal" : "different", pass)
                 .field("deleted", extraKeys.deleted())
                 .field("changing", pass.written())
-                .field("only-in-ringkv", extraKeys.otherKeys());
+                .field("only-in-ringkv", extraKeys.onlyInRingKvCount());
         add(report, pass.differences());
         if (hasUnexpectedKeys) {
             add(report, extraKeys.others());
@@ -70,7 +70,7 @@ final class RedisLoadReport {
     }
 
     private static void add(Report report, List<Difference> differences) {
-        differences.forEach(one -> report.row(one.key(), one.what()));
+        differences.forEach(difference -> report.row(difference.key(), difference.what()));
     }
 
     private void write(Report report) {

@@ -23,13 +23,13 @@ final class Target {
     private final RingKvClient client;
     private final ReadOptions reads;
     private final WriteOptions writes;
-    private final ScanOptions all;
+    private final ScanOptions scanAll;
 
     Target(RingKvClient client, Duration timeout) {
         this.client = client;
         this.reads = ReadOptions.DEFAULT.withTimeout(timeout);
         this.writes = WriteOptions.DEFAULT.withTimeout(timeout);
-        this.all = ScanOptions.ALL.withTimeout(timeout);
+        this.scanAll = ScanOptions.ALL.withTimeout(timeout);
     }
 
     boolean isEmpty() {
@@ -68,12 +68,12 @@ final class Target {
     }
 
     /** Passes the keys to the consumer page by page, while prefetching the next page. */
-    void forEachPage(Consumer<List<byte[]>> each) {
-        Optional<CompletableFuture<KeyPage>> next = Optional.of(client.scan(all));
+    void forEachPage(Consumer<List<byte[]>> consumer) {
+        Optional<CompletableFuture<KeyPage>> next = Optional.of(client.scan(scanAll));
         while (next.isPresent()) {
             KeyPage page = Window.await(next.get());
             next = page.next().map(client::scan);
-            each.accept(page.keys().stream().map(ListedKey::key).toList());
+            consumer.accept(page.keys().stream().map(ListedKey::key).toList());
         }
     }
 }

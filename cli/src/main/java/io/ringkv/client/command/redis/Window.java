@@ -66,7 +66,7 @@ public final class Window<T> {
         try {
             return result.join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException own ? own : e;
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 }
