@@ -40,7 +40,7 @@ final class CallerConnection {
     private final ByteBuf out = Unpooled.buffer();
     private @Nullable SocketChannel channel;
     private @Nullable SelectionKey key;
-    private @Nullable TlsBuffers secure;
+    private @Nullable TlsBuffers tlsBuffers;
     private String host = "";
     private int port;
     private Deque<InetSocketAddress> untried = new ArrayDeque<>();
@@ -105,7 +105,7 @@ final class CallerConnection {
             return;
         }
         try {
-            secure = new TlsBuffers(tls.newEngine(host, port));
+            tlsBuffers = new TlsBuffers(tls.newEngine(host, port));
         } catch (SSLException e) {
             notConnected(actor, HandshakeProblem.why(e, host));
         }
@@ -149,9 +149,9 @@ final class CallerConnection {
         }
         ByteBuf bytes = out;
         try {
-            if (secure != null) {
-                secure.exchange(out, in);
-                bytes = secure.encryptedOut();
+            if (tlsBuffers != null) {
+                tlsBuffers.exchange(out, in);
+                bytes = tlsBuffers.encryptedOut();
             }
             if (bytes.isReadable()) {
                 bytes.readBytes(to, bytes.readableBytes());
@@ -196,9 +196,9 @@ final class CallerConnection {
     private void read(Actor actor, SocketChannel from) {
         try {
             in.discardReadBytes();
-            boolean stillOpen = secure == null
+            boolean stillOpen = tlsBuffers == null
                     ? in.writeBytes(from, CHUNK_BYTES) >= 0
-                    : readSecure(actor, secure, from);
+                    : readSecure(actor, tlsBuffers, from);
             Incoming found = decoder.next(in);
             while (found != null && channel != null) {
                 deliver(actor, found);
@@ -215,21 +215,21 @@ final class CallerConnection {
     /** Returns false at the end of the stream. */
     private boolean readSecure(Actor actor, TlsBuffers bytes, SocketChannel from)
             throws IOException {
-        boolean wasOpen = bytes.handshakeDone();
+        boolean wasHandshakeDone = bytes.handshakeDone();
         int count = bytes.encryptedIn().writeBytes(from, CHUNK_BYTES);
         try {
             bytes.exchange(out, in);
-            if (count < 0 && !wasOpen) {
+            if (count < 0 && !wasHandshakeDone) {
                 throw new SSLException("closed");
             }
         } catch (SSLException e) {
-            if (wasOpen) {
+            if (wasHandshakeDone) {
                 throw e;
             }
             notConnected(actor, HandshakeProblem.why(e, host));
             return true;
         }
-        if (!wasOpen && bytes.handshakeDone()) {
+        if (!wasHandshakeDone && bytes.handshakeDone()) {
             actor.connected(System.nanoTime(), id);
         }
         return count >= 0 && !bytes.peerClosed();

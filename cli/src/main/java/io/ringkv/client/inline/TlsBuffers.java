@@ -54,8 +54,8 @@ public final class TlsBuffers {
             } else if (next == HandshakeStatus.NEED_WRAP) {
                 progress = encrypt(plainOut);
             } else {
-                boolean waits = next == HandshakeStatus.NEED_UNWRAP || !plainOut.isReadable();
-                boolean encrypted = !waits && encrypt(plainOut);
+                boolean skipEncrypt = next == HandshakeStatus.NEED_UNWRAP || !plainOut.isReadable();
+                boolean encrypted = !skipEncrypt && encrypt(plainOut);
                 progress = encryptedIn.isReadable() && decrypt(plainIn) || encrypted;
             }
         }
@@ -74,8 +74,8 @@ public final class TlsBuffers {
 
     private boolean decrypt(ByteBuf to) throws SSLException {
         to.ensureWritable(engine.getSession().getApplicationBufferSize());
-        ByteBuffer opened = to.nioBuffer(to.writerIndex(), to.writableBytes());
-        SSLEngineResult result = engine.unwrap(encryptedIn.nioBuffer(), opened);
+        ByteBuffer plaintext = to.nioBuffer(to.writerIndex(), to.writableBytes());
+        SSLEngineResult result = engine.unwrap(encryptedIn.nioBuffer(), plaintext);
         encryptedIn.skipBytes(result.bytesConsumed());
         to.writerIndex(to.writerIndex() + result.bytesProduced());
         peerClosed |= result.getStatus() == SSLEngineResult.Status.CLOSED;
