@@ -44,8 +44,8 @@ class CallerLoopTest {
         }
 
         @Override
-        public void replied(Reply answer) {
-            reply = answer;
+        public void replied(Reply received) {
+            reply = received;
         }
 
         @Override
