@@ -28,7 +28,7 @@ final class LocalStatusWriter {
         out.print(status.health() + "\n");
         status.reasons().forEach(reason -> out.print("  " + reason + "\n"));
         for (LocalStatus.Server server : status.servers()) {
-            String state = server.runs() ? "runs, process " + server.process() : "is stopped";
+            String state = server.isRunning() ? "runs, process " + server.process() : "is stopped";
             out.print("  " + server.name() + " " + server.address() + " " + state + "\n");
         }
         out.flush();
@@ -40,8 +40,8 @@ final class LocalStatusWriter {
                 new Report("servers", List.of("health", "server", "address", "state", "process"));
         report.field("health", health).field("reasons", status.reasons());
         for (LocalStatus.Server server : status.servers()) {
-            Object process = server.runs() ? (Object) server.process() : "-";
-            String state = server.runs() ? "RUNNING" : "STOPPED";
+            Object process = server.isRunning() ? (Object) server.process() : "-";
+            String state = server.isRunning() ? "RUNNING" : "STOPPED";
             report.row(health, server.name(), server.address(), state, process);
         }
         return report;

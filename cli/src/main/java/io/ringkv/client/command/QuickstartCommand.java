@@ -260,7 +260,7 @@ final class QuickstartCommand implements Callable<Integer> {
     }
 
     private int clean(Quickstart quickstart, Streams streams) throws IOException {
-        if (quickstart.started() && !quickstart.runs()) {
+        if (quickstart.wasEverStarted() && !quickstart.isRunning()) {
             new Confirmation(Prompter.at(streams))
                     .require(
                             yes || !streams.terminal(),

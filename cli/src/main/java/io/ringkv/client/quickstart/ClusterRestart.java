@@ -20,14 +20,14 @@ final class ClusterRestart {
     void run(StartedServers known) throws IOException {
         int replicas = Math.min(FirstStart.REPLICAS_MAX, known.nodes().size());
         Map<String, Integer> coordinators = new TreeMap<>();
-        known.coordinators().forEach(one -> coordinators.put(one.name(), one.port()));
+        known.coordinators().forEach(coordinator -> coordinators.put(coordinator.name(), coordinator.port()));
         String[] rebuild = {};
         if (coordinatorsLostTheirData(known)) {
-            String gone = coordinators.size() == 1
+            String notice = coordinators.size() == 1
                     ? "the coordinator's data is gone from "
                             + launcher.data(StartedServers.COORDINATOR) + "; it is started"
                     : "the data of all coordinators is gone; they are started";
-            log.accept(gone + " with --rebuild, and go" + (coordinators.size() == 1 ? "es" : "")
+            log.accept(notice + " with --rebuild, and go" + (coordinators.size() == 1 ? "es" : "")
                     + " on from what the nodes know");
             rebuild = new String[] {"--rebuild"};
         }
@@ -57,11 +57,11 @@ final class ClusterRestart {
         }
         boolean nodesHaveData = false;
         for (ServerProcess node : known.nodes()) {
-            nodesHaveData |= !DirectoryTrees.isEmptyOrGone(launcher.data(node.name()));
+            nodesHaveData |= !DirectoryTrees.isEmptyOrMissing(launcher.data(node.name()));
         }
         for (ServerProcess coordinator : known.coordinators()) {
             if (coordinator.isRunning()
-                    || !DirectoryTrees.isEmptyOrGone(launcher.data(coordinator.name()))) {
+                    || !DirectoryTrees.isEmptyOrMissing(launcher.data(coordinator.name()))) {
                 return false;
             }
         }

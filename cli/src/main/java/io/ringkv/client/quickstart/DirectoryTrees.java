@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class DirectoryTrees {
     private DirectoryTrees() {}
 
-    static boolean isEmptyOrGone(Path dir) throws IOException {
+    static boolean isEmptyOrMissing(Path dir) throws IOException {
         if (!Files.isDirectory(dir)) {
             return true;
         }

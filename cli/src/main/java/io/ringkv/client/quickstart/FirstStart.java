@@ -56,12 +56,12 @@ final class FirstStart {
     }
 
     /** Starts processes that know each other's ports. If one has a port conflict, all are restarted on other ports. */
-    private List<ServerProcess> startTogether(int count, String names, Starter start)
+    private List<ServerProcess> startTogether(int count, String nameFormat, Starter start)
             throws IOException {
         Map<String, Integer> all = new TreeMap<>();
         for (int i = 1; i <= count; i++) {
             all.put(
-                    String.format(Locale.ROOT, names, i),
+                    String.format(Locale.ROOT, nameFormat, i),
                     ports.nextWith(
                             Port.COORDINATOR_OFFSET,
                             Port.LOG_OFFSET,
@@ -72,19 +72,19 @@ final class FirstStart {
             started.add(start.start(name, all));
         }
         boolean conflict = false;
-        for (ServerProcess one : started) {
-            conflict |= hadPortConflict(one);
+        for (ServerProcess process : started) {
+            conflict |= hadPortConflict(process);
         }
         if (!conflict) {
             return started;
         }
-        for (ServerProcess one : started) {
-            one.handle().ifPresent(ProcessHandle::destroyForcibly);
-            LocalCluster.await(() -> !one.isRunning(), LocalCluster.TIMEOUT.toMillis());
-            launcher.deleteFiles(one.name());
+        for (ServerProcess process : started) {
+            process.handle().ifPresent(ProcessHandle::destroyForcibly);
+            LocalCluster.await(() -> !process.isRunning(), LocalCluster.TIMEOUT.toMillis());
+            launcher.deleteFiles(process.name());
         }
         log.accept("another program took a port of " + all + " first; trying others");
-        return startTogether(count, names, start);
+        return startTogether(count, nameFormat, start);
     }
 
     private void startNodes(int nodes, List<Integer> coordinatorPorts) throws IOException {

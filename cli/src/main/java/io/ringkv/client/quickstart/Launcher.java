@@ -55,14 +55,14 @@ final class Launcher {
      *
      * @param all the names and ports of all coordinators
      */
-    ServerProcess coordinator(String name, Map<String, Integer> all, int replicas, String... more)
+    ServerProcess coordinator(String name, Map<String, Integer> all, int replicas, String... extraOptions)
             throws IOException {
         List<String> options = new ArrayList<>(
                 List.of("--replicas", Integer.toString(replicas), "--form-after", "60s"));
         if (all.size() > 1) {
             options.addAll(List.of("--id", name, "--peers", peers(all)));
         }
-        options.addAll(Arrays.asList(more));
+        options.addAll(Arrays.asList(extraOptions));
         return start(name, all.getOrDefault(name, 0), COORDINATOR_MAIN, options);
     }
 
@@ -85,7 +85,7 @@ final class Launcher {
                 all.stream().filter(ServerProcess::isCoordinator).toList();
         if (stopped.hasBothRoles()) {
             Map<String, Integer> ports = new TreeMap<>();
-            coordinators.forEach(one -> ports.put(one.name(), one.port()));
+            coordinators.forEach(coordinatorProcess -> ports.put(coordinatorProcess.name(), coordinatorProcess.port()));
             return server(stopped.name(), ports);
         }
         return node(
@@ -144,7 +144,7 @@ final class Launcher {
         DirectoryTrees.delete(dir.resolve(name));
     }
 
-    private ServerProcess start(String name, int port, String main, List<String> more)
+    private ServerProcess start(String name, int port, String main, List<String> extraOptions)
             throws IOException {
         Path home = Files.createDirectories(dir.resolve(name)).toAbsolutePath();
         List<String> command = new ArrayList<>(detachPrefix());
@@ -157,7 +157,7 @@ final class Launcher {
         command.addAll(List.of("-cp", absolute(System.getProperty("java.class.path", ""))));
         command.addAll(List.of(main, "--port", Integer.toString(port)));
         command.addAll(List.of("--data-dir", home.resolve(DATA).toString()));
-        command.addAll(more);
+        command.addAll(extraOptions);
         command.addAll(RedisAccess.optionsOf(name));
         File log = log(name).toFile();
         logOffsets.put(name, log.length());

@@ -57,10 +57,10 @@ final class LocalCluster implements AutoCloseable {
      * Returns the removed nodes, as listed by the coordinator with the newest epoch; empty if no coordinator replies in
      * time. Nodes are not queried, because their reply may be stale.
      */
-    List<String> removed(List<ServerProcess> coordinators, Duration timeout) {
+    List<String> removedNodes(List<ServerProcess> coordinators, Duration timeout) {
         return coordinators.stream()
-                .map(one -> okOrNull(
-                        client.request(Request.of(Verb.LIST_NODES), one.coordinator(), timeout)))
+                .map(coordinator -> okOrNull(
+                        client.request(Request.of(Verb.LIST_NODES), coordinator.coordinator(), timeout)))
                 .filter(Objects::nonNull)
                 .max(Comparator.comparingLong(nodes -> nodes.longField("epoch", 0)))
                 .map(Reply::items)

@@ -20,7 +20,7 @@ public record LocalStatus(Health health, List<String> reasons, List<Server> serv
                     server.isRunning() ? server.pid() : 0);
         }
 
-        public boolean runs() {
+        public boolean isRunning() {
             return process != 0;
         }
     }

@@ -72,7 +72,7 @@ public final class Quickstart {
 
     private int startLocked(NewClusterStarter starter) throws IOException {
         StartedServers known = currentServers();
-        if (known.allRun()) {
+        if (known.areAllRunning()) {
             if (!known.nodes().isEmpty()) {
                 print(RedisAccess.of(known, launcher).explanation());
             }
@@ -80,7 +80,7 @@ public final class Quickstart {
                     + suggestedCommands.quickstart("stop"));
             return 0;
         }
-        boolean neverFormed = known.nodes().isEmpty() && !known.anyRuns();
+        boolean neverFormed = known.nodes().isEmpty() && !known.isAnyRunning();
         if (neverFormed) {
             for (ServerProcess coordinator : known.all()) {
                 launcher.deleteFiles(coordinator.name());
@@ -207,31 +207,31 @@ public final class Quickstart {
     }
 
     /** Whether there is anything to clean. */
-    public boolean started() throws IOException {
+    public boolean wasEverStarted() throws IOException {
         return !servers().all().isEmpty() || Files.exists(dir.resolve(QuickstartLock.FILE));
     }
 
     /** Whether any of the servers runs. */
-    public boolean runs() throws IOException {
-        return servers().anyRuns();
+    public boolean isRunning() throws IOException {
+        return servers().isAnyRunning();
     }
 
     public int clean() throws IOException {
-        if (!started()) {
+        if (!wasEverStarted()) {
             print("there is nothing to clean: no cluster was started in " + dir);
             return 0;
         }
-        int cleaned = withLock(this::cleanLocked);
-        if (cleaned == 0) {
+        int exitCode = withLock(this::cleanLocked);
+        if (exitCode == 0) {
             deleteIfEmpty();
             print("removed the cluster's files in " + dir);
         }
-        return cleaned;
+        return exitCode;
     }
 
     /** Returns the addresses of all servers that were ever started here. */
     public List<HostAndPort> addresses() throws IOException {
-        return started()
+        return wasEverStarted()
                 ? StartedServers.includingRemoved(dir).all().stream()
                         .map(ServerProcess::address)
                         .toList()
@@ -240,7 +240,7 @@ public final class Quickstart {
 
     private int cleanLocked() throws IOException {
         StartedServers all = StartedServers.includingRemoved(dir);
-        if (all.anyRuns()) {
+        if (all.isAnyRunning()) {
             print("the cluster in " + dir + " runs; stop it first: "
                     + suggestedCommands.quickstart("stop"));
             return FAILED;
@@ -253,24 +253,24 @@ public final class Quickstart {
     }
 
     private void deleteIfEmpty() throws IOException {
-        if (Files.isDirectory(dir) && DirectoryTrees.isEmptyOrGone(dir)) {
+        if (Files.isDirectory(dir) && DirectoryTrees.isEmptyOrMissing(dir)) {
             Files.delete(dir);
         }
     }
 
     /** An action on the cluster that must run under the lock. */
     @FunctionalInterface
-    private interface Change {
+    private interface LockedAction {
         int run() throws IOException;
     }
 
     /** Runs an action under the lock. If the directory does not exist, it is not created, and no lock is needed. */
-    private int withLock(Change change) throws IOException {
+    private int withLock(LockedAction action) throws IOException {
         if (!Files.isDirectory(dir)) {
-            return change.run();
+            return action.run();
         }
         try (QuickstartLock lock = QuickstartLock.acquire(dir, this::print)) {
-            return change.run();
+            return action.run();
         }
     }
 

@@ -98,7 +98,7 @@ final class StartWait {
 
     private boolean wasRemoved(ServerProcess server) throws IOException {
         boolean removed = StartedServers.current(dir, LocalCluster.TIMEOUT).all().stream()
-                .noneMatch(one -> one.name().equals(server.name()));
+                .noneMatch(current -> current.name().equals(server.name()));
         if (removed) {
             output.accept(
                     server.name() + " was removed from the cluster, and is no longer started");

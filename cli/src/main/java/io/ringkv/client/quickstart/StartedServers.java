@@ -24,7 +24,7 @@ record StartedServers(List<ServerProcess> all) {
     /** Returns the servers, except nodes that are marked as removed from the cluster. */
     static StartedServers in(Path dir) throws IOException {
         return new StartedServers(includingRemoved(dir).all.stream()
-                .filter(one -> !ServerProcess.wasRemoved(dir, one.name()))
+                .filter(server -> !ServerProcess.wasRemoved(dir, server.name()))
                 .toList());
     }
 
@@ -44,7 +44,7 @@ record StartedServers(List<ServerProcess> all) {
             return known;
         }
         try (LocalCluster local = LocalCluster.of(running)) {
-            List<String> removed = local.removed(running, timeout);
+            List<String> removed = local.removedNodes(running, timeout);
             for (ServerProcess node : stopped) {
                 if (removed.contains(node.name())) {
                     ServerProcess.markRemoved(dir, node.name());
@@ -89,17 +89,17 @@ record StartedServers(List<ServerProcess> all) {
         return all.stream().filter(ServerProcess::hasBothRoles).toList();
     }
 
-    boolean anyRuns() {
+    boolean isAnyRunning() {
         return all.stream().anyMatch(ServerProcess::isRunning);
     }
 
     /** Whether all servers run, and there is at least one. */
-    boolean allRun() {
+    boolean areAllRunning() {
         return !all.isEmpty() && all.stream().allMatch(ServerProcess::isRunning);
     }
 
-    static List<Integer> ports(List<ServerProcess> some) {
-        return some.stream().map(ServerProcess::port).toList();
+    static List<Integer> ports(List<ServerProcess> servers) {
+        return servers.stream().map(ServerProcess::port).toList();
     }
 
     private static List<ServerProcess> coordinatorsIn(Path dir, Map<String, ServerProcess> running)
@@ -112,9 +112,9 @@ record StartedServers(List<ServerProcess> all) {
         List<ServerProcess> found = new ArrayList<>();
         int nextPort = 0;
         for (int i = known.size() - 1; i >= 0; i--) {
-            ServerProcess one = known.get(i);
-            boolean lost = one.port() == 0;
-            found.add(0, lost ? ServerProcess.withoutProcess(one.name(), nextPort - 1) : one);
+            ServerProcess server = known.get(i);
+            boolean isPortUnknown = server.port() == 0;
+            found.add(0, isPortUnknown ? ServerProcess.withoutProcess(server.name(), nextPort - 1) : server);
             nextPort = found.get(0).port();
         }
         return found;
@@ -132,8 +132,8 @@ record StartedServers(List<ServerProcess> all) {
         }
         List<ServerProcess> all = new ArrayList<>();
         for (int number = 1; number <= highest; number++) {
-            ServerProcess one = find(dir, running, prefix + number);
-            all.add(one == null ? ServerProcess.withoutProcess(prefix + number, 0) : one);
+            ServerProcess server = find(dir, running, prefix + number);
+            all.add(server == null ? ServerProcess.withoutProcess(prefix + number, 0) : server);
         }
         return all;
     }
@@ -146,13 +146,13 @@ record StartedServers(List<ServerProcess> all) {
         return found != null && (recorded == null || !recorded.isRunning()) ? found : recorded;
     }
 
-    private static List<ServerProcess> inferMissingPorts(List<ServerProcess> some, int before) {
+    private static List<ServerProcess> inferMissingPorts(List<ServerProcess> servers, int before) {
         List<ServerProcess> all = new ArrayList<>();
         int port = before;
-        for (ServerProcess one : some) {
-            boolean lost = one.port() == 0;
-            port = lost ? port + 1 : one.port();
-            all.add(lost ? ServerProcess.withoutProcess(one.name(), port) : one);
+        for (ServerProcess server : servers) {
+            boolean isPortUnknown = server.port() == 0;
+            port = isPortUnknown ? port + 1 : server.port();
+            all.add(isPortUnknown ? ServerProcess.withoutProcess(server.name(), port) : server);
         }
         return all;
     }

@@ -51,7 +51,7 @@ final class StatusInquiry {
 
     private static List<String> names(List<LocalStatus.Server> servers, boolean run) {
         return servers.stream()
-                .filter(server -> server.runs() == run)
+                .filter(server -> server.isRunning() == run)
                 .map(LocalStatus.Server::name)
                 .toList();
     }

@@ -89,11 +89,11 @@ class ServerProcessTest {
                         .write(dir.resolve(place));
             }
             PrintStream to = new PrintStream(out, true, StandardCharsets.UTF_8);
-            assertThat(new Quickstart(dir.resolve("copy"), to).runs()).isFalse();
+            assertThat(new Quickstart(dir.resolve("copy"), to).isRunning()).isFalse();
             assertThat(new Quickstart(dir.resolve("copy"), to).stop()).isZero();
             assertThat(server.isAlive()).isTrue();
             Path link = Files.createSymbolicLink(dir.resolve("link"), dir.resolve("one"));
-            assertThat(new Quickstart(link, to).runs()).as("through a symbolic link").isTrue();
+            assertThat(new Quickstart(link, to).isRunning()).as("through a symbolic link").isTrue();
             assertThat(new Quickstart(dir.resolve("one"), to).stop()).isZero();
             assertThat(server.waitFor(10, TimeUnit.SECONDS)).isTrue();
         } finally {
