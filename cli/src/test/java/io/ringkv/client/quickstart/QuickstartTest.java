@@ -29,8 +29,8 @@ class QuickstartTest {
         try (ScriptedServer behind = ScriptedServer.coordinator(QuickstartTest::healthy);
                 ScriptedServer ahead = ScriptedServer.coordinator(QuickstartTest::healthy)) {
             ahead.withMembers(ahead.asMember("n1", MemberState.REMOVED));
-            running("c1", ahead);
-            running("c2", behind);
+            recordRunning("c1", ahead);
+            recordRunning("c2", behind);
             write(ServerProcess.withoutProcess("n1", ahead.address().port() + 1));
             Quickstart quickstart = new Quickstart(
                     dir,
@@ -44,7 +44,7 @@ class QuickstartTest {
         return Reply.ok().with("health", "HEALTHY");
     }
 
-    private void running(String name, ScriptedServer server) throws IOException {
+    private void recordRunning(String name, ScriptedServer server) throws IOException {
         ProcessHandle self = ProcessHandle.current();
         long started = self.info().startInstant().orElseThrow().toEpochMilli();
         write(new ServerProcess(name, server.address().port(), self.pid(), started));

@@ -70,7 +70,7 @@ class ServerProcessTest {
     }
 
     /** Starts a process that has {@code --data-dir} on its command line, as servers do. */
-    private static Process withData(Path data) throws IOException {
+    private static Process startWithDataDir(Path data) throws IOException {
         return new ProcessBuilder(
                         "sh", "-c", "sleep 1000 & wait", "sh", "--data-dir", data.toString())
                 .start();
@@ -80,7 +80,7 @@ class ServerProcessTest {
     @DisabledOnOs(OS.WINDOWS)
     void aProcessWithAnotherDataDirectoryIsNotStopped() throws Exception {
         Path original = Files.createDirectories(dir.resolve("one/coordinator/data"));
-        Process server = withData(original);
+        Process server = startWithDataDir(original);
         try {
             long started = server.info().startInstant().orElseThrow().toEpochMilli();
             Files.createDirectories(dir.resolve("copy/coordinator/data"));

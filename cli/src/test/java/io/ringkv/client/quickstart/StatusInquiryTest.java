@@ -59,7 +59,7 @@ class StatusInquiryTest {
     }
 
     @Test
-    void aNoteOfAHealthyClusterChangesNothing() throws IOException {
+    void aNoteDoesNotDegradeAHealthyCluster() throws IOException {
         Item note = Item.of("NOTE").withText("a loss is possible");
         try (ScriptedServer coordinator =
                 ScriptedServer.coordinator(request -> HEALTHY.apply(request).withItem(note))) {

@@ -14,8 +14,8 @@ import java.util.Map;
 class SuggestedCommandsTest {
     private static final Map<String, String> ENV = Map.of("PATH", "/bin::/opt/ringkv/bin");
 
-    private static String stop(String called, String here, String dir) {
-        return SuggestedCommands.of(called, Path.of(here), ENV, Path.of(dir)).quickstart("stop");
+    private static String stop(String invokedAs, String workingDir, String dir) {
+        return SuggestedCommands.of(invokedAs, Path.of(workingDir), ENV, Path.of(dir)).quickstart("stop");
     }
 
     @Test
