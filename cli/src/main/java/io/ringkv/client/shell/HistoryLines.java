@@ -20,7 +20,7 @@ final class HistoryLines {
     /** Removes the malformed lines, and keeps the others. */
     static void repair(Path history) throws IOException {
         byte[] found = Files.readAllBytes(history);
-        byte[] good = readable(history).getBytes(StandardCharsets.UTF_8);
+        byte[] good = wellFormedLines(history).getBytes(StandardCharsets.UTF_8);
         if (!Arrays.equals(found, good)) {
             Path repaired = Files.createTempFile(
                     history.toAbsolutePath().getParent(), history.getFileName() + ".", "");
@@ -29,7 +29,7 @@ final class HistoryLines {
         }
     }
 
-    private static String readable(Path history) throws IOException {
+    private static String wellFormedLines(Path history) throws IOException {
         StringBuilder good = new StringBuilder();
         try (TextLines lines = new TextLines(Files.newInputStream(history))) {
             boolean more = true;

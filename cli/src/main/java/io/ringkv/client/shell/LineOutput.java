@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** The destination of one line's output: the terminal, a pager, or a program. */
 public final class LineOutput implements AutoCloseable {
     /** This exit code needs no message, because the user pressed Ctrl-C. */
-    private static final int ENDED_BY_CTRL_C = 130;
+    private static final int SIGINT_EXIT_CODE = 130;
 
     /** Runs after all output is written. */
     @FunctionalInterface
@@ -51,7 +51,7 @@ public final class LineOutput implements AutoCloseable {
             // The program may have exited early; its unread input is discarded.
             stream.close();
             int exitCode = Program.await(program);
-            if (exitCode != 0 && exitCode != ENDED_BY_CTRL_C) {
+            if (exitCode != 0 && exitCode != SIGINT_EXIT_CODE) {
                 warn.accept("'" + command + "' failed with exit code " + exitCode);
             }
         });
