@@ -19,7 +19,7 @@ class PagerTest {
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
 
     @Test
-    void whatFitsGoesToTheScreen() throws IOException {
+    void outputThatFitsGoesToTheScreen() throws IOException {
         Pager pager = new Pager(screen, 3, 10, "exit 9");
         pager.write("one\ntwo\nthree\n".getBytes(UTF_8));
         assertThat(screen.toString(UTF_8)).as("output is buffered until it is known to fit").isEmpty();
@@ -29,7 +29,7 @@ class PagerTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void whatDoesNotFitGoesToThePagerWhole(@TempDir Path dir) throws IOException {
+    void longerOutputGoesEntirelyToThePager(@TempDir Path dir) throws IOException {
         Path seen = dir.resolve("seen");
         Pager pager = new Pager(screen, 3, 10, "cat > '" + seen + "'");
         pager.write("one\ntwo\nthree\n".getBytes(UTF_8));
@@ -42,7 +42,7 @@ class PagerTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void aLineThatIsLongerThanTheScreenIsWideTakesSeveralRows(@TempDir Path dir)
+    void aWrappedLineCountsAsSeveralRows(@TempDir Path dir)
             throws IOException {
         Path seen = dir.resolve("seen");
         Pager pager = new Pager(screen, 3, 10, "cat > '" + seen + "'");

@@ -84,40 +84,40 @@ class VocabularyTest {
 
     @Test
     void nodesAreOfferedAsTheValueOfTheNodeOption() {
-        Vocabulary own = new Vocabulary(Map.of("log-level", List.of("--output=json", "--node=")));
-        own.nodes(List.of("n1", "n2"));
-        assertThat(own.complete(List.of("log-level", "debug", "--node", "")))
+        Vocabulary custom = new Vocabulary(Map.of("log-level", List.of("--output=json", "--node=")));
+        custom.nodes(List.of("n1", "n2"));
+        assertThat(custom.complete(List.of("log-level", "debug", "--node", "")))
                 .containsExactly("n1", "n2");
-        assertThat(own.complete(List.of("log-level", "--node=n2"))).containsExactly("--node=n2");
-        assertThat(own.complete(List.of("log-level", "--n"))).containsExactly("--node=");
+        assertThat(custom.complete(List.of("log-level", "--node=n2"))).containsExactly("--node=n2");
+        assertThat(custom.complete(List.of("log-level", "--n"))).containsExactly("--node=");
     }
 
     @Test
     void theValueOfAnOptionMayBeAWordOfItsOwn() {
-        Vocabulary own = new Vocabulary(Map.of("nodes", List.of("--output=json", "--output=csv")));
-        assertThat(own.complete(List.of("nodes", "--output", ""))).containsExactly("json", "csv");
-        assertThat(own.complete(List.of("nodes", "--output", "c"))).containsExactly("csv");
+        Vocabulary custom = new Vocabulary(Map.of("nodes", List.of("--output=json", "--output=csv")));
+        assertThat(custom.complete(List.of("nodes", "--output", ""))).containsExactly("json", "csv");
+        assertThat(custom.complete(List.of("nodes", "--output", "c"))).containsExactly("csv");
     }
 
     /** After an upper-case verb and its key, the rest of the line is the value. */
     @Test
     void aLowerCaseCommandAlsoCompletesOptionsAfterItsArguments() {
-        Vocabulary own = new Vocabulary(
+        Vocabulary custom = new Vocabulary(
                 Map.of("put", List.of("--hex", "--level=one", "--level=all", "--if=")));
-        own.remember("user:1");
-        assertThat(own.complete(List.of("put", "u"))).containsExactly("user:1");
-        assertThat(own.complete(List.of("put", "k", "v", "--h"))).containsExactly("--hex");
-        assertThat(own.complete(List.of("put", "k", "--level", "a"))).containsExactly("all");
-        assertThat(own.complete(List.of("PUT", "k", "--h"))).isEmpty();
-        assertThat(own.hint("put")).isEqualTo(" [options] key value");
+        custom.remember("user:1");
+        assertThat(custom.complete(List.of("put", "u"))).containsExactly("user:1");
+        assertThat(custom.complete(List.of("put", "k", "v", "--h"))).containsExactly("--hex");
+        assertThat(custom.complete(List.of("put", "k", "--level", "a"))).containsExactly("all");
+        assertThat(custom.complete(List.of("PUT", "k", "--h"))).isEmpty();
+        assertThat(custom.hint("put")).isEqualTo(" [options] key value");
     }
 
     @Test
-    void aHintKnowsTheArgumentsOfACommandThatAreOptionsOfItsVerb() {
-        Vocabulary own = new Vocabulary(
+    void aHintShowsACommandsArgumentWhereItsVerbTakesAnOption() {
+        Vocabulary custom = new Vocabulary(
                 Map.of("expire", List.of()), Map.of("expire", List.of("key", "time")));
-        assertThat(own.hint("expire k")).isEqualTo(" time");
-        assertThat(own.hint("EXPIRE --ttl=1h ")).isEqualTo("[options] key");
+        assertThat(custom.hint("expire k")).isEqualTo(" time");
+        assertThat(custom.hint("EXPIRE --ttl=1h ")).isEqualTo("[options] key");
     }
 
     @Test
