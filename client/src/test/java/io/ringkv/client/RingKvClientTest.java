@@ -36,8 +36,8 @@ class RingKvClientTest {
 
     @AfterEach
     void close() throws Exception {
-        for (AutoCloseable one : opened) {
-            one.close();
+        for (AutoCloseable resource : opened) {
+            resource.close();
         }
     }
 
@@ -54,7 +54,7 @@ class RingKvClientTest {
     }
 
     @Test
-    void aPutReturnsItsReceiptAndCarriesARequestId() throws IOException {
+    void aPutReturnsItsVersionAndAcksAndCarriesARequestId() throws IOException {
         ScriptedServer server = server(request -> Reply.ok().with("v", "3.1").with("acks", "1/1"));
         assertThat(client(server).put(KEY, VALUE).join())
                 .isEqualTo(new Written(new Version(3, 1), "1/1"));
@@ -133,7 +133,7 @@ class RingKvClientTest {
     }
 
     @Test
-    void aValueThatIsNoNumberIsNotIncremented() throws IOException {
+    void aNonNumericValueIsNotIncremented() throws IOException {
         RingKvClient client =
                 client(server(request -> Reply.error(ErrorCode.NOT_A_NUMBER, "it is a text")));
         assertThatThrownBy(() -> client.increment("k").join())
