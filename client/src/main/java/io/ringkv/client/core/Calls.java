@@ -71,7 +71,7 @@ final class Calls implements Links.Listener {
             call.complete(Reply.error(ErrorCode.OVERLOADED, text));
             return;
         }
-        Reply refusal = tooLong(request.request());
+        Reply refusal = oversizedKeyError(request.request());
         if (refusal != null) {
             call.complete(refusal);
             return;
@@ -82,7 +82,7 @@ final class Calls implements Links.Listener {
     }
 
     /** Rejects an oversized key locally. A server would close the connection, which other calls share. */
-    private static @Nullable Reply tooLong(Request request) {
+    private static @Nullable Reply oversizedKeyError(Request request) {
         int limit = Limits.DEFAULT.keyBytesMax();
         return request.hasKey() && request.key().length > limit
                 ? Reply.error(

@@ -19,7 +19,7 @@ final class Link {
         /** The connection was requested. */
         CONNECTING,
         /** HELLO was sent, and its reply is pending. */
-        GREETING,
+        HANDSHAKING,
         /** The connection accepts requests. */
         READY
     }

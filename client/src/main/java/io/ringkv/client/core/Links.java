@@ -134,7 +134,7 @@ final class Links {
         if (link == null) {
             return;
         }
-        link.state = Link.State.GREETING;
+        link.state = Link.State.HANDSHAKING;
         Request login = settings.login();
         if (login != null) {
             // The first login on a server is deliberately slow (password hashing).
@@ -174,7 +174,7 @@ final class Links {
             }
             return null;
         }
-        if (link.state == Link.State.GREETING
+        if (link.state == Link.State.HANDSHAKING
                 && HELLO_TAG.equals(reply.tag())
                 && !reply.isError()) {
             onHelloReply(now, link, reply);

@@ -14,7 +14,7 @@ import java.util.Set;
  * limited time, so the client renews it early, and never uses it near its expiry.
  */
 final class Session {
-    private static final long DEFAULT_LIFE_MS = 600_000;
+    private static final long DEFAULT_LIFETIME_MS = 600_000;
     private static final long RENEW_RETRY_NANOS = 1_000_000_000L;
 
     private @Nullable String name;
@@ -33,12 +33,12 @@ final class Session {
     void adopt(long now, Reply hello) {
         String issued = hello.field("session");
         if (issued != null && !issued.equals(name) && RequestId.parse(issued + "-0") != null) {
-            long life = hello.longField("session-ms", DEFAULT_LIFE_MS) * 1_000_000;
+            long lifetimeNanos = hello.longField("session-ms", DEFAULT_LIFETIME_MS) * 1_000_000;
             name = issued;
             inFlight.clear();
             firstUnknown = Long.MAX_VALUE;
-            renewAt = now + life / 4;
-            usableUntil = now + life / 2;
+            renewAt = now + lifetimeNanos / 4;
+            usableUntil = now + lifetimeNanos / 2;
         }
     }
 
