@@ -97,7 +97,7 @@ class ClientCoreTest {
     }
 
     @Test
-    void givesAWriteAnIdOfTheSessionAndKeepsItAcrossRetries() {
+    void aWriteKeepsItsRequestIdAcrossRetries() {
         put(true);
         assertThat(servers.only().request().option(Option.REQUEST_ID)).isEqualTo("1700-ab-1");
         servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
@@ -186,7 +186,7 @@ class ClientCoreTest {
     }
 
     @Test
-    void usesNoIdOfASessionThatItCouldNotRenew() {
+    void assignsNoRequestIdIfTheSessionCouldNotBeRenewed() {
         put(true);
         servers.answer(Reply.ok());
         servers.issuesSessions = false;
@@ -276,7 +276,7 @@ class ClientCoreTest {
     }
 
     @Test
-    void retriesWhatWasRefusedUntilTheDeadlineAndThenReportsTheRefusal() {
+    void retriesARefusedRequestUntilTheDeadlineAndThenReportsTheError() {
         get();
         int tries = 0;
         for (; outcomes.isEmpty(); tries++) {

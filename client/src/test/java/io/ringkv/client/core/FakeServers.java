@@ -159,11 +159,11 @@ final class FakeServers implements Network {
             clusters.put(address, request.option(io.ringkv.protocol.Option.CLUSTER));
         }
         if (request.verb() == Verb.HELLO || request.verb() == Verb.GET_VIEW) {
-            Reply shown = getViewOverride == null
+            Reply viewReply = getViewOverride == null
                     ? ViewReplies.view(
                             view, request.longOption(io.ringkv.protocol.Option.IF_NEWER, -1))
                     : getViewOverride;
-            Reply reply = request.verb() == Verb.HELLO ? hello(address) : shown;
+            Reply reply = request.verb() == Verb.HELLO ? hello(address) : viewReply;
             events.add(() -> client().reply(now, connection, reply.withTag(request.tag())));
         } else {
             sent.add(new Sent(connection, address, request));

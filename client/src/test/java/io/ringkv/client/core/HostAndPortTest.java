@@ -16,7 +16,7 @@ class HostAndPortTest {
     }
 
     @Test
-    void an_address_of_ipv6_keeps_its_brackets_as_text() {
+    void an_ipv6_address_is_printed_with_brackets() {
         assertThat(HostAndPort.parse("http://[::1]:5000")).hasToString("[::1]:5000");
     }
 
