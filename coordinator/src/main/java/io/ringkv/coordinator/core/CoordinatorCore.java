@@ -33,7 +33,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
     private final RequestRouter router;
     private Consumer<String> whenCreated = cluster -> {};
     private long viewChangedAt;
-    private long leaderTerms;
+    private long timesElected;
 
     /** @param journal receives events for operators; never part of a decision */
     public CoordinatorCore(
@@ -142,9 +142,9 @@ public final class CoordinatorCore implements Actor, LogEvents {
         if (!parts.proposals.leading()) {
             return;
         }
-        RebuildViewCollector inquiry = parts.rebuilding();
-        if (inquiry != null) {
-            parts.proposals.propose(() -> parts.metadata.created() ? List.of() : inquiry.records());
+        RebuildViewCollector collector = parts.rebuilding();
+        if (collector != null) {
+            parts.proposals.propose(() -> parts.metadata.created() ? List.of() : collector.records());
             return;
         }
         if (parts.pauseDetector.wasRecentlyPaused(parts.now)) {
@@ -153,8 +153,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.detector.tick(parts.now);
         parts.recoveries.tick(parts.now);
         parts.maintenance.tick(parts.now);
-        parts.versions.tickAsLeader(parts.now);
-        parts.proposals.propose(parts.versions::upgradeRecords);
+        parts.formatUpgrade.tickAsLeader(parts.now);
+        parts.proposals.propose(parts.formatUpgrade::upgradeRecords);
         parts.proposals.propose(parts.group::changed);
         parts.proposals.propose(() -> parts.ringMembership.updateRing(parts.now));
         if (parts.now - viewChangedAt >= MOVE_DELAY_NANOS) {
@@ -214,19 +214,19 @@ public final class CoordinatorCore implements Actor, LogEvents {
     }
 
     /** Returns how often this coordinator has become the leader. */
-    public long leaderTerms() {
-        return leaderTerms;
+    public long timesElected() {
+        return timesElected;
     }
 
     @Override
     public void leading(long at, boolean nowLeading) {
         parts.now = at;
         if (nowLeading && !parts.proposals.leading()) {
-            leaderTerms++;
+            timesElected++;
             parts.nodeStates.clear();
             parts.detector.becameLeader(parts.now);
             parts.maintenance.becameLeader();
-            parts.versions.becameLeader();
+            parts.formatUpgrade.becameLeader();
             parts.ringMembership.becameLeader();
             if (parts.accessWarnings.isUnrestricted()) {
                 parts.journal.accept(Users.NO_USERS_WARNING);

@@ -60,7 +60,7 @@ final class CoordinatorParts {
     final PauseDetector pauseDetector = new PauseDetector();
     final OutboundConnections outbound = new OutboundConnections();
     final CoordinatorGroup group;
-    final WaitingCoordinators waiting;
+    final WaitingCoordinators waitingCoordinators;
     final Forwarding forwarding;
     final Proposals proposals;
     final Subscribers subscribers;
@@ -69,7 +69,7 @@ final class CoordinatorParts {
     final Queries queries;
     final LeaderMaintenance maintenance;
     final RingMembership ringMembership;
-    final FormatUpgrade versions;
+    final FormatUpgrade formatUpgrade;
     final CoordinatorMembers members;
     final OperatorRequests operatorRequests;
     final NodeRequests nodeRequests;
@@ -93,7 +93,7 @@ final class CoordinatorParts {
         this.journal = journal;
         this.handshakes = new CoordinatorHandshakes(config, network, metadata, log);
         this.group = new CoordinatorGroup(metadata, log::group, handshakes::cluster);
-        this.waiting = new WaitingCoordinators(log::group, () -> now);
+        this.waitingCoordinators = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
         this.proposals = new Proposals(metadata, log, new EpochJump(config.epochLeap()));
         this.accessWarnings = new AccessWarnings(metadata, config.secret());
@@ -102,17 +102,17 @@ final class CoordinatorParts {
         Probing probing = new Probing(network, config.secret());
         this.detector =
                 new FailureDetector(config, nodeStates, probing, metadata::view, this::declareDown);
-        this.versions = new FormatUpgrade(
+        this.formatUpgrade = new FormatUpgrade(
                 network, metadata, nodeStates, () -> log.group().self());
         this.userChanges =
-                new UserChanges(metadata, proposals, versions, userPropagation, accessWarnings);
-        LossReport losses = new LossReport(metadata);
-        LostMajorities lost = new LostMajorities(metadata);
+                new UserChanges(metadata, proposals, formatUpgrade, userPropagation, accessWarnings);
+        LossReport lossReport = new LossReport(metadata);
+        LostMajorities lostMajorities = new LostMajorities(metadata);
         ClusterStatus status = new ClusterStatus(
                 metadata,
                 nodeStates,
-                losses,
-                lost,
+                lossReport,
+                lostMajorities,
                 recoveries,
                 group::unreachableReasons,
                 () -> detector.isInGracePeriod(now));
@@ -121,8 +121,8 @@ final class CoordinatorParts {
                 status,
                 new SafeToStop(metadata, nodeStates),
                 handshakes,
-                versions,
-                waiting,
+                formatUpgrade,
+                waitingCoordinators,
                 accessWarnings);
         this.maintenance = new LeaderMaintenance(
                 config, metadata, nodeStates, membership, proposals::propose, journal);
@@ -135,9 +135,9 @@ final class CoordinatorParts {
                 proposals,
                 ringMembership,
                 new Rebalance(metadata, nodeStates, moves, ringMembership, () -> now),
-                losses,
-                new LossAcceptance(metadata, nodeStates, lost),
-                new ForcedRemoval(metadata, nodeStates, ringMembership, lost),
+                lossReport,
+                new LossAcceptance(metadata, nodeStates, lostMajorities),
+                new ForcedRemoval(metadata, nodeStates, ringMembership, lostMajorities),
                 () -> now,
                 journal);
         Registration registration = new Registration(
@@ -163,15 +163,15 @@ final class CoordinatorParts {
                 new Heartbeats(
                         network, metadata, nodeStates, membership, proposals, probing, clock),
                 this::rebuilding);
-        outbound.add(probing, forwarding, candidateCheck, versions, enforcedUsers);
+        outbound.add(probing, forwarding, candidateCheck, formatUpgrade, enforcedUsers);
     }
 
     /** Rebuilds the metadata from the nodes' saved views, unless the log has metadata (rule M4). */
     void rebuild(Set<String> lostNodes) {
-        RebuildViewCollector inquiry =
+        RebuildViewCollector collector =
                 new RebuildViewCollector(new Rebuild(lostNodes), network, config.secret(), journal);
-        rebuild = inquiry;
-        outbound.add(inquiry);
+        rebuild = collector;
+        outbound.add(collector);
     }
 
     /** Whether a rebuild was requested, even if the log has metadata. */

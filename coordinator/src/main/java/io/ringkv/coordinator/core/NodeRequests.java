@@ -79,12 +79,12 @@ final class NodeRequests {
     }
 
     private void register(long connection, long sequence, Request request) {
-        RebuildViewCollector inquiry = rebuilding.get();
+        RebuildViewCollector collector = rebuilding.get();
         Reply refusal = RegistrationValidator.refusal(request);
         if (refusal != null) {
             network.sendReply(connection, sequence, refusal);
-        } else if (inquiry != null) {
-            inquiry.register(connection, sequence, request);
+        } else if (collector != null) {
+            collector.register(connection, sequence, request);
         } else if (!metadata.created()) {
             network.sendReply(connection, sequence, clusterStartingError());
         } else {

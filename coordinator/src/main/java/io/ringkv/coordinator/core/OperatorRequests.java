@@ -30,7 +30,7 @@ final class OperatorRequests {
     private final Proposals proposals;
     private final RingMembership ringMembership;
     private final Rebalance rebalance;
-    private final LossReport losses;
+    private final LossReport lossReport;
     private final LossAcceptance lossAcceptance;
     private final ForcedRemoval forcedRemoval;
     private final LongSupplier now;
@@ -42,7 +42,7 @@ final class OperatorRequests {
             Proposals proposals,
             RingMembership ringMembership,
             Rebalance rebalance,
-            LossReport losses,
+            LossReport lossReport,
             LossAcceptance lossAcceptance,
             ForcedRemoval forcedRemoval,
             LongSupplier now,
@@ -52,7 +52,7 @@ final class OperatorRequests {
         this.proposals = proposals;
         this.ringMembership = ringMembership;
         this.rebalance = rebalance;
-        this.losses = losses;
+        this.lossReport = lossReport;
         this.lossAcceptance = lossAcceptance;
         this.forcedRemoval = forcedRemoval;
         this.now = now;
@@ -83,7 +83,7 @@ final class OperatorRequests {
 
     private Decision change(Request request) {
         return switch (request.verb()) {
-            case ACKNOWLEDGE_LOSS -> losses.acknowledge(request);
+            case ACKNOWLEDGE_LOSS -> lossReport.acknowledge(request);
             case ACCEPT_LOSS -> lossAcceptance.accept(request);
             case RAISE_EPOCH -> RaiseEpochHandler.decide(metadata.view(), request.argument(0));
             case DRAIN ->

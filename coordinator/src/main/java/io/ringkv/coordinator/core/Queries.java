@@ -22,8 +22,8 @@ final class Queries {
     private final ClusterStatus status;
     private final SafeToStop safeToStop;
     private final CoordinatorHandshakes handshakes;
-    private final FormatUpgrade versions;
-    private final WaitingCoordinators waiting;
+    private final FormatUpgrade formatUpgrade;
+    private final WaitingCoordinators waitingCoordinators;
     private final AccessWarnings accessWarnings;
 
     Queries(
@@ -31,16 +31,16 @@ final class Queries {
             ClusterStatus status,
             SafeToStop safeToStop,
             CoordinatorHandshakes handshakes,
-            FormatUpgrade versions,
-            WaitingCoordinators waiting,
+            FormatUpgrade formatUpgrade,
+            WaitingCoordinators waitingCoordinators,
             AccessWarnings accessWarnings) {
-        this.waiting = waiting;
+        this.waitingCoordinators = waitingCoordinators;
         this.accessWarnings = accessWarnings;
         this.metadata = metadata;
         this.safeToStop = safeToStop;
         this.status = status;
         this.handshakes = handshakes;
-        this.versions = versions;
+        this.formatUpgrade = formatUpgrade;
     }
 
     /** The part of {@code EXPLAIN} that needs no leader. */
@@ -56,7 +56,7 @@ final class Queries {
             case LIST_NODES -> ViewReplies.nodes(view);
             case GET_VIEW -> ViewReplies.view(view, request.longOption(Option.IF_NEWER, -1));
             case STATUS ->
-                accessWarnings.addedTo(versions.addedTo(waiting.addedTo(status.status())));
+                accessWarnings.addedTo(formatUpgrade.addedTo(waitingCoordinators.addedTo(status.status())));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();

@@ -37,7 +37,7 @@ final class RequestRouter {
             case HELLO -> {
                 parts.handshakes.hello(connection, sequence, request);
                 if (parts.handshakes.isCoordinator(connection)) {
-                    parts.waiting.onHello(request);
+                    parts.waitingCoordinators.onHello(request);
                 }
             }
             case PING, INFO ->
@@ -111,9 +111,9 @@ final class RequestRouter {
     }
 
     private Reply query(Request request) {
-        RebuildViewCollector inquiry = parts.rebuilding();
-        return inquiry != null && request.verb() == Verb.STATUS
-                ? inquiry.status()
+        RebuildViewCollector collector = parts.rebuilding();
+        return collector != null && request.verb() == Verb.STATUS
+                ? collector.status()
                 : parts.queries.handle(request);
     }
 }

@@ -47,7 +47,7 @@ final class CoordinatorMetrics implements MetricSource {
 
     private CompletionStage<Long> leaderTerms() {
         CompletableFuture<Long> times = new CompletableFuture<>();
-        loop.execute(actor -> times.complete(((CoordinatorCore) actor).leaderTerms()));
+        loop.execute(actor -> times.complete(((CoordinatorCore) actor).timesElected()));
         return times;
     }
 
