@@ -175,10 +175,10 @@ public final class Cluster {
 
     /** Requests a promotion as the slot's primary does once all learners are in sync. */
     public Decision promote(int slot) {
-        Assignment now = assignment(slot);
+        Assignment current = assignment(slot);
         return moves.promote(
-                now.primary(),
-                now.primaryIncarnation(),
-                List.of(new SlotTerms.Entry(now.term(), SlotSet.parse("" + slot))));
+                current.primary(),
+                current.primaryIncarnation(),
+                List.of(new SlotTerms.Entry(current.term(), SlotSet.parse("" + slot))));
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 /** Tests the whole core with three nodes that are UP, on connections 1, 2 and 3. */
 class CoordinatorCoreTest {
     private final ScriptedCoordinator coordinator = ScriptedCoordinator.ofThree();
-    private int lost;
+    private int droppedEntries;
 
     private static boolean setsState(LogEntry entry, String id, MemberState state) {
         return entry.records().contains(new MetadataRecord.MemberStateChanged(id, state));
@@ -36,7 +36,7 @@ class CoordinatorCoreTest {
     }
 
     private void loseTwoEntries(Predicate<LogEntry> which) {
-        coordinator.dropEntries(entry -> which.test(entry) && lost++ < 2);
+        coordinator.dropEntries(entry -> which.test(entry) && droppedEntries++ < 2);
     }
 
     @Test
@@ -136,12 +136,12 @@ class CoordinatorCoreTest {
         ScriptedCoordinator empty = new ScriptedCoordinator();
         empty.dropEntries(entry ->
                 entry.records().stream().anyMatch(MetadataRecord.SlotsAssigned.class::isInstance)
-                        && lost++ < 2);
+                        && droppedEntries++ < 2);
         for (int i = 1; i <= 3; i++) {
             empty.register(i, "n" + i, i);
         }
         empty.seconds(2);
-        assertThat(lost).isGreaterThan(2);
+        assertThat(droppedEntries).isGreaterThan(2);
         assertThat(empty.view().formed()).isTrue();
     }
 
@@ -164,7 +164,7 @@ class CoordinatorCoreTest {
 
     private boolean hasMoves() {
         return coordinator.view().shares().stream()
-                .anyMatch(share -> !share.assignment().next().isEmpty());
+                .anyMatch(assigned -> !assigned.assignment().next().isEmpty());
     }
 
     private Reply rebalance(String action) {
@@ -275,9 +275,9 @@ class CoordinatorCoreTest {
     }
 
     @Test
-    void a_node_that_stops_on_purpose_is_down_at_once() {
-        Request stops = Request.builder(Verb.UNREGISTER_NODE).argument("n1").build();
-        assertThat(coordinator.send(1, stops).isOk()).isTrue();
+    void a_node_that_shuts_down_gracefully_is_down_at_once() {
+        Request unregister = Request.builder(Verb.UNREGISTER_NODE).argument("n1").build();
+        assertThat(coordinator.send(1, unregister).isOk()).isTrue();
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.DOWN);
     }
 
@@ -311,7 +311,7 @@ class CoordinatorCoreTest {
     }
 
     @Test
-    void a_verb_for_nodes_is_refused_by_name() {
+    void a_verb_of_storage_nodes_is_refused_with_its_name_in_the_error() {
         Reply reply = coordinator.send(9, Request.builder(Verb.CONFIRM).build());
         assertThat(reply.isError(ErrorCode.UNSUPPORTED)).isTrue();
         assertThat(reply.text()).contains("CONFIRM");

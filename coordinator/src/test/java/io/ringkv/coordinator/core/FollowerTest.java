@@ -73,7 +73,7 @@ class FollowerTest {
     }
 
     @Test
-    void a_node_is_told_when_no_leader_is_known() {
+    void a_redirect_has_no_address_while_no_leader_is_known() {
         setLeader("");
         Reply reply = coordinator.register(4, "n4", 4);
         assertThat(reply.isError(ErrorCode.NOT_LEADER)).isTrue();

@@ -85,8 +85,8 @@ public final class ScriptedCoordinator {
     }
 
     /** Returns the leader of an empty log after its disk was lost; every node that it queries returns this view. */
-    public static ScriptedCoordinator rebuilding(Set<String> without, View savedView) {
-        ScriptedCoordinator coordinator = new ScriptedCoordinator(core -> core.rebuild(without));
+    public static ScriptedCoordinator rebuilding(Set<String> lostNodes, View savedView) {
+        ScriptedCoordinator coordinator = new ScriptedCoordinator(core -> core.rebuild(lostNodes));
         coordinator.seconds(0.1);
         coordinator.savedView = savedView;
         return coordinator;
@@ -108,11 +108,11 @@ public final class ScriptedCoordinator {
     }
 
     /** @param helloReply the reply to HELLO at this address (OK by default); empty if the address is unreachable */
-    public void setHelloReply(String address, Optional<Reply> greeting) {
-        helloReplies.put(address, greeting);
+    public void setHelloReply(String address, Optional<Reply> helloReply) {
+        helloReplies.put(address, helloReply);
     }
 
-    private @Nullable Reply greeting(@Nullable String address) {
+    private @Nullable Reply helloReply(@Nullable String address) {
         return helloReplies.getOrDefault(address, Optional.of(Reply.ok())).orElse(null);
     }
 
@@ -215,8 +215,8 @@ public final class ScriptedCoordinator {
     }
 
     private void replyAsPeer(long connection) {
-        Reply greeting = greeting(network.connects().get(connection));
-        if (greeting == null) {
+        Reply helloReply = helloReply(network.connects().get(connection));
+        if (helloReply == null) {
             core.disconnected(now, connection);
             return;
         }
@@ -224,7 +224,7 @@ public final class ScriptedCoordinator {
         List<Request> sent = network.requestsOn(connection);
         Request request = sent.get(sent.size() - 1);
         Reply reply = switch (request.verb()) {
-            case HELLO, INFO -> greeting;
+            case HELLO, INFO -> helloReply;
             case PING -> Reply.pong();
             case GET_VIEW -> ViewReplies.view(savedView, -1);
             default -> Reply.ok();
