@@ -49,8 +49,8 @@ class CoordinatorMembersTest {
         return Request.builder(Verb.REMOVE_COORDINATOR).argument(id).build();
     }
 
-    private void becomeLeader(List<Coordinator> members, String... away) {
-        coordinator.log.group = new LogGroup("c1", "c1", members, List.of(away));
+    private void becomeLeader(List<Coordinator> members, String... unreachable) {
+        coordinator.log.group = new LogGroup("c1", "c1", members, List.of(unreachable));
         coordinator.leading(true);
         stubProcessAt("h3", "role", "coordinator", "id", "c3", "log", "log");
     }

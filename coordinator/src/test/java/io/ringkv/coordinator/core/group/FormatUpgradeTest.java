@@ -59,7 +59,7 @@ class FormatUpgradeTest {
     }
 
     @Test
-    void another_coordinator_must_read_the_log_too() {
+    void an_older_coordinator_blocks_the_upgrade() {
         coordinator.log.group =
                 new LogGroup("c1", "c1", ScriptedCoordinator.THREE.subList(0, 2), List.of());
         coordinator.setHelloReply("h2:5000", Optional.of(Reply.ok().with("role", "coordinator")));
@@ -76,7 +76,7 @@ class FormatUpgradeTest {
     }
 
     @Test
-    void an_older_node_does_not_join_any_more() {
+    void an_older_node_is_not_admitted_after_the_upgrade() {
         upgradeNode(1);
         upgradeNode(2);
         upgradeNode(3);

@@ -90,14 +90,14 @@ class RebuildTest {
     }
 
     @Test
-    void nodes_that_are_lost_for_good_are_not_waited_for_while_every_slot_keeps_a_majority() {
-        Rebuild one = new Rebuild(Set.of("n4"));
-        List.of("n1", "n2", "n3").forEach(id -> one.addView(id, lost.view()));
-        assertThat(one.blockedReason()).isNull();
-        Rebuild two = new Rebuild(Set.of("n3", "n4"));
-        List.of("n1", "n2").forEach(id -> two.addView(id, lost.view()));
+    void permanently_lost_nodes_are_not_waited_for_while_every_slot_keeps_a_majority() {
+        Rebuild oneLost = new Rebuild(Set.of("n4"));
+        List.of("n1", "n2", "n3").forEach(id -> oneLost.addView(id, lost.view()));
+        assertThat(oneLost.blockedReason()).isNull();
+        Rebuild twoLost = new Rebuild(Set.of("n3", "n4"));
+        List.of("n1", "n2").forEach(id -> twoLost.addView(id, lost.view()));
         SlotSet both = lost.slotsWhere(a -> a.voter("n3") != null && a.voter("n4") != null);
-        assertThat(two.blockedReason())
+        assertThat(twoLost.blockedReason())
                 .contains("for the slots " + both + " a majority of the replicas");
     }
 
@@ -106,10 +106,10 @@ class RebuildTest {
         Rebuild rebuild = rebuildFrom(lost.view(), "n1", "n2", "n3");
         rebuild.addView("n4", View.none());
         assertThat(rebuild.blockedReason()).isNull();
-        Rebuild two = rebuildFrom(lost.view(), "n1", "n2");
-        two.addView("n3", View.none());
-        two.addView("n4", View.none());
-        assertThat(two.blockedReason()).contains("a majority of the replicas");
+        Rebuild twoLost = rebuildFrom(lost.view(), "n1", "n2");
+        twoLost.addView("n3", View.none());
+        twoLost.addView("n4", View.none());
+        assertThat(twoLost.blockedReason()).contains("a majority of the replicas");
     }
 
     @Test
@@ -160,26 +160,26 @@ class RebuildTest {
     void the_rebuilt_view_survives_the_log_and_its_snapshot() {
         advanceAndGetOlderView();
         View result = rebuildFrom(lost.view(), "n1", "n2", "n3", "n4").result();
-        Cluster again = new Cluster();
-        again.apply(List.of(MetadataRecord.ClusterRebuilt.of(result)));
-        assertThat(again.metadata.created()).isTrue();
-        assertThat(again.metadata.writesSeen()).isTrue();
-        assertThat(ViewCodec.encode(again.view())).isEqualTo(ViewCodec.encode(result));
+        Cluster rebuilt = new Cluster();
+        rebuilt.apply(List.of(MetadataRecord.ClusterRebuilt.of(result)));
+        assertThat(rebuilt.metadata.created()).isTrue();
+        assertThat(rebuilt.metadata.writesSeen()).isTrue();
+        assertThat(ViewCodec.encode(rebuilt.view())).isEqualTo(ViewCodec.encode(result));
         Metadata restored = new Metadata();
-        restored.restore(again.metadata.snapshot());
+        restored.restore(rebuilt.metadata.snapshot());
         assertThat(ViewCodec.encode(restored.view())).isEqualTo(ViewCodec.encode(result));
-        again.apply(again.membership.down("n1"));
-        assertThat(again.view().epoch()).isEqualTo(result.epoch() + 1);
+        rebuilt.apply(rebuilt.membership.down("n1"));
+        assertThat(rebuilt.view().epoch()).isEqualTo(result.epoch() + 1);
     }
 
     @Test
     void prior_replica_sets_still_count_until_a_term_is_active() {
-        Disk here = new Disk("n1", "new");
+        Disk newDisk = new Disk("n1", "new");
         lost.register(Cluster.registration("n1", 11, "new").build(), false);
         lost.apply(lost.membership.up("n1"));
         int slot = lost.slotsWhere(a -> a.voter("n1") != null).first();
         List<Disk> replaced = lost.assignment(slot).voters().stream()
-                .map(voter -> voter.node().equals("n1") ? here : voter)
+                .map(voter -> voter.node().equals("n1") ? newDisk : voter)
                 .toList();
         lost.apply(List.of(new MetadataRecord.SlotsAssigned(
                 List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
@@ -187,11 +187,11 @@ class RebuildTest {
         List<TermReplicaSet> prior = lost.assignment(slot).priorReplicaSets();
         assertThat(prior).isNotEmpty();
 
-        Cluster again = new Cluster();
-        again.apply(List.of(MetadataRecord.ClusterRebuilt.of(
+        Cluster rebuilt = new Cluster();
+        rebuilt.apply(List.of(MetadataRecord.ClusterRebuilt.of(
                 rebuildFrom(lost.view(), "n1", "n2", "n3", "n4").result())));
-        again.apply(again.membership.down(again.assignment(slot).primary()));
-        assertThat(again.assignment(slot).priorReplicaSets()).containsAll(prior);
+        rebuilt.apply(rebuilt.membership.down(rebuilt.assignment(slot).primary()));
+        assertThat(rebuilt.assignment(slot).priorReplicaSets()).containsAll(prior);
     }
 
     // ---- the whole coordinator
@@ -232,16 +232,16 @@ class RebuildTest {
     @Test
     void a_node_that_does_not_return_its_view_is_queried_again() {
         ScriptedNetwork network = new ScriptedNetwork();
-        RebuildViewCollector inquiry =
+        RebuildViewCollector collector =
                 new RebuildViewCollector(new Rebuild(Set.of()), network, "", what -> {});
         Request registration = Cluster.registration("n1", 1, "d1").build();
-        inquiry.tick(0);
-        inquiry.register(1, 0, registration);
-        inquiry.register(1, 1, registration);
+        collector.tick(0);
+        collector.register(1, 0, registration);
+        collector.register(1, 1, registration);
         assertThat(network.connects()).hasSize(1);
-        inquiry.tick(6 * ScriptedCoordinator.SECOND);
+        collector.tick(6 * ScriptedCoordinator.SECOND);
         assertThat(network.closed()).hasSize(1);
-        inquiry.register(1, 2, registration);
+        collector.register(1, 2, registration);
         assertThat(network.connects()).hasSize(2);
     }
 }
