@@ -89,7 +89,7 @@ public final class CoordinatorGroup {
     }
 
     /** Returns a record if the metadata does not name the same coordinators as the log. */
-    public List<MetadataRecord> changed() {
+    public List<MetadataRecord> membershipRecords() {
         List<Coordinator> members = group.get().members();
         boolean same = members.equals(metadata.view().coordinators());
         return same || members.isEmpty() || !metadata.created()

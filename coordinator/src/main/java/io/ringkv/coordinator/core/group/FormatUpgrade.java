@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * heartbeat. Other coordinators are queried one after the other, because they must be able to read the log as well.
  */
 public final class FormatUpgrade implements ConnectionOwner {
-    private static final long PAUSE_NANOS = 2_000_000_000L;
+    private static final long QUERY_INTERVAL_NANOS = 2_000_000_000L;
 
     private final Network network;
     private final Metadata metadata;
@@ -56,7 +56,7 @@ public final class FormatUpgrade implements ConnectionOwner {
                 || queryConnection >= 0) {
             return;
         }
-        nextQueryAt = now + PAUSE_NANOS;
+        nextQueryAt = now + QUERY_INTERVAL_NANOS;
         for (Coordinator other : metadata.view().coordinators()) {
             if (!other.id().equals(self.get()) && !coordinators.containsKey(other.id())) {
                 queriedId = other.id();
@@ -68,9 +68,9 @@ public final class FormatUpgrade implements ConnectionOwner {
 
     /** Returns the record that raises the format, or none. */
     public List<MetadataRecord> upgradeRecords() {
-        boolean mayRise =
+        boolean isUpgradePending =
                 metadata.view().format() < Formats.NEWEST && metadata.view().formed();
-        return mayRise && outdatedMembers().isEmpty()
+        return isUpgradePending && outdatedMembers().isEmpty()
                 ? List.of(new MetadataRecord.FormatRaised(Formats.NEWEST))
                 : List.of();
     }
@@ -80,16 +80,16 @@ public final class FormatUpgrade implements ConnectionOwner {
         List<String> outdatedMembers = new ArrayList<>();
         for (Member member : metadata.view().members()) {
             NodeStates.Node node = nodeStates.of(member.id());
-            boolean knows =
+            boolean supportsNewest =
                     node.isRegistered(member.incarnation()) && node.format >= Formats.NEWEST;
-            if (member.state() != MemberState.REMOVED && !knows) {
+            if (member.state() != MemberState.REMOVED && !supportsNewest) {
                 outdatedMembers.add(member.id());
             }
         }
         for (Coordinator other : metadata.view().coordinators()) {
-            boolean knows = other.id().equals(self.get())
+            boolean supportsNewest = other.id().equals(self.get())
                     || coordinators.getOrDefault(other.id(), 0) >= Formats.NEWEST;
-            if (!knows) {
+            if (!supportsNewest) {
                 outdatedMembers.add(other.id());
             }
         }
@@ -98,9 +98,9 @@ public final class FormatUpgrade implements ConnectionOwner {
 
     /** Adds a note to the status while members of several versions run. */
     public Reply addedTo(Reply status) {
-        boolean waits =
+        boolean isUpgradePending =
                 metadata.view().format() < Formats.NEWEST && metadata.view().formed();
-        List<String> outdatedMembers = waits ? outdatedMembers() : List.of();
+        List<String> outdatedMembers = isUpgradePending ? outdatedMembers() : List.of();
         return outdatedMembers.isEmpty()
                 ? status
                 : status.withItem(Item.of("NOTE")

@@ -138,10 +138,10 @@ public final class Rebuild {
 
     private SlotSet withoutMajority(View newest) {
         BitSet slots = new BitSet(SlotSet.SLOTS);
-        for (View.AssignedSlots share : newest.shares()) {
-            List<Disk> voters = share.assignment().voters();
+        for (View.AssignedSlots assigned : newest.shares()) {
+            List<Disk> voters = assigned.assignment().voters();
             if (!Majority.of(voters, voter -> views.containsKey(voter.node()))) {
-                share.slots().addTo(slots);
+                assigned.slots().addTo(slots);
             }
         }
         return SlotSet.of(slots);

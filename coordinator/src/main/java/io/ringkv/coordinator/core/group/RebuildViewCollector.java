@@ -115,11 +115,11 @@ public final class RebuildViewCollector implements ConnectionOwner {
     @Override
     public void tick(long at) {
         now = at;
-        List<Long> late = pending.entrySet().stream()
-                .filter(one -> one.getValue().deadline <= at)
+        List<Long> timedOut = pending.entrySet().stream()
+                .filter(entry -> entry.getValue().deadline <= at)
                 .map(Map.Entry::getKey)
                 .toList();
-        late.forEach(connection -> {
+        timedOut.forEach(connection -> {
             pending.remove(connection);
             network.close(connection);
         });
