@@ -79,9 +79,9 @@ public final class FailureDetector {
         if (before != null) {
             before.finished = true;
         }
-        probing.ping(now, target, (about, result) -> check.onPingResult(result));
+        probing.ping(now, target, (nodeId, result) -> check.onPingResult(result));
         probers.forEach(member ->
-                probing.probe(now, member, target, (about, result) -> check.onProbeResult(result)));
+                probing.probe(now, member, target, (nodeId, result) -> check.onProbeResult(result)));
     }
 
     /**

@@ -38,7 +38,7 @@ public final class NodeStates {
         public int clusterPort;
 
         /** The version of the users that the node enforces. */
-        public long users;
+        public long usersVersion;
 
         /** The sizes of the slots of which the node is the primary. */
         public SlotSizes sizes = SlotSizes.NONE;
@@ -132,14 +132,14 @@ public final class NodeStates {
      * Returns those of the given slots in which this member's store may lack its newest writes. In a suspect store
      * these are all slots that it has not reported as in sync since it registered.
      */
-    public SlotSet suspectSlots(Member holder, View.AssignedSlots share) {
+    public SlotSet suspectSlots(Member holder, View.AssignedSlots assigned) {
         if (!holder.suspect()) {
             return SlotSet.NONE;
         }
         Node node = of(holder.id());
         boolean hasReported = node.isRegistered(holder.incarnation())
-                && node.epoch >= share.assignment().term();
-        return hasReported ? share.slots().intersection(node.laggingSlots) : share.slots();
+                && node.epoch >= assigned.assignment().term();
+        return hasReported ? assigned.slots().intersection(node.laggingSlots) : assigned.slots();
     }
 
     /**

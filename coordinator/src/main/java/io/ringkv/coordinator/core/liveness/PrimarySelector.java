@@ -57,8 +57,8 @@ public final class PrimarySelector {
     public List<MetadataRecord> failOverPartitioned(View view) {
         return successors(
                 view,
-                share -> nodeStates.lacksMajority(view, share.assignment())
-                        ? share.slots()
+                assigned -> nodeStates.lacksMajority(view, assigned.assignment())
+                        ? assigned.slots()
                         : SlotSet.NONE,
                 (assignment, id) -> !id.equals(assignment.primary())
                         && nodeStates.canBePrimary(view, assignment.voters(), id),
@@ -71,7 +71,7 @@ public final class PrimarySelector {
     }
 
     private static Function<View.AssignedSlots, SlotSet> servedBy(String node) {
-        return share -> share.assignment().primary().equals(node) ? share.slots() : SlotSet.NONE;
+        return assigned -> assigned.assignment().primary().equals(node) ? assigned.slots() : SlotSet.NONE;
     }
 
     /**
@@ -84,10 +84,10 @@ public final class PrimarySelector {
             BiPredicate<Assignment, String> eligible,
             boolean forced) {
         Map<String, BitSet> bySuccessor = new TreeMap<>();
-        for (View.AssignedSlots share : view.shares()) {
-            SlotSet affected = affectedSlots.apply(share);
+        for (View.AssignedSlots assigned : view.shares()) {
+            SlotSet affected = affectedSlots.apply(assigned);
             if (!affected.isEmpty()) {
-                Assignment assignment = share.assignment();
+                Assignment assignment = assigned.assignment();
                 // Stores that are not suspect come first, because the primary's own rows are used
                 // if all replicas are at the same position.
                 List<Member> alive = assignment.voters().stream()
@@ -200,12 +200,12 @@ public final class PrimarySelector {
      * suspect in other slots may be complete here.
      */
     private void distributeInSync(
-            View.AssignedSlots share,
+            View.AssignedSlots assigned,
             List<Member> suspectMembers,
             Map<String, BitSet> bySuccessor) {
-        SlotSet rest = share.slots();
+        SlotSet rest = assigned.slots();
         for (Member member : suspectMembers) {
-            SlotSet suspectSlots = nodeStates.suspectSlots(member, share);
+            SlotSet suspectSlots = nodeStates.suspectSlots(member, assigned);
             assign(member.id(), rest.without(suspectSlots), bySuccessor);
             rest = rest.intersection(suspectSlots);
         }

@@ -55,7 +55,7 @@ public final class UserPropagation {
     private List<String> missing(long version) {
         return metadata.view().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)
-                .filter(member -> nodeStates.of(member.id()).users < version)
+                .filter(member -> nodeStates.of(member.id()).usersVersion < version)
                 .map(Member::id)
                 .toList();
     }
