@@ -25,8 +25,8 @@ class PrimarySelectorTest {
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
     }
 
-    private String successorOf(String gone) {
-        List<MetadataRecord> records = selector.failOver(cluster.view(), gone);
+    private String successorOf(String failedNode) {
+        List<MetadataRecord> records = selector.failOver(cluster.view(), failedNode);
         if (!records.isEmpty()) {
             cluster.apply(records);
         }
@@ -81,8 +81,8 @@ class PrimarySelectorTest {
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n2");
     }
 
-    private SlotSet slotsIfContainingTestSlot(View.AssignedSlots share) {
-        return share.slots().contains(slot) ? share.slots() : SlotSet.NONE;
+    private SlotSet slotsIfContainingTestSlot(View.AssignedSlots assigned) {
+        return assigned.slots().contains(slot) ? assigned.slots() : SlotSet.NONE;
     }
 
     @Test
@@ -202,7 +202,7 @@ class PrimarySelectorTest {
         cluster.nodeStates.of(node).unconnectedPeers.report(List.of(others));
     }
 
-    private String afterReconnecting() {
+    private String primaryAfterPartitionFailover() {
         cluster.apply(selector.failOverPartitioned(cluster.view()));
         return cluster.assignment(slot).primary();
     }
@@ -212,7 +212,7 @@ class PrimarySelectorTest {
         connectedToAllBut("n1", "n2", "n3");
         connectedToAllBut("n2", "n1", "n3");
         connectedToAllBut("n3");
-        assertThat(afterReconnecting()).isEqualTo("n3");
+        assertThat(primaryAfterPartitionFailover()).isEqualTo("n3");
         handOff("n3", 3, "n1", testSlot());
         assertThat(cluster.assignment(slot).primary()).as("no handoff to a partitioned node").isEqualTo("n3");
         connectedToAllBut("n1");
@@ -236,7 +236,7 @@ class PrimarySelectorTest {
         connectedToAllBut("n2");
         connectedToAllBut("n3");
         connectedToAllBut("n4");
-        assertThat(afterReconnecting()).isEqualTo("n1");
+        assertThat(primaryAfterPartitionFailover()).isEqualTo("n1");
         assertThat(cluster.slotsWhere(a -> a.primary().equals("n1") && a.voter("n3") == null)
                         .isEmpty())
                 .as("slots without a reachable majority have failed over")
@@ -248,10 +248,10 @@ class PrimarySelectorTest {
         connectedToAllBut("n1", "n2", "n3");
         cluster.nodeStates.of("n2").unconnectedPeers.forget();
         cluster.nodeStates.of("n3").unconnectedPeers.forget();
-        assertThat(afterReconnecting()).isEqualTo("n1");
+        assertThat(primaryAfterPartitionFailover()).isEqualTo("n1");
         connectedToAllBut("n2", "n1", "n3");
         connectedToAllBut("n3", "n1", "n2");
-        assertThat(afterReconnecting()).isEqualTo("n1");
+        assertThat(primaryAfterPartitionFailover()).isEqualTo("n1");
     }
 
     @Test
