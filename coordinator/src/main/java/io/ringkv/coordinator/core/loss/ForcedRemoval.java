@@ -34,17 +34,17 @@ public final class ForcedRemoval {
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final RingMembership ringMembership;
-    private final LostMajorities lost;
+    private final LostMajorities lostMajorities;
 
     public ForcedRemoval(
             Metadata metadata,
             NodeStates nodeStates,
             RingMembership ringMembership,
-            LostMajorities lost) {
+            LostMajorities lostMajorities) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.ringMembership = ringMembership;
-        this.lost = lost;
+        this.lostMajorities = lostMajorities;
     }
 
     /**
@@ -70,27 +70,27 @@ public final class ForcedRemoval {
                     "the epoch is " + epoch + ", not " + request.option(Option.FORCE)
                             + ": the cluster has changed; review the possible loss in a new plan, then repeat the request");
         }
-        return decided(member, removal);
+        return forcedDecision(member, removal);
     }
 
-    private Decision decided(Member member, Decision removal) {
+    private Decision forcedDecision(Member member, Decision removal) {
         View view = metadata.view();
         Disk lostDisk = member.disk();
         Target target = removal.target(metadata.target());
-        List<LossAccepted.ReplacementSlots> newSets = new ReplacementReplicaSets(
+        List<LossAccepted.ReplacementSlots> replacements = new ReplacementReplicaSets(
                         view, nodeStates, target, slot -> survivorsWithout(lostDisk, slot))
                 .of(ready(lostDisk));
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.MemberRegistered(member.withDiskGivenUp()));
         records.addAll(removal.records());
-        if (!newSets.isEmpty()) {
-            records.add(new LossAccepted(newSets));
+        if (!replacements.isEmpty()) {
+            records.add(new LossAccepted(replacements));
         }
-        return new Decision(records, buildReply(newSets, waiting(lostDisk, newSets)));
+        return new Decision(records, buildReply(replacements, waiting(lostDisk, replacements)));
     }
 
     private List<Disk> survivorsWithout(Disk lostDisk, int slot) {
-        return lost.survivors(slot).stream()
+        return lostMajorities.survivors(slot).stream()
                 .filter(voter -> !voter.equals(lostDisk))
                 .toList();
     }
@@ -98,7 +98,7 @@ public final class ForcedRemoval {
     /** Returns the slots that lose their majority with this store and whose other stores are all present. */
     private SlotSet ready(Disk lostDisk) {
         BitSet ready = new BitSet(SlotSet.SLOTS);
-        lost.slotsWithout(lostDisk).intersection(slotsCountingOn(lostDisk)).forEach(slot -> {
+        lostMajorities.slotsWithout(lostDisk).intersection(slotsCountingOn(lostDisk)).forEach(slot -> {
             if (survivorsWithout(lostDisk, slot).stream()
                     .allMatch(voter -> nodeStates.isPresent(metadata.view(), voter))) {
                 ready.set(slot);
@@ -113,18 +113,18 @@ public final class ForcedRemoval {
      */
     private SlotSet slotsCountingOn(Disk lostDisk) {
         return metadata.slotsWhere(state ->
-                state.replicaSets().stream().anyMatch(newSet -> newSet.contains(lostDisk)));
+                state.replicaSets().stream().anyMatch(replicaSet -> replicaSet.contains(lostDisk)));
     }
 
     /** Returns the slots that have no majority present and wait for stores that are down. */
-    private SlotSet waiting(Disk lostDisk, List<LossAccepted.ReplacementSlots> newSets) {
+    private SlotSet waiting(Disk lostDisk, List<LossAccepted.ReplacementSlots> replacements) {
         View view = metadata.view();
         SlotSet waiting = metadata.slotsWhere(state -> state.replicaSets().stream()
-                .anyMatch(newSet -> !Majority.of(
-                        newSet,
+                .anyMatch(replicaSet -> !Majority.of(
+                        replicaSet,
                         voter -> !voter.equals(lostDisk) && nodeStates.isPresent(view, voter))));
-        for (LossAccepted.ReplacementSlots newSet : newSets) {
-            waiting = waiting.without(newSet.slots());
+        for (LossAccepted.ReplacementSlots replicaSet : replacements) {
+            waiting = waiting.without(replicaSet.slots());
         }
         return waiting;
     }
@@ -133,19 +133,19 @@ public final class ForcedRemoval {
      * The block has a line for each group of slots: the nodes with the surviving stores, {@code -} for none, and the
      * slots. The lost writes themselves are unknown, but the primaries have reported the sizes of the slots.
      */
-    private Reply buildReply(List<LossAccepted.ReplacementSlots> newSets, SlotSet waiting) {
+    private Reply buildReply(List<LossAccepted.ReplacementSlots> replacements, SlotSet waiting) {
         Map<String, SlotSet> bySurvivors = new TreeMap<>();
         long[] slotBytes = nodeStates.slotBytes(metadata.view());
         long[] bytes = {0};
         int slots = 0;
-        for (LossAccepted.ReplacementSlots newSet : newSets) {
-            String survivors = newSet.replacement().survivors().stream()
+        for (LossAccepted.ReplacementSlots replicaSet : replacements) {
+            String survivors = replicaSet.replacement().survivors().stream()
                     .map(Disk::node)
                     .collect(Collectors.joining(","));
             bySurvivors.merge(
-                    survivors.isEmpty() ? "-" : survivors, newSet.slots(), SlotSet::union);
-            slots += newSet.slots().size();
-            newSet.slots().forEach(slot -> bytes[0] += slotBytes[slot]);
+                    survivors.isEmpty() ? "-" : survivors, replicaSet.slots(), SlotSet::union);
+            slots += replicaSet.slots().size();
+            replicaSet.slots().forEach(slot -> bytes[0] += slotBytes[slot]);
         }
         StringBuilder block = new StringBuilder();
         bySurvivors.forEach((survivors, slotSet) ->

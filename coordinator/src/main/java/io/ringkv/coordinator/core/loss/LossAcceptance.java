@@ -21,12 +21,12 @@ import java.util.TreeSet;
 public final class LossAcceptance {
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final LostMajorities lost;
+    private final LostMajorities lostMajorities;
 
-    public LossAcceptance(Metadata metadata, NodeStates nodeStates, LostMajorities lost) {
+    public LossAcceptance(Metadata metadata, NodeStates nodeStates, LostMajorities lostMajorities) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
-        this.lost = lost;
+        this.lostMajorities = lostMajorities;
     }
 
     public Decision accept(Request request) {
@@ -35,8 +35,8 @@ public final class LossAcceptance {
             return Decision.refused(reason);
         }
         List<LossAccepted.ReplacementSlots> newSets = new ReplacementReplicaSets(
-                        metadata.view(), nodeStates, metadata.target(), lost::survivors)
-                .of(lost.slots());
+                        metadata.view(), nodeStates, metadata.target(), lostMajorities::survivors)
+                .of(lostMajorities.slots());
         if (newSets.isEmpty()) {
             return Decision.refused("none of the nodes of these slots is UP; start them first");
         }
@@ -50,7 +50,7 @@ public final class LossAcceptance {
      */
     private @Nullable String refusalReason(String epochArgument) {
         long epoch = metadata.view().epoch();
-        if (lost.slots().isEmpty()) {
+        if (lostMajorities.slots().isEmpty()) {
             return "no slot has lost a majority of its stores; there is nothing to accept";
         }
         if (!epochArgument.equals(Long.toString(epoch))) {
@@ -69,8 +69,8 @@ public final class LossAcceptance {
     private Set<String> absentNodes() {
         View view = metadata.view();
         Set<String> absentNodes = new TreeSet<>();
-        lost.slots()
-                .forEach(slot -> lost.survivors(slot).stream()
+        lostMajorities.slots()
+                .forEach(slot -> lostMajorities.survivors(slot).stream()
                         .filter(voter -> !nodeStates.isPresent(view, voter))
                         .forEach(voter -> absentNodes.add(voter.node())));
         return absentNodes;

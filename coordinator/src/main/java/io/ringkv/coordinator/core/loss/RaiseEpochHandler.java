@@ -29,15 +29,15 @@ public final class RaiseEpochHandler {
         if (!view.formed()
                 || view.shares().stream()
                         .anyMatch(
-                                share -> PrimarySelector.lacksPrimary(view, share.assignment()))) {
+                                assigned -> PrimarySelector.lacksPrimary(view, assigned.assignment()))) {
             return Decision.replyOnly(
                     Reply.error(
                             ErrorCode.UNAVAILABLE,
                             "some slots have no primary; nothing was changed. Try again once kv status says HEALTHY"));
         }
         Map<String, SlotSet> byPrimary = new TreeMap<>();
-        for (View.AssignedSlots share : view.shares()) {
-            byPrimary.merge(share.assignment().primary(), share.slots(), SlotSet::union);
+        for (View.AssignedSlots assigned : view.shares()) {
+            byPrimary.merge(assigned.assignment().primary(), assigned.slots(), SlotSet::union);
         }
         List<NewPrimary> newPrimaries = new ArrayList<>();
         byPrimary.forEach((node, slots) -> newPrimaries.add(new NewPrimary(node, slots)));

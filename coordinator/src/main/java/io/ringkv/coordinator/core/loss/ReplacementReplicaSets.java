@@ -52,7 +52,7 @@ final class ReplacementReplicaSets {
             LossAccepted.ReplacementSet newSet = of(slot);
             if (newSet != null) {
                 slotsBySet
-                        .computeIfAbsent(newSet, list -> new BitSet(SlotSet.SLOTS))
+                        .computeIfAbsent(newSet, key -> new BitSet(SlotSet.SLOTS))
                         .set(slot);
             }
         });
@@ -88,9 +88,9 @@ final class ReplacementReplicaSets {
         List<Disk> voters = new ArrayList<>();
         for (Disk voter : assignment.voters()) {
             Member member = view.member(voter.node());
-            Disk now = member == null ? voter : new Disk(voter.node(), member.dataId());
-            if (stores.contains(now) || !target.leaving().containsKey(now.node())) {
-                voters.add(now);
+            Disk currentDisk = member == null ? voter : new Disk(voter.node(), member.dataId());
+            if (stores.contains(currentDisk) || !target.leaving().containsKey(currentDisk.node())) {
+                voters.add(currentDisk);
             }
         }
         return voters;
