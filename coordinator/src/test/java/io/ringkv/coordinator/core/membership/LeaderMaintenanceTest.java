@@ -82,12 +82,12 @@ class LeaderMaintenanceTest {
         assertThat(tick(2)).isEmpty();
 
         cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.NEWEST)));
-        SlotSet before = cluster.slotsWhere(one -> one.term() == cluster.view().epoch());
+        SlotSet before = cluster.slotsWhere(assignment -> assignment.term() == cluster.view().epoch());
         assertThat(tick(3)).isEqualTo(tick(3.1)).isNotEmpty();
         cluster.apply(tick(3.2));
         assertThat(cluster.view().slots()).isEqualTo(SlotSet.ALL);
         assertThat(before).isEqualTo(SlotSet.NONE);
-        assertThat(cluster.slotsWhere(one -> one.term() == cluster.view().epoch()))
+        assertThat(cluster.slotsWhere(assignment -> assignment.term() == cluster.view().epoch()))
                 .isEqualTo(SlotSet.ALL.without(SlotSet.HASH_SLOTS));
         assertThat(tick(4)).isEmpty();
     }
@@ -105,7 +105,7 @@ class LeaderMaintenanceTest {
     }
 
     @Test
-    void a_cluster_forms_with_those_that_are_there_two_seconds_after_the_first() {
+    void a_cluster_forms_with_fewer_nodes_two_seconds_after_the_first_registration() {
         createCluster();
         join(1, "n1");
         join(2.5, "n2");

@@ -132,16 +132,16 @@ class MembershipTest {
         assertThat(cluster.state("n1")).isEqualTo(MemberState.UP);
         assertThat(cluster.primariesOf("n1")).isEqualTo(own);
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
-            Assignment now = cluster.assignment(slot);
+            Assignment after = cluster.assignment(slot);
             boolean renewed = own.contains(slot);
-            assertThat(now.term())
+            assertThat(after.term())
                     .isEqualTo(
                             renewed
                                     ? cluster.view().epoch()
                                     : before.assignment(slot).term());
-            assertThat(now.voters()).isEqualTo(before.assignment(slot).voters());
+            assertThat(after.voters()).isEqualTo(before.assignment(slot).voters());
             if (renewed) {
-                assertThat(now.primaryIncarnation()).isEqualTo(11);
+                assertThat(after.primaryIncarnation()).isEqualTo(11);
             }
         }
         assertThat(cluster.member("n1").lostEpoch()).isEqualTo(cluster.view().epoch());
@@ -180,9 +180,9 @@ class MembershipTest {
     @Test
     void a_node_with_another_disk_serves_nothing() {
         restart("n1", 11, "new");
-        Disk here = new Disk("n1", "new");
+        Disk newDisk = new Disk("n1", "new");
         assertThat(cluster.primariesOf("n1").isEmpty()).isTrue();
-        assertThat(cluster.slotsWhere(a -> a.voters().contains(here)).isEmpty()).isTrue();
+        assertThat(cluster.slotsWhere(a -> a.voters().contains(newDisk)).isEmpty()).isTrue();
     }
 
     @Test

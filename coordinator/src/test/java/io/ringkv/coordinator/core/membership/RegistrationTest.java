@@ -97,7 +97,7 @@ class RegistrationTest {
     }
 
     @Test
-    void the_same_process_may_come_over_another_connection_and_only_the_newest_counts() {
+    void the_same_incarnation_may_reconnect_and_only_its_newest_connection_counts() {
         assertThat(coordinator.register(10, "n1", 1).isOk()).isTrue();
         assertThat(coordinator
                         .send(1, ScriptedCoordinator.heartbeat("n1", 1))
