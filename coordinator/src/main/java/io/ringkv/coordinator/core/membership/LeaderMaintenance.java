@@ -39,8 +39,8 @@ public final class LeaderMaintenance {
     private long formAt = Long.MAX_VALUE;
     private final SlotWaits suspectWaits = new SlotWaits();
     private long slotsCheckedEpoch = -1;
-    private long spareCheckedEpoch = -1;
-    private boolean spare;
+    private long nodesCheckedEpoch = -1;
+    private boolean hasNodeWithoutSlots;
     private long primariesCheckedEpoch = -1;
     private long primariesCheckedAt;
     private long partitionsCheckedAt;
@@ -189,23 +189,23 @@ public final class LeaderMaintenance {
     }
 
     private boolean mayFormAgain() {
-        return !metadata.writesSeen() && !nodeStates.anyWrites() && hasSpare();
+        return !metadata.writesSeen() && !nodeStates.anyWrites() && anyNodeHasNoSlots();
     }
 
     /** Whether a node is UP and has no slots. This is computed once for each view. */
-    private boolean hasSpare() {
+    private boolean anyNodeHasNoSlots() {
         View view = metadata.view();
-        if (spareCheckedEpoch != view.epoch()) {
-            spareCheckedEpoch = view.epoch();
+        if (nodesCheckedEpoch != view.epoch()) {
+            nodesCheckedEpoch = view.epoch();
             Set<String> holders = new TreeSet<>();
-            for (View.AssignedSlots share : view.shares()) {
-                share.assignment().voters().stream().map(Disk::node).forEach(holders::add);
+            for (View.AssignedSlots assigned : view.shares()) {
+                assigned.assignment().voters().stream().map(Disk::node).forEach(holders::add);
             }
-            spare = view.members().stream()
+            hasNodeWithoutSlots = view.members().stream()
                     .anyMatch(member ->
                             member.state() == MemberState.UP && !holders.contains(member.id()));
         }
-        return spare;
+        return hasNodeWithoutSlots;
     }
 
     private boolean anySuspectStore() {
@@ -214,14 +214,14 @@ public final class LeaderMaintenance {
 
     private void acceptSuspectStoresIfDue(long now) {
         boolean anySuspectStore = anySuspectStore();
-        SlotSet slots = anySuspectStore ? membership.suspectStores().slots() : SlotSet.NONE;
+        SlotSet slots = anySuspectStore ? membership.suspectStores().blockedSlots() : SlotSet.NONE;
         suspectWaits.waiting(
                 now,
                 anySuspectStore ? membership.suspectStores().waitingForMinority() : SlotSet.NONE);
         if (slots.isEmpty()) {
             return;
         }
-        SlotSet timedOut = suspectWaits.since(now - config.restartWaitNanos());
+        SlotSet timedOut = suspectWaits.waitingSince(now - config.restartWaitNanos());
         propose.accept(() -> {
             List<MetadataRecord> records = membership.suspectStores().accept(timedOut);
             if (!records.isEmpty()) {

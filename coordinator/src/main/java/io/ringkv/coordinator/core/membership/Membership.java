@@ -34,17 +34,17 @@ public final class Membership {
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final PrimarySelector selector;
-    private final SuspectStores suspectStoreCheck;
+    private final SuspectStores suspectStores;
 
     public Membership(Metadata metadata, NodeStates nodeStates) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.selector = new PrimarySelector(nodeStates);
-        this.suspectStoreCheck = new SuspectStores(metadata, nodeStates, selector);
+        this.suspectStores = new SuspectStores(metadata, nodeStates, selector);
     }
 
     public SuspectStores suspectStores() {
-        return suspectStoreCheck;
+        return suspectStores;
     }
 
     /**
@@ -87,7 +87,7 @@ public final class Membership {
      * copy of the original.
      */
     private static boolean isStillCounted(View view, Disk disk) {
-        return view.shares().stream().anyMatch(share -> share.assignment().countsInRecovery(disk));
+        return view.shares().stream().anyMatch(assigned -> assigned.assignment().countsInRecovery(disk));
     }
 
     /**
@@ -176,14 +176,14 @@ public final class Membership {
     /** Marks a node as UP that sends heartbeats and responds at its address. */
     public List<MetadataRecord> up(String id) {
         Member member = metadata.view().member(id);
-        boolean waits = member != null
+        boolean awaitsAdmission = member != null
                 && (member.state() == MemberState.JOINING || member.state() == MemberState.DOWN);
-        if (!waits) {
+        if (!awaitsAdmission) {
             return List.of();
         }
-        boolean leaves = metadata.target().leaving().containsKey(id);
+        boolean isLeaving = metadata.target().leaving().containsKey(id);
         return List.of(new MetadataRecord.MemberStateChanged(
-                id, leaves ? MemberState.DRAINING : MemberState.UP));
+                id, isLeaving ? MemberState.DRAINING : MemberState.UP));
     }
 
     /** Returns new primaries for slots without a working one, as far as a replica can take over. */
@@ -191,8 +191,8 @@ public final class Membership {
         View view = metadata.view();
         return selector.successors(
                 view,
-                share -> PrimarySelector.lacksPrimary(view, share.assignment())
-                        ? share.slots()
+                assigned -> PrimarySelector.lacksPrimary(view, assigned.assignment())
+                        ? assigned.slots()
                         : SlotSet.NONE,
                 (assignment, id) -> true,
                 false);
@@ -306,7 +306,7 @@ public final class Membership {
         }
         // An older report does not cover the node's newest slots.
         boolean current = node.epoch >= metadata.view().epoch();
-        if (member != null && current && member.suspect() != suspectStoreCheck.isSuspect(member)) {
+        if (member != null && current && member.suspect() != suspectStores.isSuspect(member)) {
             records.add(new MetadataRecord.SuspectStoreChanged(id, !member.suspect()));
         } else if (member != null && hasOtherClusterPort(member, node)) {
             records.add(

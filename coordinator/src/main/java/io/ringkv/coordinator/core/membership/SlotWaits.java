@@ -13,14 +13,14 @@ final class SlotWaits {
 
     /** Replaces the set of waiting slots. Slots that were in it before keep their times. */
     void waiting(long now, SlotSet waiting) {
-        SlotSet added = waiting.without(since(now));
-        bySince.replaceAll((since, slots) -> slots.intersection(waiting));
+        SlotSet added = waiting.without(waitingSince(now));
+        bySince.replaceAll((waitingSince, slots) -> slots.intersection(waiting));
         bySince.merge(now, added, SlotSet::union);
         bySince.values().removeIf(SlotSet::isEmpty);
     }
 
     /** Returns the slots that have been waiting since this time or longer. */
-    SlotSet since(long time) {
+    SlotSet waitingSince(long time) {
         return bySince.headMap(time, true).values().stream().reduce(SlotSet.NONE, SlotSet::union);
     }
 

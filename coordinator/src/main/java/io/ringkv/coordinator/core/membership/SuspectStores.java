@@ -34,7 +34,7 @@ public final class SuspectStores {
      * not suspect. A store that is down may never return. Slots with a live primary in an active term are not blocked,
      * because that primary brings the suspect stores in sync.
      */
-    SlotSet slots() {
+    SlotSet blockedSlots() {
         View view = metadata.view();
         return metadata.slotsWhere(state -> !state.assignment().forced()
                 && (state.isRecovering() || PrimarySelector.lacksPrimary(view, state.assignment()))
@@ -48,7 +48,7 @@ public final class SuspectStores {
      * stores start.
      */
     SlotSet waitingForMinority() {
-        return slots().without(missing(true));
+        return blockedSlots().without(slotsMissingVoters(true));
     }
 
     private boolean isPresentAndIntact(View view, Disk voter) {
@@ -63,17 +63,17 @@ public final class SuspectStores {
      * @param timedOut the slots whose wait has timed out
      */
     public List<MetadataRecord> accept(SlotSet timedOut) {
-        SlotSet ready = slots().without(missing(true)).without(missing(false).without(timedOut));
+        SlotSet ready = blockedSlots().without(slotsMissingVoters(true)).without(slotsMissingVoters(false).without(timedOut));
         View view = metadata.view();
         return selector.successors(
                 view,
-                share -> share.slots().intersection(ready),
+                assigned -> assigned.slots().intersection(ready),
                 (assignment, id) -> nodeStates.of(id).connection >= 0,
                 true);
     }
 
     /** Returns the slots for which too few members of some replica set are present. */
-    private SlotSet missing(boolean majorityIsEnough) {
+    private SlotSet slotsMissingVoters(boolean majorityIsEnough) {
         View view = metadata.view();
         return metadata.slotsWhere(state -> state.replicaSets().stream()
                 .anyMatch(replicaSet -> !isPresent(view, replicaSet, majorityIsEnough)));
@@ -99,10 +99,10 @@ public final class SuspectStores {
     }
 
     private boolean countsInEarlierReplicaSets(Disk disk) {
-        SlotSet slots =
+        SlotSet blockedSlots =
                 metadata.slotsWhere(state -> !state.assignment().voters().contains(disk)
                         && state.replicaSets().stream()
                                 .anyMatch(replicaSet -> replicaSet.contains(disk)));
-        return !slots.isEmpty();
+        return !blockedSlots.isEmpty();
     }
 }

@@ -212,7 +212,7 @@ class LeaderMaintenanceTest {
         for (String id : List.of("n1", "n2")) {
             cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged(id, true)));
         }
-        return cluster.membership.suspectStores().slots();
+        return cluster.membership.suspectStores().blockedSlots();
     }
 
     @Test
@@ -291,10 +291,10 @@ class LeaderMaintenanceTest {
         cluster.apply(tick(5));
         cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n1", true)));
         cluster.apply(cluster.membership.down("n2"));
-        SlotSet first = cluster.membership.suspectStores().slots();
+        SlotSet first = cluster.membership.suspectStores().blockedSlots();
         assertThat(tick(10)).isEmpty();
         cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n3", true)));
-        assertThat(cluster.membership.suspectStores().slots().size()).isGreaterThan(first.size());
+        assertThat(cluster.membership.suspectStores().blockedSlots().size()).isGreaterThan(first.size());
         cluster.apply(tick(60));
         cluster.apply(tick(70));
         assertThat(tick(119.9)).as("the slots that became suspect later still wait for n2").isEmpty();

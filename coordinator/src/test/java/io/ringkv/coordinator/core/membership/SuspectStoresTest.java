@@ -29,10 +29,10 @@ class SuspectStoresTest {
     @Test
     void slots_are_suspect_while_their_replica_set_has_no_trusted_majority() {
         markSuspect("n1");
-        assertThat(suspectStores.slots().isEmpty()).isTrue();
+        assertThat(suspectStores.blockedSlots().isEmpty()).isTrue();
         markSuspect("n2");
         SlotSet both = cluster.slotsWhere(a -> a.voter("n1") != null && a.voter("n2") != null);
-        assertThat(suspectStores.slots()).isEqualTo(both);
+        assertThat(suspectStores.blockedSlots()).isEqualTo(both);
     }
 
     /** Its primary has every acknowledged write, and brings the others in sync. */
@@ -42,18 +42,18 @@ class SuspectStoresTest {
         markSuspect("n2", "n3");
         int slot = cluster.slotOf("n1", "n2", "n3");
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
-        assertThat(suspectStores.slots().contains(slot)).isFalse();
+        assertThat(suspectStores.blockedSlots().contains(slot)).isFalse();
         cluster.apply(cluster.membership.down("n1"));
-        assertThat(suspectStores.slots().contains(slot)).isTrue();
+        assertThat(suspectStores.blockedSlots().contains(slot)).isTrue();
     }
 
     @Test
     void suspect_stores_are_accepted_at_once_when_all_voters_are_up() {
         markSuspect("n1", "n2");
-        SlotSet slots = suspectStores.slots();
+        SlotSet slots = suspectStores.blockedSlots();
         cluster.apply(suspectStores.accept(SlotSet.NONE));
         assertThat(cluster.slotsWhere(Assignment::forced)).isEqualTo(slots);
-        assertThat(suspectStores.slots().isEmpty()).isTrue();
+        assertThat(suspectStores.blockedSlots().isEmpty()).isTrue();
         assertThat(suspectStores.accept(SlotSet.ALL)).isEmpty();
     }
 
@@ -65,7 +65,7 @@ class SuspectStoresTest {
         cluster.apply(suspectStores.accept(SlotSet.NONE));
         assertThat(cluster.slotsWhere(Assignment::forced)).isEqualTo(withoutN4);
         cluster.apply(suspectStores.accept(SlotSet.ALL));
-        assertThat(suspectStores.slots().isEmpty()).isTrue();
+        assertThat(suspectStores.blockedSlots().isEmpty()).isTrue();
     }
 
     @Test
@@ -120,9 +120,9 @@ class SuspectStoresTest {
     void a_prior_replica_set_is_checked_too_until_a_term_is_active() {
         int slot = slotThatMoves();
         markSuspect("n1", "n2");
-        assertThat(suspectStores.slots().contains(slot)).isTrue();
+        assertThat(suspectStores.blockedSlots().contains(slot)).isTrue();
         activateTerm(slot);
-        assertThat(suspectStores.slots().contains(slot)).isFalse();
+        assertThat(suspectStores.blockedSlots().contains(slot)).isFalse();
     }
 
     @Test
