@@ -95,7 +95,7 @@ final class CoordinatorParts {
         this.group = new CoordinatorGroup(metadata, log::group, handshakes::cluster);
         this.waitingCoordinators = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
-        this.proposals = new Proposals(metadata, log, new EpochJump(config.epochLeap()));
+        this.proposals = new Proposals(metadata, log, new EpochJump(config.epochJump()));
         this.accessWarnings = new AccessWarnings(metadata, config.secret());
         this.enforcedUsers = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);

@@ -10,7 +10,7 @@ import io.ringkv.protocol.view.SlotSet;
  * @param removeAfterNanos a node that is DOWN for this long is replaced in its replica sets, if there are other nodes
  * @param manualMoves data moves for joining and leaving nodes only when an operator starts it
  * @param secret proves membership; empty if none is configured
- * @param epochLeap random number for this run of the process, by which its first change raises the epoch; 0 for no jump
+ * @param epochJump random number for this run of the process, by which its first change raises the epoch; 0 for no jump
  * @param slots the slots of a new cluster: all of them, except in simulations, where each slot costs time
  */
 public record CoordinatorConfig(
@@ -24,7 +24,7 @@ public record CoordinatorConfig(
         long removeAfterNanos,
         boolean manualMoves,
         String secret,
-        long epochLeap,
+        long epochJump,
         SlotSet slots) {
 
     /** More than the epochs that one run of a coordinator issues, and still a short number. */

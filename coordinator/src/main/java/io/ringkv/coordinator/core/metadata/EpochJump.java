@@ -24,11 +24,11 @@ public final class EpochJump {
         if (done || increment == 0 || createsCluster || !new LogEntry(0, records).changesView()) {
             return records;
         }
-        List<MetadataRecord> withLeap = new ArrayList<>(records);
+        List<MetadataRecord> withJump = new ArrayList<>(records);
         // A rebuilt view brings its own epoch, and the jump starts there.
         boolean rebuilds = records.get(0) instanceof MetadataRecord.ClusterRebuilt;
-        withLeap.add(rebuilds ? 1 : 0, new MetadataRecord.EpochJumped(increment));
-        return withLeap;
+        withJump.add(rebuilds ? 1 : 0, new MetadataRecord.EpochJumped(increment));
+        return withJump;
     }
 
     void committed(LogEntry entry) {

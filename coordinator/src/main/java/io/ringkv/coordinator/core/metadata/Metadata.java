@@ -126,10 +126,10 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     private void publish() {
-        List<View.AssignedSlots> shares = new ArrayList<>();
+        List<View.AssignedSlots> assignedSlots = new ArrayList<>();
         slots.groups(SlotState::assignment)
                 .forEach((assignment, slotSet) ->
-                        shares.add(new View.AssignedSlots(assignment, slotSet)));
+                        assignedSlots.add(new View.AssignedSlots(assignment, slotSet)));
         view = new View(
                         clusterId,
                         clusterName,
@@ -137,7 +137,7 @@ public final class Metadata implements MetadataRecord.Handler {
                         replicas,
                         virtualNodes,
                         new ArrayList<>(members.values()),
-                        shares,
+                        assignedSlots,
                         gaps,
                         coordinators)
                 .withFormat(format);
@@ -157,9 +157,9 @@ public final class Metadata implements MetadataRecord.Handler {
         View rebuiltView = record.decoded();
         long newEpoch = Math.max(epoch, rebuiltView.epoch());
         loadFrom(rebuiltView);
-        for (View.AssignedSlots share : rebuiltView.shares()) {
-            SlotHistory history = SlotHistory.impliedBy(share.assignment());
-            slots.put(share.slots(), new SlotState(share.assignment(), history));
+        for (View.AssignedSlots assigned : rebuiltView.shares()) {
+            SlotHistory history = SlotHistory.impliedBy(assigned.assignment());
+            slots.put(assigned.slots(), new SlotState(assigned.assignment(), history));
         }
         epoch = newEpoch;
         writesSeen = true;
@@ -193,7 +193,7 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     @Override
-    public void doubt(MetadataRecord.SuspectStoreChanged record) {
+    public void suspectStoreChanged(MetadataRecord.SuspectStoreChanged record) {
         members.computeIfPresent(record.id(), (id, member) -> member.withSuspect(record.suspect()));
     }
 
@@ -298,7 +298,7 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     @Override
-    public void leapt(MetadataRecord.EpochJumped record) {
+    public void epochJumped(MetadataRecord.EpochJumped record) {
         gaps = gaps.with(epoch, epoch + record.increment() - 1);
         epoch += record.increment();
     }
@@ -345,8 +345,8 @@ public final class Metadata implements MetadataRecord.Handler {
         loss = snapshot.loss();
         target = snapshot.target();
         users = snapshot.users();
-        for (View.AssignedSlots share : view.shares()) {
-            slots.put(share.slots(), new SlotState(share.assignment(), SlotHistory.NONE));
+        for (View.AssignedSlots assigned : view.shares()) {
+            slots.put(assigned.slots(), new SlotState(assigned.assignment(), SlotHistory.NONE));
         }
         snapshot.histories()
                 .forEach(

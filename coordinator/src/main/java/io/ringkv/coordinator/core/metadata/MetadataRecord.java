@@ -28,7 +28,7 @@ public sealed interface MetadataRecord {
 
         void state(MemberStateChanged record);
 
-        void doubt(SuspectStoreChanged record);
+        void suspectStoreChanged(SuspectStoreChanged record);
 
         void assigned(SlotsAssigned record);
 
@@ -46,7 +46,7 @@ public sealed interface MetadataRecord {
 
         void accepted(LossAccepted record);
 
-        void leapt(EpochJumped record);
+        void epochJumped(EpochJumped record);
 
         void coordinators(CoordinatorsChanged record);
 
@@ -106,7 +106,7 @@ public sealed interface MetadataRecord {
     record SuspectStoreChanged(String id, boolean suspect) implements MetadataRecord {
         @Override
         public void accept(Handler handler) {
-            handler.doubt(this);
+            handler.suspectStoreChanged(this);
         }
     }
 
@@ -168,7 +168,7 @@ public sealed interface MetadataRecord {
     record EpochJumped(long increment) implements MetadataRecord {
         @Override
         public void accept(Handler handler) {
-            handler.leapt(this);
+            handler.epochJumped(this);
         }
     }
 

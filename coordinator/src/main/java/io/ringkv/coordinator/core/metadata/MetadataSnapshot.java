@@ -46,7 +46,7 @@ record MetadataSnapshot(
         }
         histories.forEach((history, slots) -> {
             text.append("history ").append(slots).append(' ').append(history.active());
-            history.replicaSets().forEach(list -> text.append(' ').append(list));
+            history.replicaSets().forEach(replicaSet -> text.append(' ').append(replicaSet));
             text.append('\n');
         });
         return (text + new String(ViewCodec.encode(view), StandardCharsets.UTF_8))
@@ -98,11 +98,11 @@ record MetadataSnapshot(
         }
         SlotSet slots = SlotSet.parse(line.word());
         long active = line.longNumber();
-        List<TermReplicaSet> lists = new ArrayList<>();
+        List<TermReplicaSet> replicaSets = new ArrayList<>();
         while (line.hasMore()) {
-            lists.add(TermReplicaSet.parse(line.word()));
+            replicaSets.add(TermReplicaSet.parse(line.word()));
         }
-        SlotHistory history = new SlotHistory(active, lists);
+        SlotHistory history = new SlotHistory(active, replicaSets);
         histories.merge(history, slots, SlotSet::union);
     }
 }

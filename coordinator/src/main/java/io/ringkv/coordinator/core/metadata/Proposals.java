@@ -29,13 +29,13 @@ public final class Proposals {
 
     private final Metadata metadata;
     private final MetadataLog log;
-    private final EpochJump leap;
+    private final EpochJump epochJump;
     private final Deque<Proposal> queue = new ArrayDeque<>();
     private @Nullable Appended appended;
     private boolean leading;
 
-    public Proposals(Metadata metadata, MetadataLog log, EpochJump leap) {
-        this.leap = leap;
+    public Proposals(Metadata metadata, MetadataLog log, EpochJump epochJump) {
+        this.epochJump = epochJump;
         this.metadata = metadata;
         this.log = log;
     }
@@ -83,7 +83,7 @@ public final class Proposals {
             if (decision.records().isEmpty()) {
                 proposal.onReply.accept(decision.reply());
             } else {
-                LogEntry entry = new LogEntry(metadata.version(), leap.addTo(decision.records()));
+                LogEntry entry = new LogEntry(metadata.version(), epochJump.addTo(decision.records()));
                 appended = new Appended(entry, decision.reply(), proposal.onReply);
                 log.append(entry.encode());
             }
@@ -93,7 +93,7 @@ public final class Proposals {
     /** Handles a committed entry, which was applied or skipped. */
     public void committed(LogEntry entry, boolean applied) {
         if (applied && leading) {
-            leap.committed(entry);
+            epochJump.committed(entry);
         }
         Appended inFlight = appended;
         if (inFlight != null && inFlight.entry.basedOn() < metadata.version()) {

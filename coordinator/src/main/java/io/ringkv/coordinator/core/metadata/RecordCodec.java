@@ -223,7 +223,7 @@ final class RecordCodec {
         }
 
         @Override
-        public void doubt(MetadataRecord.SuspectStoreChanged r) {
+        public void suspectStoreChanged(MetadataRecord.SuspectStoreChanged r) {
             words("doubt", r.id(), r.suspect());
         }
 
@@ -258,7 +258,7 @@ final class RecordCodec {
         }
 
         @Override
-        public void leapt(MetadataRecord.EpochJumped r) {
+        public void epochJumped(MetadataRecord.EpochJumped r) {
             words("leap", r.increment());
         }
 

@@ -65,7 +65,7 @@ public record Target(
         List<Member> holders = view.members().stream()
                 .filter(member -> member.state() != MemberState.DRAINING)
                 .filter(member -> view.shares().stream()
-                        .anyMatch(share -> share.assignment().voter(member.id()) != null))
+                        .anyMatch(assigned -> assigned.assignment().voter(member.id()) != null))
                 .toList();
         Map<String, Target.Leaving> leaving = new LinkedHashMap<>();
         view.members().stream()
