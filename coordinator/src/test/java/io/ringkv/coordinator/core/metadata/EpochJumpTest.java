@@ -17,22 +17,22 @@ class EpochJumpTest {
             List.of(new MetadataRecord.MemberStateChanged("n1", MemberState.DOWN));
 
     private final Cluster cluster = Cluster.formed(3, 3);
-    private final EpochJump leap = new EpochJump(5_000);
+    private final EpochJump jump = new EpochJump(5_000);
 
     @Test
     void only_the_first_change_after_a_start_skips_epochs() {
         long before = cluster.view().epoch();
-        List<MetadataRecord> first = leap.addTo(DOWN);
-        assertThat(leap.addTo(DOWN)).as("the jump is repeated until it is committed").isEqualTo(first);
+        List<MetadataRecord> first = jump.addTo(DOWN);
+        assertThat(jump.addTo(DOWN)).as("the jump is repeated until it is committed").isEqualTo(first);
         cluster.apply(first);
-        leap.committed(new LogEntry(0, first));
+        jump.committed(new LogEntry(0, first));
         assertThat(cluster.view().epoch()).isEqualTo(before + 1 + 5_000);
-        assertThat(leap.addTo(DOWN)).isEqualTo(DOWN);
+        assertThat(jump.addTo(DOWN)).isEqualTo(DOWN);
     }
 
     @Test
     void terms_of_the_first_change_are_above_the_skipped_epochs() {
-        cluster.apply(leap.addTo(cluster.membership.down("n1")));
+        cluster.apply(jump.addTo(cluster.membership.down("n1")));
         assertThat(cluster.assignment(cluster.slotOf("n1", "n2", "n3")).term())
                 .isEqualTo(cluster.view().epoch())
                 .isGreaterThan(5_000);
@@ -41,7 +41,7 @@ class EpochJumpTest {
     @Test
     void a_node_that_has_seen_a_skipped_epoch_has_another_history() {
         long last = cluster.view().epoch();
-        cluster.apply(leap.addTo(DOWN));
+        cluster.apply(jump.addTo(DOWN));
         assertThat(cluster.view().lacksEpoch(last)).isFalse();
         assertThat(cluster.view().lacksEpoch(last + 1)).isTrue();
         assertThat(cluster.view().lacksEpoch(last + 5_000)).isTrue();
@@ -61,32 +61,32 @@ class EpochJumpTest {
     @Test
     void a_record_that_changes_no_view_skips_no_epochs() {
         List<MetadataRecord> report = List.of(new MetadataRecord.WritesSeen());
-        assertThat(leap.addTo(report)).isEqualTo(report);
+        assertThat(jump.addTo(report)).isEqualTo(report);
     }
 
     @Test
     void a_new_log_skips_no_epochs() {
         List<MetadataRecord> created = List.of(new MetadataRecord.ClusterCreated("c1", "", 3, 20));
-        assertThat(leap.addTo(created)).isEqualTo(created);
-        leap.committed(new LogEntry(0, created));
-        assertThat(leap.addTo(DOWN)).isEqualTo(DOWN);
+        assertThat(jump.addTo(created)).isEqualTo(created);
+        jump.committed(new LogEntry(0, created));
+        assertThat(jump.addTo(DOWN)).isEqualTo(DOWN);
     }
 
     @Test
     void a_rebuilt_log_skips_epochs_from_the_saved_view() {
         View savedView = cluster.view();
         Cluster rebuilt = new Cluster();
-        rebuilt.apply(leap.addTo(List.of(MetadataRecord.ClusterRebuilt.of(savedView))));
+        rebuilt.apply(jump.addTo(List.of(MetadataRecord.ClusterRebuilt.of(savedView))));
         assertThat(rebuilt.view().epoch()).isGreaterThan(savedView.epoch() + 5_000 - 1);
     }
 
     /** Three processes lead in rotation. Each skips epochs once, so there are three gaps however often they rotate. */
     @Test
     void leader_changes_leave_one_gap_per_process_start() {
-        List<EpochJump> leaps =
+        List<EpochJump> jumps =
                 List.of(new EpochJump(2_000), new EpochJump(3_000), new EpochJump(4_000));
         for (int i = 0; i < 300; i++) {
-            EpochJump leader = leaps.get(i % leaps.size());
+            EpochJump leader = jumps.get(i % jumps.size());
             List<MetadataRecord> change =
                     leader.addTo(List.of(new MetadataRecord.SuspectStoreChanged("n1", i % 2 == 0)));
             cluster.apply(change);

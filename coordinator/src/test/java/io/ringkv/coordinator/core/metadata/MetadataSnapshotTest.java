@@ -66,15 +66,15 @@ class MetadataSnapshotTest {
     @Test
     void a_truncated_snapshot_is_rejected_or_gives_a_different_state() {
         Cluster cluster = Cluster.formed(3, 4);
-        String whole = new String(cluster.metadata.snapshot(), StandardCharsets.UTF_8);
-        for (int end = 0; end < whole.length() - 1; end += end < whole.length() - 150 ? 37 : 1) {
+        String complete = new String(cluster.metadata.snapshot(), StandardCharsets.UTF_8);
+        for (int end = 0; end < complete.length() - 1; end += end < complete.length() - 150 ? 37 : 1) {
             Metadata restored = new Metadata();
             try {
-                restored.restore(whole.substring(0, end).getBytes(StandardCharsets.UTF_8));
+                restored.restore(complete.substring(0, end).getBytes(StandardCharsets.UTF_8));
             } catch (IllegalArgumentException refused) {
                 continue;
             }
-            assertThat(new String(restored.snapshot(), StandardCharsets.UTF_8)).isNotEqualTo(whole);
+            assertThat(new String(restored.snapshot(), StandardCharsets.UTF_8)).isNotEqualTo(complete);
         }
     }
 }

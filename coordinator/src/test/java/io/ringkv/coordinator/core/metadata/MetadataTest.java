@@ -72,11 +72,11 @@ class MetadataTest {
         View after = metadata.view();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             Assignment old = before.assignment(slot);
-            Assignment now = after.assignment(slot);
-            assertThat(now.voters()).isEqualTo(old.voters());
-            assertThat(now.voter(now.primary())).isNotNull();
+            Assignment current = after.assignment(slot);
+            assertThat(current.voters()).isEqualTo(old.voters());
+            assertThat(current.voter(current.primary())).isNotNull();
             boolean moved = old.primary().equals("n5");
-            assertThat(now.term()).isEqualTo(moved ? after.epoch() : old.term());
+            assertThat(current.term()).isEqualTo(moved ? after.epoch() : old.term());
         }
     }
 
@@ -149,11 +149,11 @@ class MetadataTest {
                 .as("a repeated replica set appears once, with its newest term")
                 .containsExactly(
                         new TermReplicaSet(5, List.of(a, b)), new TermReplicaSet(8, List.of(a)));
-        SlotHistory late = history.activated(5);
-        assertThat(late.othersThan(List.of(b)))
+        SlotHistory activeFrom5 = history.activated(5);
+        assertThat(activeFrom5.othersThan(List.of(b)))
                 .containsExactly(new TermReplicaSet(5, List.of(a, b)));
-        assertThat(late.activated(3)).isEqualTo(late);
-        assertThat(late.activated(6)).isEqualTo(late);
+        assertThat(activeFrom5.activated(3)).isEqualTo(activeFrom5);
+        assertThat(activeFrom5.activated(6)).isEqualTo(activeFrom5);
     }
 
     @Test
