@@ -31,12 +31,12 @@ class MoveLimiterTest {
     }
 
     private void promoteAll() {
-        for (View.AssignedSlots share : cluster.view().shares()) {
-            Assignment now = share.assignment();
-            if (!now.next().isEmpty()) {
-                var entry = new SlotTerms.Entry(now.term(), share.slots());
+        for (View.AssignedSlots assigned : cluster.view().shares()) {
+            Assignment assignment = assigned.assignment();
+            if (!assignment.next().isEmpty()) {
+                var entry = new SlotTerms.Entry(assignment.term(), assigned.slots());
                 cluster.apply(cluster.moves
-                        .promote(now.primary(), now.primaryIncarnation(), List.of(entry))
+                        .promote(assignment.primary(), assignment.primaryIncarnation(), List.of(entry))
                         .records());
             }
         }
@@ -44,8 +44,8 @@ class MoveLimiterTest {
 
     @Test
     void moves_start_up_to_the_limit_and_refill_when_half_of_a_primarys_are_done() {
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
-        cluster.apply(few.next());
+        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        cluster.apply(limitedMoves.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
         SlotSet first = cluster.moving()
                 .intersection(cluster.slotsWhere(a -> a.primary().equals("n1")));
@@ -58,20 +58,20 @@ class MoveLimiterTest {
             }
         });
         cluster.activateAllTerms();
-        assertThat(few.next()).isEmpty();
+        assertThat(limitedMoves.next()).isEmpty();
         cluster.apply(
                 cluster.promote(first.intersection(cluster.moving()).first()).records());
         cluster.activateAllTerms();
-        cluster.apply(few.next());
+        cluster.apply(limitedMoves.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
     }
 
     @Test
-    void few_slots_move_at_once_until_a_node_that_is_new_has_some() {
-        Moves careful =
+    void the_limit_is_lower_until_a_new_node_has_some_slots() {
+        Moves limitedMoves =
                 new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(3_000, 900));
         for (int atOnce : new int[] {900, 900, 3_000}) {
-            cluster.apply(careful.next());
+            cluster.apply(limitedMoves.next());
             assertThat(cluster.moving().size()).isEqualTo(atOnce);
             promoteAll();
             cluster.activateAllTerms();
@@ -84,28 +84,28 @@ class MoveLimiterTest {
         three.register(Cluster.registration("n1", 11, "new").build(), false);
         three.apply(three.membership.up("n1"));
         three.activateAllTerms();
-        Moves careful = new Moves(three.metadata, three.nodeStates, new MoveLimiter(3_000, 900));
-        three.apply(careful.next());
+        Moves limitedMoves = new Moves(three.metadata, three.nodeStates, new MoveLimiter(3_000, 900));
+        three.apply(limitedMoves.next());
         assertThat(three.slotsWhere(a -> !a.next().isEmpty()).size()).isEqualTo(900);
     }
 
     @Test
     void more_slots_may_drop_replicas_at_once_than_may_gain_them() {
         cluster.reduceToTwoReplicas();
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
-        cluster.apply(few.next());
+        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        cluster.apply(limitedMoves.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
         assertThat(cluster.slotsWhere(a -> !a.next().isEmpty()).size()).isEqualTo(90 + 4_098);
     }
 
     @Test
     void moves_to_a_down_node_do_not_count_against_the_limit() {
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
-        cluster.apply(few.next());
+        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        cluster.apply(limitedMoves.next());
         cluster.apply(cluster.membership.down("n4"));
         cluster.join("n5");
         cluster.addMembersToTarget();
-        cluster.apply(few.next());
+        cluster.apply(limitedMoves.next());
         assertThat(cluster.slotsWhere(a ->
                         a.learners().stream().anyMatch(voter -> voter.node().equals("n5"))))
                 .matches(slots -> slots.size() >= 50);
@@ -113,12 +113,12 @@ class MoveLimiterTest {
 
     @Test
     void moves_to_a_node_with_a_full_disk_do_not_count_against_the_limit() {
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
-        cluster.apply(few.next());
+        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        cluster.apply(limitedMoves.next());
         cluster.nodeStates.of("n4").unhealthyReason = "disk-full";
         cluster.join("n5");
         cluster.addMembersToTarget();
-        cluster.apply(few.next());
+        cluster.apply(limitedMoves.next());
         assertThat(cluster.slotsWhere(a ->
                         a.learners().stream().anyMatch(voter -> voter.node().equals("n5"))))
                 .matches(slots -> !slots.isEmpty());
@@ -127,9 +127,9 @@ class MoveLimiterTest {
     /** That primary may be the only node that cannot reach the learner. */
     @Test
     void stuck_moves_of_one_primary_do_not_block_other_primaries() {
-        Moves few = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         for (int i = 0; i < 10; i++) {
-            cluster.apply(few.next());
+            cluster.apply(limitedMoves.next());
             SlotSet ofN1 = cluster.slotsWhere(a -> a.primary().equals("n1"));
             cluster.moving()
                     .without(ofN1)

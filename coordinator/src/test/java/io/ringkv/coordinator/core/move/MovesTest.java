@@ -45,8 +45,8 @@ class MovesTest {
     void the_new_nodes_share_gets_a_pending_replica_set_once_and_in_the_same_term() {
         long term = cluster.assignment(0).term();
         startMoves();
-        SlotSet gets = cluster.slotsWhere(a -> a.learners().contains(N4));
-        assertThat(gets.size()).isBetween(11_000, 13_600);
+        SlotSet learningSlots = cluster.slotsWhere(a -> a.learners().contains(N4));
+        assertThat(learningSlots.size()).isBetween(11_000, 13_600);
         assertThat(cluster.slotsWhere(a -> a.term() == term)).isEqualTo(SlotSet.ALL);
         assertThat(cluster.slotsWhere(a -> a.voters().contains(N4)).isEmpty()).isTrue();
         assertThat(moves.next()).isEmpty();
@@ -113,13 +113,13 @@ class MovesTest {
         startMoves();
         SlotSet preferred = cluster.slotsWhere(a -> a.next().indexOf(N4) == 0);
         cluster.nodeStates.of("n4").unhealthyReason = "disk-full";
-        int notNow = preferred.first();
-        cluster.apply(cluster.promote(notNow).records());
-        assertThat(cluster.assignment(notNow).primary()).isNotEqualTo("n4");
+        int slotWhileUnhealthy = preferred.first();
+        cluster.apply(cluster.promote(slotWhileUnhealthy).records());
+        assertThat(cluster.assignment(slotWhileUnhealthy).primary()).isNotEqualTo("n4");
         cluster.nodeStates.of("n4").unhealthyReason = null;
-        int belongs = preferred.without(SlotSet.parse("" + notNow)).first();
-        cluster.apply(cluster.promote(belongs).records());
-        assertThat(cluster.assignment(belongs).primary()).isEqualTo("n4");
+        int slotWhenHealthy = preferred.without(SlotSet.parse("" + slotWhileUnhealthy)).first();
+        cluster.apply(cluster.promote(slotWhenHealthy).records());
+        assertThat(cluster.assignment(slotWhenHealthy).primary()).isEqualTo("n4");
         int another = cluster.slotsWhere(
                         a -> a.next().indexOf(N4) > 0 && Disk.nodes(a.next()).contains(a.primary()))
                 .first();
@@ -210,9 +210,9 @@ class MovesTest {
     void a_replica_set_that_has_lost_its_majority_meanwhile_is_not_promoted() {
         startMoves();
         int slot = aSlotThatN4Gets();
-        Assignment now = cluster.assignment(slot);
-        now.next().stream()
-                .filter(voter -> !voter.node().equals(now.primary()))
+        Assignment assignment = cluster.assignment(slot);
+        assignment.next().stream()
+                .filter(voter -> !voter.node().equals(assignment.primary()))
                 .forEach(voter -> cluster.apply(
                         List.of(new MetadataRecord.SuspectStoreChanged(voter.node(), true))));
         assertThat(cluster.promote(slot).records()).isEmpty();
@@ -243,8 +243,8 @@ class MovesTest {
         cluster.activateAllTerms();
         cluster.apply(moves.next());
         Disk newDisk = new Disk("n1", "new");
-        SlotSet places = cluster.slotsWhere(a -> a.next().contains(newDisk));
-        assertThat(places.size()).isGreaterThan(10_000);
+        SlotSet pendingSlots = cluster.slotsWhere(a -> a.next().contains(newDisk));
+        assertThat(pendingSlots.size()).isGreaterThan(10_000);
     }
 
     // ---- releasing moved slots

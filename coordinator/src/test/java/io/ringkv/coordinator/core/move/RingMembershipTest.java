@@ -43,7 +43,7 @@ public class RingMembershipTest {
                 SlotSet.ALL);
     }
 
-    private List<String> counted() {
+    private List<String> idsOnRing() {
         return cluster.metadata.target().members().stream().map(RingMember::id).toList();
     }
 
@@ -69,9 +69,9 @@ public class RingMembershipTest {
         runRingUpdates(5.5, 6.5);
         cluster.join("n6");
         runRingUpdates(7, 8.5);
-        assertThat(counted()).containsExactly("n1", "n2", "n3", "n4");
+        assertThat(idsOnRing()).containsExactly("n1", "n2", "n3", "n4");
         runRingUpdates(9, 10);
-        assertThat(counted()).containsExactly("n1", "n2", "n3", "n4", "n5", "n6");
+        assertThat(idsOnRing()).containsExactly("n1", "n2", "n3", "n4", "n5", "n6");
     }
 
     @Test
@@ -89,12 +89,12 @@ public class RingMembershipTest {
         runRingUpdates(0, 5);
         cluster.apply(cluster.membership.down("n4"));
         runRingUpdates(10, 609);
-        assertThat(counted()).contains("n4");
+        assertThat(idsOnRing()).contains("n4");
         runRingUpdates(609.5, 615);
-        assertThat(counted()).containsExactly("n1", "n2", "n3");
+        assertThat(idsOnRing()).containsExactly("n1", "n2", "n3");
         cluster.apply(cluster.membership.up("n4"));
         runRingUpdates(620, 625);
-        assertThat(counted()).contains("n4");
+        assertThat(idsOnRing()).contains("n4");
     }
 
     @Test
@@ -102,23 +102,23 @@ public class RingMembershipTest {
         cluster.apply(cluster.membership.down("n4"));
         cluster.apply(cluster.membership.down("n3"));
         runRingUpdates(0, 700);
-        assertThat(counted()).containsExactly("n1", "n2", "n3", "n4");
+        assertThat(idsOnRing()).containsExactly("n1", "n2", "n3", "n4");
     }
 
     @Test
     void a_draining_node_leaves_the_ring_and_stays_a_member_across_restarts() {
         apply(ringMembership.drain(0, "n2"));
-        assertThat(counted()).containsExactly("n1", "n3", "n4");
+        assertThat(idsOnRing()).containsExactly("n1", "n3", "n4");
         assertThat(cluster.state("n2")).isEqualTo(MemberState.DRAINING);
         cluster.apply(cluster.membership.down("n2"));
         cluster.apply(cluster.membership.up("n2"));
         assertThat(cluster.state("n2")).isEqualTo(MemberState.DRAINING);
         runRingUpdates(0, 20);
-        assertThat(counted()).doesNotContain("n2");
+        assertThat(idsOnRing()).doesNotContain("n2");
         apply(ringMembership.cancelLeaving("n2"));
         assertThat(cluster.state("n2")).isEqualTo(MemberState.UP);
         runRingUpdates(20, 25);
-        assertThat(counted()).contains("n2");
+        assertThat(idsOnRing()).contains("n2");
         assertThat(ringMembership.cancelLeaving("n2").reply().text()).contains("is not leaving");
     }
 
@@ -191,7 +191,7 @@ public class RingMembershipTest {
         assertThat(manual.drain(0, "n2").reply().text())
                 .contains("2 nodes for 3 copies", "kv rebalance start");
         apply(manual.cancelLeaving("n1"));
-        assertThat(counted()).contains("n1");
+        assertThat(idsOnRing()).contains("n1");
     }
 
     @Test
@@ -225,17 +225,17 @@ public class RingMembershipTest {
                     at % 2 == 0 ? cluster.membership.down("n5") : cluster.membership.up("n5"));
             runRingUpdates(at, at + 0.5);
         }
-        assertThat(counted()).contains("n6");
+        assertThat(idsOnRing()).contains("n6");
     }
 
     @Test
     void reducing_replicas_excludes_a_down_node_until_it_is_back() {
         cluster.apply(cluster.membership.down("n4"));
         apply(ringMembership.setReplicas(SECOND, "2"));
-        assertThat(counted()).containsExactly("n1", "n2", "n3");
+        assertThat(idsOnRing()).containsExactly("n1", "n2", "n3");
         cluster.apply(cluster.membership.up("n4"));
         runRingUpdates(2, 5);
-        assertThat(counted()).contains("n4");
+        assertThat(idsOnRing()).contains("n4");
     }
 
     @Test
@@ -251,13 +251,13 @@ public class RingMembershipTest {
         apply(ringMembership.setReplicas(SECOND, "2"));
         cluster.apply(cluster.membership.down("n4"));
         apply(ringMembership.setReplicas(2 * SECOND, "2"));
-        assertThat(counted()).containsExactly("n1", "n2", "n3");
+        assertThat(idsOnRing()).containsExactly("n1", "n2", "n3");
     }
 
     @Test
     void with_manual_moves_a_down_node_stays_in_the_ring() {
         cluster.apply(cluster.membership.down("n4"));
         apply(ringMembership(true).setReplicas(SECOND, "2"));
-        assertThat(counted()).contains("n4");
+        assertThat(idsOnRing()).contains("n4");
     }
 }
