@@ -58,7 +58,7 @@ public final class MoveLimiter {
      */
     SlotSet select(
             SlotSet withTransfer,
-            SlotSet others,
+            SlotSet withoutTransfer,
             View view,
             PlacedSlots placed,
             Predicate<String> acceptsTransfers,
@@ -66,7 +66,7 @@ public final class MoveLimiter {
         int limit = hasNewNode(view, placed) ? movesWithNewNodeMax : movesMax;
         return next(withTransfer, limit, view, countMoving(view, true, acceptsTransfers))
                 .union(next(
-                        others,
+                        withoutTransfer,
                         MOVES_WITHOUT_TRANSFER_MAX,
                         view,
                         countMoving(view, false, isHealthy)));
@@ -80,9 +80,9 @@ public final class MoveLimiter {
             SlotSet waiting, int limit, View view, Map<String, Integer> movingByPrimary) {
         Map<String, BitSet> slotsByPrimary = new TreeMap<>();
         view.shares()
-                .forEach(share -> share.slots()
+                .forEach(assigned -> assigned.slots()
                         .addTo(slotsByPrimary.computeIfAbsent(
-                                share.assignment().primary(), node -> new BitSet(SlotSet.SLOTS))));
+                                assigned.assignment().primary(), node -> new BitSet(SlotSet.SLOTS))));
         slotsByPrimary.values().removeIf(slots -> !SlotSet.of(slots).intersects(waiting));
         Set<String> primaries = new TreeSet<>(slotsByPrimary.keySet());
         primaries.addAll(movingByPrimary.keySet());
@@ -100,14 +100,14 @@ public final class MoveLimiter {
 
     /** Returns the slots with the lowest numbers. Slot numbers are unrelated to placement, so every node gets some. */
     private static SlotSet first(SlotSet slots, int count) {
-        BitSet some = new BitSet(SlotSet.SLOTS);
-        slots.addTo(some);
+        BitSet lowest = new BitSet(SlotSet.SLOTS);
+        slots.addTo(lowest);
         int end = 0;
-        for (int left = count; left > 0 && some.nextSetBit(end) >= 0; left--) {
-            end = some.nextSetBit(end) + 1;
+        for (int left = count; left > 0 && lowest.nextSetBit(end) >= 0; left--) {
+            end = lowest.nextSetBit(end) + 1;
         }
-        some.clear(end, SlotSet.SLOTS);
-        return SlotSet.of(some);
+        lowest.clear(end, SlotSet.SLOTS);
+        return SlotSet.of(lowest);
     }
 
     /** Counts the moving slots of each primary. Slots that wait for a node that is down or unhealthy do not count. */
@@ -115,24 +115,24 @@ public final class MoveLimiter {
             View view, boolean withTransfer, Predicate<String> isHealthy) {
         Map<String, Integer> byPrimary = new TreeMap<>();
         view.shares().stream()
-                .filter(share -> !share.assignment().next().isEmpty()
-                        && share.assignment().learners().isEmpty() != withTransfer
-                        && !PrimarySelector.lacksPrimary(view, share.assignment())
-                        && share.assignment().next().stream()
+                .filter(assigned -> !assigned.assignment().next().isEmpty()
+                        && assigned.assignment().learners().isEmpty() != withTransfer
+                        && !PrimarySelector.lacksPrimary(view, assigned.assignment())
+                        && assigned.assignment().next().stream()
                                 .allMatch(
                                         voter -> view.isUp(voter) && isHealthy.test(voter.node())))
-                .forEach(share -> byPrimary.merge(
-                        share.assignment().primary(), share.slots().size(), Integer::sum));
+                .forEach(assigned -> byPrimary.merge(
+                        assigned.assignment().primary(), assigned.slots().size(), Integer::sum));
         return byPrimary;
     }
 
     private static boolean hasNewNode(View view, PlacedSlots placed) {
         Map<String, Integer> currentSlots = new LinkedHashMap<>();
-        for (View.AssignedSlots share : view.shares()) {
-            share.assignment().voters().stream()
+        for (View.AssignedSlots assigned : view.shares()) {
+            assigned.assignment().voters().stream()
                     .filter(view::isUp)
                     .forEach(voter ->
-                            currentSlots.merge(voter.node(), share.slots().size(), Integer::sum));
+                            currentSlots.merge(voter.node(), assigned.slots().size(), Integer::sum));
         }
         Map<String, Integer> targetSlots = new LinkedHashMap<>();
         placed.all()

@@ -73,24 +73,24 @@ public final class Moves {
         BitSet withTransfer = new BitSet(SlotSet.SLOTS);
         BitSet others = new BitSet(SlotSet.SLOTS);
         Map<SetWithPrimary, BitSet> cancelled = new LinkedHashMap<>();
-        for (View.AssignedSlots share : metadata.view().shares()) {
-            Assignment now = share.assignment();
-            Map<List<Disk>, SlotSet> wantedSets = slotsNeedingOtherSet(share);
-            SetWithPrimary kept = wantedSets.isEmpty() || now.next().isEmpty()
+        for (View.AssignedSlots assignedSlots : metadata.view().shares()) {
+            Assignment current = assignedSlots.assignment();
+            Map<List<Disk>, SlotSet> wantedSets = slotsNeedingOtherSet(assignedSlots);
+            SetWithPrimary unchangedSet = wantedSets.isEmpty() || current.next().isEmpty()
                     ? null
-                    : withPrimary(now.voters(), now.primary());
+                    : withPrimary(current.voters(), current.primary());
             wantedSets.forEach((replicaSet, slots) -> {
-                if (now.next().isEmpty() && !PrimarySelector.lacksPrimary(metadata.view(), now)) {
+                if (current.next().isEmpty() && !PrimarySelector.lacksPrimary(metadata.view(), current)) {
                     slots.forEach(slot -> {
-                        if (metadata.history(slot).active() == now.term()) {
+                        if (metadata.history(slot).active() == current.term()) {
                             toStart.computeIfAbsent(replicaSet, l -> new BitSet(SlotSet.SLOTS))
                                     .set(slot);
-                            (now.voters().containsAll(replicaSet) ? others : withTransfer)
+                            (current.voters().containsAll(replicaSet) ? others : withTransfer)
                                     .set(slot);
                         }
                     });
-                } else if (kept != null) {
-                    slots.addTo(cancelled.computeIfAbsent(kept, l -> new BitSet(SlotSet.SLOTS)));
+                } else if (unchangedSet != null) {
+                    slots.addTo(cancelled.computeIfAbsent(unchangedSet, l -> new BitSet(SlotSet.SLOTS)));
                 }
             });
         }
@@ -98,7 +98,7 @@ public final class Moves {
         if (!cancelled.isEmpty()) {
             records.add(assigned(cancelled));
         }
-        SlotSet now = limiter.select(
+        SlotSet current = limiter.select(
                 SlotSet.of(withTransfer),
                 SlotSet.of(others),
                 metadata.view(),
@@ -106,7 +106,7 @@ public final class Moves {
                 node -> nodeStates.of(node).unhealthyReason == null,
                 node -> !nodeStates.of(node).isUnhealthy());
         toStart.forEach((replicaSet, slots) -> {
-            SlotSet selected = SlotSet.of(slots).intersection(now);
+            SlotSet selected = SlotSet.of(slots).intersection(current);
             if (!selected.isEmpty()) {
                 records.add(new MetadataRecord.MoveBegun(replicaSet, selected));
             }
@@ -118,12 +118,12 @@ public final class Moves {
      * Returns those of the given slots that need another replica set than their current or pending one, grouped by that
      * set.
      */
-    private Map<List<Disk>, SlotSet> slotsNeedingOtherSet(View.AssignedSlots share) {
-        Assignment now = share.assignment();
-        List<Disk> upcoming = now.next().isEmpty() ? now.voters() : now.next();
+    private Map<List<Disk>, SlotSet> slotsNeedingOtherSet(View.AssignedSlots assignedSlots) {
+        Assignment current = assignedSlots.assignment();
+        List<Disk> upcoming = current.next().isEmpty() ? current.voters() : current.next();
         Map<List<Disk>, SlotSet> others = new LinkedHashMap<>();
-        placed().of(share.slots(), Disk.nodes(upcoming)).forEach((ids, slots) -> {
-            List<Disk> replicaSet = wanted(ids, now);
+        placed().of(assignedSlots.slots(), Disk.nodes(upcoming)).forEach((ids, slots) -> {
+            List<Disk> replicaSet = wanted(ids, current);
             if (replicaSet != null && !replicaSet.equals(upcoming)) {
                 others.merge(replicaSet, slots, SlotSet::union);
             }
@@ -135,9 +135,9 @@ public final class Moves {
      * Returns the best replica set that the slot can have now; null if it is no improvement. A new learner must be UP,
      * and so must a majority of the set. If the set is smaller than the current one, all of it must be UP.
      */
-    private @Nullable List<Disk> wanted(List<String> ids, Assignment now) {
+    private @Nullable List<Disk> wanted(List<String> ids, Assignment current) {
         if (metadata.target().mode() == Target.Mode.CANCELLED) {
-            return now.voters();
+            return current.voters();
         }
         View view = metadata.view();
         List<Disk> replicaSet = new ArrayList<>();
@@ -145,14 +145,14 @@ public final class Moves {
             Member member = view.member(id);
             if (member != null) {
                 Disk currentDisk = new Disk(id, member.dataId());
-                if (now.voters().contains(currentDisk) || member.isUp()) {
+                if (current.voters().contains(currentDisk) || member.isUp()) {
                     replicaSet.add(currentDisk);
                 }
             }
         }
         boolean isEnough = !replicaSet.isEmpty()
-                && replicaSet.size() >= Math.min(ids.size(), now.voters().size());
-        boolean isAvailable = replicaSet.size() < now.voters().size()
+                && replicaSet.size() >= Math.min(ids.size(), current.voters().size());
+        boolean isAvailable = replicaSet.size() < current.voters().size()
                 ? replicaSet.stream().allMatch(view::isUp)
                 : Majority.of(replicaSet, view::isUp);
         return isEnough && isAvailable ? replicaSet : null;
@@ -189,12 +189,12 @@ public final class Moves {
         Map<SetWithPrimary, BitSet> slotsBySet = new LinkedHashMap<>();
         for (SlotTerms.Entry entry : terms) {
             entry.slots().forEach(slot -> {
-                Assignment now = active(slot, entry.term());
-                boolean isSenderPrimary = now != null
-                        && now.primary().equals(from)
-                        && now.primaryIncarnation() == incarnation;
-                SetWithPrimary after = now != null && isSenderPrimary
-                        ? withPrimary(now.next(), nextPrimary(now))
+                Assignment current = assignmentIfActive(slot, entry.term());
+                boolean isSenderPrimary = current != null
+                        && current.primary().equals(from)
+                        && current.primaryIncarnation() == incarnation;
+                SetWithPrimary after = current != null && isSenderPrimary
+                        ? withPrimary(current.next(), nextPrimary(current))
                         : null;
                 if (after != null) {
                     slotsBySet
@@ -223,14 +223,14 @@ public final class Moves {
      * The current primary stays unless the slot's preferred primary is a new member. That member is fully in sync now.
      * A later handoff to it would need a term of its own, and requests would wait once more.
      */
-    private String nextPrimary(Assignment now) {
-        return now.next().stream()
+    private String nextPrimary(Assignment current) {
+        return current.next().stream()
                 .limit(1)
-                .filter(preferred -> !now.voters().contains(preferred))
+                .filter(preferred -> !current.voters().contains(preferred))
                 .map(Disk::node)
-                .filter(node -> nodeStates.canBePrimary(metadata.view(), now.next(), node))
+                .filter(node -> nodeStates.canBePrimary(metadata.view(), current.next(), node))
                 .findFirst()
-                .orElse(now.primary());
+                .orElse(current.primary());
     }
 
     private record SetWithPrimary(List<Disk> voters, String primary) {}
@@ -263,11 +263,11 @@ public final class Moves {
     }
 
     /** Returns the assignment if the slot is in this term and the term is active; otherwise null. */
-    private @Nullable Assignment active(int slot, long term) {
-        Assignment now = metadata.view().assignment(slot);
+    private @Nullable Assignment assignmentIfActive(int slot, long term) {
+        Assignment current = metadata.view().assignment(slot);
         boolean isActive =
-                now != null && now.term() == term && metadata.history(slot).active() == term;
-        return isActive ? now : null;
+                current != null && current.term() == term && metadata.history(slot).active() == term;
+        return isActive ? current : null;
     }
 
     /**
@@ -275,16 +275,16 @@ public final class Moves {
      * current nor the pending replica set may include the disk (rule T7).
      */
     public Reply release(Disk disk, List<SlotTerms.Entry> terms) {
-        SlotTerms free = new SlotTerms();
+        SlotTerms releasable = new SlotTerms();
         for (SlotTerms.Entry entry : terms) {
             entry.slots().forEach(slot -> {
-                Assignment now = active(slot, entry.term());
-                if (now != null && !now.isVoterOrLearner(disk)) {
-                    free.add(slot, entry.term());
+                Assignment current = assignmentIfActive(slot, entry.term());
+                if (current != null && !current.isVoterOrLearner(disk)) {
+                    releasable.add(slot, entry.term());
                 }
             });
         }
-        return Reply.ok().withBlock(free.encode());
+        return Reply.ok().withBlock(releasable.encode());
     }
 
     /**
@@ -306,10 +306,10 @@ public final class Moves {
     public SlotSet remaining() {
         BitSet remaining = new BitSet(SlotSet.SLOTS);
         View view = metadata.view();
-        for (View.AssignedSlots share : view.shares()) {
-            List<Disk> voters = share.assignment().voters();
+        for (View.AssignedSlots assignedSlots : view.shares()) {
+            List<Disk> voters = assignedSlots.assignment().voters();
             boolean replaced = voters.stream().anyMatch(voter -> isReplaced(view, voter));
-            placed().of(share.slots(), Disk.nodes(voters)).forEach((ids, slots) -> {
+            placed().of(assignedSlots.slots(), Disk.nodes(voters)).forEach((ids, slots) -> {
                 if (replaced || !ids.equals(Disk.nodes(voters))) {
                     slots.addTo(remaining);
                 }

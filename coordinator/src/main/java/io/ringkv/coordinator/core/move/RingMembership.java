@@ -270,7 +270,7 @@ public final class RingMembership {
                     + " are UP; start more nodes first" + manualMovesHint());
         }
         boolean shrinks = metadata.view().shares().stream()
-                .anyMatch(share -> share.assignment().voters().size() > replicas);
+                .anyMatch(assigned -> assigned.assignment().voters().size() > replicas);
         Target newTarget = shrinks && !config.manualMoves() ? withoutDownNodes(target) : target;
         return new Decision(set(newTarget.withReplicas(replicas)), Reply.ok());
     }
