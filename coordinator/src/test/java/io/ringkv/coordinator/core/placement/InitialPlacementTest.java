@@ -26,11 +26,11 @@ class InitialPlacementTest {
     void each_slot_has_as_many_voters_as_replicas_or_as_there_are_nodes(
             int replicas, int nodes, int voters) {
         BitSet seen = new BitSet();
-        for (MetadataRecord.SlotsAssigned.ReplicaSetSlots list :
+        for (MetadataRecord.SlotsAssigned.ReplicaSetSlots group :
                 assign(replicas, nodes).groups()) {
-            assertThat(list.voters()).hasSize(voters).doesNotHaveDuplicates();
-            assertThat(list.primary()).isEqualTo(list.voters().get(0).node());
-            list.slots().forEach(slot -> {
+            assertThat(group.voters()).hasSize(voters).doesNotHaveDuplicates();
+            assertThat(group.primary()).isEqualTo(group.voters().get(0).node());
+            group.slots().forEach(slot -> {
                 assertThat(seen.get(slot)).isFalse();
                 seen.set(slot);
             });
@@ -41,17 +41,17 @@ class InitialPlacementTest {
     @Test
     void replica_sets_name_the_disk_and_not_only_the_node() {
         assertThat(assign(3, 3).groups())
-                .allSatisfy(list -> assertThat(list.voters())
+                .allSatisfy(group -> assertThat(group.voters())
                         .containsExactlyInAnyOrder(
                                 new Disk("n1", "d1"), new Disk("n2", "d2"), new Disk("n3", "d3")));
     }
 
     @Test
     void slots_with_the_same_replica_set_are_one_entry_and_placement_is_deterministic() {
-        List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> lists = assign(3, 4).groups();
-        assertThat(lists)
+        List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> groups = assign(3, 4).groups();
+        assertThat(groups)
                 .extracting(MetadataRecord.SlotsAssigned.ReplicaSetSlots::voters)
                 .doesNotHaveDuplicates();
-        assertThat(lists).isEqualTo(assign(3, 4).groups());
+        assertThat(groups).isEqualTo(assign(3, 4).groups());
     }
 }
