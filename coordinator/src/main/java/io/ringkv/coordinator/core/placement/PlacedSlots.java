@@ -22,13 +22,13 @@ public final class PlacedSlots {
     private final Map<List<String>, SlotSet> slotsOf;
 
     private PlacedSlots(Placement placement) {
-        Map<List<String>, Integer> numbers = new LinkedHashMap<>();
+        Map<List<String>, Integer> indexes = new LinkedHashMap<>();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
-            int next = numbers.size();
+            int next = indexes.size();
             setIndexOf[slot] =
-                    numbers.computeIfAbsent(placement.replicasOf(slot), replicaSet -> next);
+                    indexes.computeIfAbsent(placement.replicasOf(slot), replicaSet -> next);
         }
-        this.replicaSets = List.copyOf(numbers.keySet());
+        this.replicaSets = List.copyOf(indexes.keySet());
         this.slotsOf = grouped(SlotSet.ALL);
     }
 
@@ -74,20 +74,20 @@ public final class PlacedSlots {
         @Nullable BitSet[] slotsBySetIndex = new @Nullable BitSet[replicaSets.size()];
         List<Integer> found = new ArrayList<>();
         slots.forEach(slot -> {
-            int number = setIndexOf[slot];
-            BitSet slotBits = slotsBySetIndex[number];
+            int setIndex = setIndexOf[slot];
+            BitSet slotBits = slotsBySetIndex[setIndex];
             if (slotBits == null) {
                 slotBits = new BitSet(SlotSet.SLOTS);
-                slotsBySetIndex[number] = slotBits;
-                found.add(number);
+                slotsBySetIndex[setIndex] = slotBits;
+                found.add(setIndex);
             }
             slotBits.set(slot);
         });
         Map<List<String>, SlotSet> grouped = new LinkedHashMap<>();
-        for (int number : found) {
-            BitSet slotBits = slotsBySetIndex[number];
+        for (int setIndex : found) {
+            BitSet slotBits = slotsBySetIndex[setIndex];
             if (slotBits != null) {
-                grouped.put(replicaSets.get(number), SlotSet.of(slotBits));
+                grouped.put(replicaSets.get(setIndex), SlotSet.of(slotBits));
             }
         }
         return grouped;

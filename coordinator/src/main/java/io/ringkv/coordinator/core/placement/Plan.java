@@ -18,15 +18,15 @@ import java.util.function.ToIntFunction;
  */
 public final class Plan {
     /** The slot counts of one node. */
-    private static final class Share {
-        int now;
+    private static final class NodeCounts {
+        int current;
         int planned;
         int plannedPrimaries;
         int incoming;
         int outgoing;
     }
 
-    private final Map<String, Share> shares = new TreeMap<>();
+    private final Map<String, NodeCounts> countsByNode = new TreeMap<>();
     private final long bytesPerSecond;
     private int slots;
     private int transfers;
@@ -35,38 +35,38 @@ public final class Plan {
     /** @param slotBytes the approximate size of one replica of each slot */
     public Plan(View view, PlacedSlots placed, long bytesPerSecond, long[] slotBytes) {
         this.bytesPerSecond = bytesPerSecond;
-        view.members().forEach(member -> shareOf(member.id()));
+        view.members().forEach(member -> countsOf(member.id()));
         for (View.AssignedSlots share : view.shares()) {
-            Assignment now = share.assignment();
-            placed.of(share.slots(), Disk.nodes(now.voters())).forEach((planned, group) -> {
-                int newReplicas = add(view, now, planned, group.size());
+            Assignment current = share.assignment();
+            placed.of(share.slots(), Disk.nodes(current.voters())).forEach((planned, group) -> {
+                int newReplicas = add(view, current, planned, group.size());
                 group.forEach(slot -> bytes += newReplicas * slotBytes[slot]);
             });
         }
     }
 
-    private Share shareOf(String id) {
-        return shares.computeIfAbsent(id, node -> new Share());
+    private NodeCounts countsOf(String id) {
+        return countsByNode.computeIfAbsent(id, node -> new NodeCounts());
     }
 
     /** Counts slots with the same assignment. Returns how many new replicas each of them gets. */
-    private int add(View view, Assignment now, List<String> planned, int slotCount) {
+    private int add(View view, Assignment current, List<String> planned, int slotCount) {
         int newReplicas = 0;
         for (String id : planned) {
-            Share share = shareOf(id);
+            NodeCounts share = countsOf(id);
             Member member = view.member(id);
             share.planned += slotCount;
             boolean alreadyHolds =
-                    member != null && now.voters().contains(new Disk(id, member.dataId()));
+                    member != null && current.voters().contains(new Disk(id, member.dataId()));
             share.incoming += alreadyHolds ? 0 : slotCount;
             newReplicas += alreadyHolds ? 0 : 1;
         }
         if (!planned.isEmpty()) {
-            shareOf(planned.get(0)).plannedPrimaries += slotCount;
+            countsOf(planned.get(0)).plannedPrimaries += slotCount;
         }
-        for (Disk voter : now.voters()) {
-            Share share = shareOf(voter.node());
-            share.now += slotCount;
+        for (Disk voter : current.voters()) {
+            NodeCounts share = countsOf(voter.node());
+            share.current += slotCount;
             share.outgoing += planned.contains(voter.node()) ? 0 : slotCount;
         }
         slots += newReplicas > 0 ? slotCount : 0;
@@ -78,10 +78,10 @@ public final class Plan {
      * @param slotsNeeding returns how many slots need a node, which must not be shut down permanently while there are any
      */
     public Reply addedTo(Reply reply, ToIntFunction<String> slotsNeeding) {
-        for (Map.Entry<String, Share> entry : shares.entrySet()) {
-            Share share = entry.getValue();
+        for (Map.Entry<String, NodeCounts> entry : countsByNode.entrySet()) {
+            NodeCounts share = entry.getValue();
             reply = reply.withItem(Item.of("NODE", entry.getKey())
-                    .with("slots", share.now)
+                    .with("slots", share.current)
                     .with("comes", share.incoming)
                     .with("goes", share.outgoing)
                     .with("needed", slotsNeeding.applyAsInt(entry.getKey()))
