@@ -39,10 +39,10 @@ class ClusterStatusTest {
     }
 
     private static ClusterStatus of(Cluster cluster) {
-        return after(2, cluster);
+        return statusAfter(2, cluster);
     }
 
-    private static ClusterStatus after(long seconds, Cluster cluster) {
+    private static ClusterStatus statusAfter(long seconds, Cluster cluster) {
         SlowRecoveries recoveries = new SlowRecoveries(cluster.metadata);
         recoveries.tick(0);
         recoveries.tick(seconds * 1_000_000_000L);
@@ -118,7 +118,7 @@ class ClusterStatusTest {
         assertThat(of(cluster).status().toString()).contains("n2", "is not connected");
         cluster.connect("n2");
         cluster.apply(cluster.membership.up("n2"));
-        assertThat(after(0, cluster).status().field("health")).isEqualTo("HEALTHY");
+        assertThat(statusAfter(0, cluster).status().field("health")).isEqualTo("HEALTHY");
         assertThat(of(cluster).status().field("health")).isEqualTo("DEGRADED");
         assertThat(of(cluster).status().toString())
                 .contains("n2", "taking over " + slots + " slots");
@@ -127,7 +127,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void a_new_node_that_is_joining_is_no_fault_unless_it_cannot_be_reached() {
+    void a_joining_node_degrades_the_cluster_only_if_it_is_unreachable() {
         cluster.register(Cluster.registration("n4", 4, "d4").build(), false);
 
         assertThat(of(cluster).status().field("health")).isEqualTo("HEALTHY");
@@ -138,7 +138,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void while_slots_move_only_a_long_change_of_the_primary_is_a_fault() {
+    void while_slots_move_only_a_long_term_recovery_degrades_the_cluster() {
         cluster.register(Cluster.registration("n4", 4, "d4").build(), false);
         cluster.connect("n4");
         cluster.apply(cluster.membership.up("n4"));
@@ -150,8 +150,8 @@ class ClusterStatusTest {
         cluster.connect("n2");
         cluster.apply(cluster.membership.up("n2"));
 
-        assertThat(after(5, cluster).status().field("health")).isEqualTo("HEALTHY");
-        assertThat(after(11, cluster).status().field("health")).isEqualTo("DEGRADED");
+        assertThat(statusAfter(5, cluster).status().field("health")).isEqualTo("HEALTHY");
+        assertThat(statusAfter(11, cluster).status().field("health")).isEqualTo("DEGRADED");
     }
 
     @Test
