@@ -31,8 +31,8 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
 
     private final Metadata metadata;
     private final NodeStates nodeStates;
-    private final LossReport losses;
-    private final LostMajorities lost;
+    private final LossReport lossReport;
+    private final LostMajorities lostMajorities;
     private final SlowRecoveries recoveries;
     private final Supplier<List<Item>> unreachableCoordinators;
     private final BooleanSupplier isInGracePeriod;
@@ -49,15 +49,15 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     public ClusterStatus(
             Metadata metadata,
             NodeStates nodeStates,
-            LossReport losses,
-            LostMajorities lost,
+            LossReport lossReport,
+            LostMajorities lostMajorities,
             SlowRecoveries recoveries,
             Supplier<List<Item>> unreachableCoordinators,
             BooleanSupplier isInGracePeriod) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
-        this.losses = losses;
-        this.lost = lost;
+        this.lossReport = lossReport;
+        this.lostMajorities = lostMajorities;
         this.recoveries = recoveries;
         this.unreachableCoordinators = unreachableCoordinators;
         this.isInGracePeriod = isInGracePeriod;
@@ -69,7 +69,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
      * acknowledged.
      */
     public Reply status() {
-        return losses.addedTo(lost.addedTo(health()));
+        return lossReport.addedTo(lostMajorities.addedTo(health()));
     }
 
     private Reply health() {
@@ -90,8 +90,8 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     }
 
     @Override
-    public SlotSet doubted(Member member, View.AssignedSlots share) {
-        return nodeStates.suspectSlots(member, share);
+    public SlotSet doubted(Member member, View.AssignedSlots assigned) {
+        return nodeStates.suspectSlots(member, assigned);
     }
 
     @Override

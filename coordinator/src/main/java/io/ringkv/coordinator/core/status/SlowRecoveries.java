@@ -39,7 +39,7 @@ public final class SlowRecoveries {
                     .removeIf(node -> slots.getOrDefault(node, 0) < before.getOrDefault(node, 0));
             slots.keySet().forEach(node -> since.putIfAbsent(node, now));
             moving = metadata.view().shares().stream()
-                    .anyMatch(share -> !share.assignment().next().isEmpty());
+                    .anyMatch(assigned -> !assigned.assignment().next().isEmpty());
         }
         if (moving) {
             movingUntil = now + THRESHOLD_WHILE_MOVING_NANOS;
