@@ -24,20 +24,20 @@ public final class UserChanges {
 
     private final Metadata metadata;
     private final Proposals proposals;
-    private final FormatUpgrade versions;
+    private final FormatUpgrade formatUpgrade;
     private final UserPropagation propagation;
     private final AccessWarnings accessWarnings;
 
     public UserChanges(
             Metadata metadata,
             Proposals proposals,
-            FormatUpgrade versions,
+            FormatUpgrade formatUpgrade,
             UserPropagation propagation,
             AccessWarnings accessWarnings) {
         this.accessWarnings = accessWarnings;
         this.metadata = metadata;
         this.proposals = proposals;
-        this.versions = versions;
+        this.formatUpgrade = formatUpgrade;
         this.propagation = propagation;
     }
 
@@ -54,7 +54,7 @@ public final class UserChanges {
     }
 
     private Decision upgradePending(String feature) {
-        List<String> older = versions.outdatedMembers();
+        List<String> older = formatUpgrade.outdatedMembers();
         return Decision.replyOnly(Reply.error(
                 ErrorCode.UNAVAILABLE,
                 "there can be " + feature
