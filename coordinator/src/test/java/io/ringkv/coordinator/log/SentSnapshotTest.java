@@ -86,7 +86,7 @@ class SentSnapshotTest {
             String outcome = "members " + number + " ";
             target.log.add(number, second);
             target.waitFor(
-                    core -> core.events().stream().anyMatch(told -> told.startsWith(outcome)));
+                    core -> core.events().stream().anyMatch(event -> event.startsWith(outcome)));
             return target.core.events().contains(outcome);
         });
     }
@@ -103,12 +103,12 @@ class SentSnapshotTest {
                 addSecond(leader, added);
                 added.waitFor(SentSnapshotTest::hasAll);
                 assertThat(added.core.events())
-                        .filteredOn(told -> !told.startsWith("members "))
+                        .filteredOn(event -> !event.startsWith("members "))
                         .startsWith("restored");
             }
-            try (Running again = new Running(second, List.of(), leader.log.id())) {
-                again.waitFor(SentSnapshotTest::hasAll);
-                assertThat(again.core.events()).startsWith("restored");
+            try (Running restarted = new Running(second, List.of(), leader.log.id())) {
+                restarted.waitFor(SentSnapshotTest::hasAll);
+                assertThat(restarted.core.events()).startsWith("restored");
             }
         }
     }
