@@ -10,20 +10,20 @@ final class ChannelResetPolicy {
     static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     enum Leadership {
-        OURS,
-        ANOTHERS,
-        NOBODYS
+        SELF,
+        OTHER,
+        NONE
     }
 
-    private Leadership previous = Leadership.OURS;
+    private Leadership previous = Leadership.SELF;
     private long since;
 
     /** Returns true when the channels must be reset now. Remembers the leader and the time for the next call. */
     boolean observe(long now, Leadership leadership) {
         boolean changed = leadership != previous;
         boolean reset = changed
-                ? leadership == Leadership.ANOTHERS
-                : leadership == Leadership.NOBODYS && now - since >= LEADERLESS_NANOS;
+                ? leadership == Leadership.OTHER
+                : leadership == Leadership.NONE && now - since >= LEADERLESS_NANOS;
         previous = leadership;
         if (changed || reset) {
             since = now;

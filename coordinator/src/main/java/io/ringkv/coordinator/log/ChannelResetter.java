@@ -60,11 +60,11 @@ final class ChannelResetter implements AutoCloseable {
 
     private static ChannelResetPolicy.Leadership leadership(DivisionInfo info) {
         if (info.isLeader()) {
-            return ChannelResetPolicy.Leadership.OURS;
+            return ChannelResetPolicy.Leadership.SELF;
         }
         return info.getLeaderId() == null
-                ? ChannelResetPolicy.Leadership.NOBODYS
-                : ChannelResetPolicy.Leadership.ANOTHERS;
+                ? ChannelResetPolicy.Leadership.NONE
+                : ChannelResetPolicy.Leadership.OTHER;
     }
 
     private void resetChannel(RaftPeer peer) {

@@ -94,7 +94,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         RatisStateMachine machine = new RatisStateMachine(loop, config.dataDir(), onFailure);
         UUID known = RaftGroups.known(config.directory());
         if (known != null) {
-            TornEntry.cutOff(config.directory().resolve(known.toString()));
+            TornEntry.truncateIfTorn(config.directory().resolve(known.toString()));
         }
         RaftGroup group = RaftGroups.of(config);
         RaftServer server = RaftServer.newBuilder()

@@ -149,7 +149,7 @@ final class RatisMembers {
         List<RaftPeer> wanted = currentPeers();
         wanted.removeIf(peer -> id(peer).equals(member.id()));
         wanted.add(RaftGroups.peer(member));
-        String problem = set(wanted);
+        String problem = setConfiguration(wanted);
         if (problem.isEmpty()) {
             awaitVoter(member.memberId());
         }
@@ -164,16 +164,16 @@ final class RatisMembers {
         RaftServer.Division division = server.getDivision(group);
         long configIndex = division.getRaftConf().getLogEntryIndex();
         long deadline = System.nanoTime() + VOTER_TIMEOUT_NANOS;
-        while (committed(division, memberId) < configIndex && System.nanoTime() < deadline) {
+        while (commitIndexOf(division, memberId) < configIndex && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_NANOS);
         }
-        if (committed(division, memberId) < configIndex) {
+        if (commitIndexOf(division, memberId) < configIndex) {
             LOG.warn("{} is a coordinator now, but does not know it yet", LogMember.idOf(memberId));
         }
     }
 
     /** Returns the last log index that a member is known to have committed. */
-    private static long committed(RaftServer.Division division, String memberId) {
+    private static long commitIndexOf(RaftServer.Division division, String memberId) {
         return division.getCommitInfos().stream()
                 .filter(info -> info.getServer().getId().toStringUtf8().equals(memberId))
                 .mapToLong(CommitInfoProto::getCommitIndex)
@@ -184,7 +184,7 @@ final class RatisMembers {
     String remove(String id) throws IOException {
         List<RaftPeer> wanted = currentPeers();
         wanted.removeIf(peer -> id(peer).equals(id));
-        return set(wanted);
+        return setConfiguration(wanted);
     }
 
     /** Returns the other members as the group has them, and this one with its current address. */
@@ -195,7 +195,7 @@ final class RatisMembers {
         return currentPeers;
     }
 
-    private String set(List<RaftPeer> wanted) throws IOException {
+    private String setConfiguration(List<RaftPeer> wanted) throws IOException {
         RaftClientReply reply = server.setConfiguration(new SetConfigurationRequest(
                 client, server.getId(), group, calls.incrementAndGet(), wanted));
         return problem(reply);

@@ -53,7 +53,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final CountDownLatch becameLeader = new CountDownLatch(1);
     /** Ratis stores files from other members here; the directory is missing until the first one arrives. */
-    private Path received = Path.of("");
+    private Path receivedFilesDir = Path.of("");
     /** This future never completes normally. It fails when the log closes, which ends the wait for a snapshot. */
     private final CompletableFuture<byte[]> closing = new CompletableFuture<>();
 
@@ -80,7 +80,7 @@ final class RatisStateMachine extends BaseStateMachine {
         super.initialize(server, group, raftStorage);
         deleteUnfinished(raftStorage.getStorageDir().getStateMachineDir().toPath());
         storage.init(raftStorage);
-        received = raftStorage.getStorageDir().getTmpDir().toPath();
+        receivedFilesDir = raftStorage.getStorageDir().getTmpDir().toPath();
         getLifeCycle().startAndTransition(this::restore, IOException.class);
     }
 
@@ -109,7 +109,7 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void pause() {
         try {
-            ReceivedSnapshot.sync(received);
+            ReceivedSnapshot.sync(receivedFilesDir);
         } catch (IOException e) {
             throw new UncheckedIOException("a snapshot that was received cannot be synced", e);
         }

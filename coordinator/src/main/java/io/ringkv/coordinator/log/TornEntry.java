@@ -32,7 +32,7 @@ final class TornEntry {
     }
 
     /** @param log the directory of one log */
-    static void cutOff(Path log) throws IOException {
+    static void truncateIfTorn(Path log) throws IOException {
         Path entries = log.resolve("current");
         if (!Files.isDirectory(entries)) {
             return;

@@ -13,30 +13,30 @@ class ChannelResetPolicyTest {
 
     @Test
     void channels_are_reset_once_when_another_node_leads() {
-        assertThat(policy.observe(1, Leadership.ANOTHERS)).isTrue();
-        assertThat(policy.observe(2, Leadership.ANOTHERS)).isFalse();
-        assertThat(policy.observe(2 + 9 * LEADERLESS, Leadership.ANOTHERS)).isFalse();
+        assertThat(policy.observe(1, Leadership.OTHER)).isTrue();
+        assertThat(policy.observe(2, Leadership.OTHER)).isFalse();
+        assertThat(policy.observe(2 + 9 * LEADERLESS, Leadership.OTHER)).isFalse();
     }
 
     @Test
     void channels_are_not_reset_during_an_election_but_periodically_without_a_leader() {
-        policy.observe(1, Leadership.ANOTHERS);
-        assertThat(policy.observe(10, Leadership.NOBODYS)).isFalse();
-        assertThat(policy.observe(9 + LEADERLESS, Leadership.NOBODYS)).isFalse();
-        assertThat(policy.observe(10 + LEADERLESS, Leadership.NOBODYS)).isTrue();
-        assertThat(policy.observe(11 + LEADERLESS, Leadership.NOBODYS)).isFalse();
-        assertThat(policy.observe(10 + 2 * LEADERLESS, Leadership.NOBODYS)).isTrue();
+        policy.observe(1, Leadership.OTHER);
+        assertThat(policy.observe(10, Leadership.NONE)).isFalse();
+        assertThat(policy.observe(9 + LEADERLESS, Leadership.NONE)).isFalse();
+        assertThat(policy.observe(10 + LEADERLESS, Leadership.NONE)).isTrue();
+        assertThat(policy.observe(11 + LEADERLESS, Leadership.NONE)).isFalse();
+        assertThat(policy.observe(10 + 2 * LEADERLESS, Leadership.NONE)).isTrue();
     }
 
     @Test
     void the_leader_does_not_reset_its_channels() {
-        assertThat(policy.observe(1, Leadership.OURS)).isFalse();
-        assertThat(policy.observe(1 + 9 * LEADERLESS, Leadership.OURS)).isFalse();
+        assertThat(policy.observe(1, Leadership.SELF)).isFalse();
+        assertThat(policy.observe(1 + 9 * LEADERLESS, Leadership.SELF)).isFalse();
     }
 
     @Test
     void a_former_leader_resets_its_channels_when_another_node_leads() {
-        policy.observe(1, Leadership.OURS);
-        assertThat(policy.observe(2, Leadership.ANOTHERS)).isTrue();
+        policy.observe(1, Leadership.SELF);
+        assertThat(policy.observe(2, Leadership.OTHER)).isTrue();
     }
 }
