@@ -26,7 +26,7 @@ final class CoordinatorMetrics implements MetricSource {
     @Override
     public CompletionStage<Metrics> read() {
         return loop.submit(Request.of(Verb.INFO))
-                .thenCombine(leaderTerms(), (info, times) -> {
+                .thenCombine(timesElected(), (info, timesElected) -> {
                     String leader = info.field("leader");
                     boolean hasLeader = leader != null && !leader.equals("-");
                     Metrics own = new Metrics()
@@ -37,7 +37,7 @@ final class CoordinatorMetrics implements MetricSource {
                             .counter(
                                     "coordinator_leader_changes",
                                     "How often this coordinator has become the leader.",
-                                    times);
+                                    timesElected);
                     return hasLeader && Objects.equals(leader, info.field("id"))
                             ? cluster(own)
                             : CompletableFuture.completedStage(own);
@@ -45,10 +45,10 @@ final class CoordinatorMetrics implements MetricSource {
                 .thenCompose(stage -> stage);
     }
 
-    private CompletionStage<Long> leaderTerms() {
-        CompletableFuture<Long> times = new CompletableFuture<>();
-        loop.execute(actor -> times.complete(((CoordinatorCore) actor).timesElected()));
-        return times;
+    private CompletionStage<Long> timesElected() {
+        CompletableFuture<Long> timesElected = new CompletableFuture<>();
+        loop.execute(actor -> timesElected.complete(((CoordinatorCore) actor).timesElected()));
+        return timesElected;
     }
 
     private CompletionStage<Metrics> cluster(Metrics metrics) {

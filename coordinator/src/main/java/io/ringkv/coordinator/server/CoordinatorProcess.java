@@ -64,8 +64,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         this.directory = CoordinatorDirectory.open(
                 settings.listen().dataDir(), settings.self().id());
         Standalone.check(settings, directory);
-        DataDirectoryGuard inUse = DataDirectoryGuard.of(settings.listen().dataDir());
-        this.onFailure = failure -> reportFailure.accept(inUse.rootCause(failure));
+        DataDirectoryGuard directoryGuard = DataDirectoryGuard.of(settings.listen().dataDir());
+        this.onFailure = failure -> reportFailure.accept(directoryGuard.rootCause(failure));
         if (!directory.newlyCreated().isEmpty()) {
             LOG.info("{} begins with {}", settings.self().id(), directory.newlyCreated());
         }
@@ -96,12 +96,12 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         boolean hasLog =
                 directory.hasLog() && !directory.cluster().isEmpty() && !directory.rejoining();
         if (!directory.cluster().isEmpty()) {
-            joining.refuseForeign(directory.cluster());
+            joining.requireSameCluster(directory.cluster());
         }
         if (!directory.cluster().isEmpty() && !directory.rejoining()) {
-            membershipCheck.require(peers(), directory.cluster());
+            membershipCheck.requireMember(peers(), directory.cluster());
         }
-        if (settings.alone() || hasLog) {
+        if (settings.isStandalone() || hasLog) {
             RatisLog opened = open(initialMembers(), singleMemberGroupId());
             loop.run(core());
             opened.start();
@@ -116,7 +116,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
             new Thread(this::join, "join").start();
         }
         watch.start();
-        warnOfEvenCount();
+        warnIfEvenMemberCount();
     }
 
     private CoordinatorClient.Access access() {
@@ -132,7 +132,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         return settings.peers().stream().map(LogMember::coordinator).toList();
     }
 
-    private void warnOfEvenCount() {
+    private void warnIfEvenMemberCount() {
         String advice = Coordinator.adviceOn(initialMembers().size());
         if (!advice.isEmpty()) {
             LOG.warn(advice);
@@ -141,7 +141,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     private CoordinatorCore core() {
         CoordinatorCore core = new CoordinatorCore(
-                settings.inCluster(directory.newClusterId()),
+                settings.configFor(directory.newClusterId()),
                 loop.network(),
                 log,
                 System::currentTimeMillis,
@@ -162,7 +162,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     private List<LogMember> initialMembers() {
-        return settings.alone()
+        return settings.isStandalone()
                 ? List.of(self())
                 : settings.peers().stream()
                         .map(peer -> peer.id().equals(self().id()) ? self() : peer)
@@ -174,7 +174,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
      * other logs.
      */
     private @Nullable String singleMemberGroupId() {
-        return settings.alone()
+        return settings.isStandalone()
                 ? UUID.nameUUIDFromBytes(
                                 directory.newClusterId().getBytes(StandardCharsets.US_ASCII))
                         .toString()
@@ -222,7 +222,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     /** Finds the log and joins it. This runs on a thread of its own, because it waits for other coordinators. */
     private void join() {
         try {
-            Joining.Discovery found = joining.find();
+            Joining.Discovery found = joining.discoverLog();
             if (found.log() == null) {
                 open(initialMembers(), null).start();
                 return;

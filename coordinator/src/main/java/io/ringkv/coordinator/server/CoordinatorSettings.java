@@ -30,11 +30,11 @@ public record CoordinatorSettings(
         peers = List.copyOf(peers);
     }
 
-    boolean alone() {
+    boolean isStandalone() {
         return peers.size() < 2;
     }
 
-    CoordinatorConfig inCluster(String clusterId) {
+    CoordinatorConfig configFor(String clusterId) {
         return new CoordinatorConfig(
                 clusterId,
                 cluster.clusterName(),

@@ -54,7 +54,7 @@ final class Joining {
     }
 
     /** Refuses to start if the others serve another cluster than this directory's. */
-    void refuseForeign(String cluster) throws IOException {
+    void requireSameCluster(String cluster) throws IOException {
         for (LogMember other : others) {
             Reply helloReply;
             try (CoordinatorClient connection = access.connect(other.coordinator(), cluster)) {
@@ -86,7 +86,7 @@ final class Joining {
     }
 
     /** Waits until all others are running, or one of them has a log. */
-    Discovery find() throws IOException {
+    Discovery discoverLog() throws IOException {
         while (true) {
             int running = 0;
             for (LogMember other : others) {

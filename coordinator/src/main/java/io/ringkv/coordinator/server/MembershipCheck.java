@@ -45,7 +45,7 @@ final class MembershipCheck {
      * @param cluster the cluster of its directory
      * @throws ServerMain.OperatorError if this coordinator is not a member
      */
-    void require(Collection<Coordinator> others, String cluster) throws InterruptedException {
+    void requireMember(Collection<Coordinator> others, String cluster) throws InterruptedException {
         if (isMissing(others, cluster)) {
             Thread.sleep(RECHECK_MILLIS);
             if (isMissing(others, cluster)) {
@@ -67,7 +67,7 @@ final class MembershipCheck {
             try (CoordinatorClient connection = access.connect(other, cluster)) {
                 Reply list = connection.call(Request.of(Verb.LIST_COORDINATORS));
                 if (list.isOk() && other.id().equals(list.field("leader"))) {
-                    return list.items().stream().noneMatch(this::isThis);
+                    return list.items().stream().noneMatch(this::isSelf);
                 }
             } catch (IOException unreachable) {
                 // That coordinator is unreachable; try the next one.
@@ -76,7 +76,7 @@ final class MembershipCheck {
         return false;
     }
 
-    private boolean isThis(Item listed) {
+    private boolean isSelf(Item listed) {
         String disk = listed.field("disk");
         return self.id().equals(listed.word(1))
                 && directory.disk().equals(disk == null ? "" : disk);

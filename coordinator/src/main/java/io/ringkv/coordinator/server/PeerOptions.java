@@ -87,15 +87,15 @@ final class PeerOptions {
     private Peer parsePeer(String text, String id, String addressAndPorts) {
         List<String> parts = List.of(addressAndPorts.split("/", -1));
         Address given = Address.parse(parts.get(0));
-        int used = portOffset > 0 ? 2 : 1;
+        int logPortIndex = portOffset > 0 ? 2 : 1;
         int port = portOffset > 0 ? port(parts, 1, given.port() + portOffset) : given.port();
-        int logPort = port(parts, used, Math.min(port, Port.MAX) + Port.LOG_OFFSET);
+        int logPort = port(parts, logPortIndex, Math.min(port, Port.MAX) + Port.LOG_OFFSET);
         if (!Port.isPort(port)) {
-            noPort(text, "its coordinator", given + "/5100");
+            reportInvalidPort(text, "its coordinator", given + "/5100");
         } else if (!Port.isPort(logPort)) {
-            noPort(text, "its log", (portOffset > 0 ? given + "/" + port : given) + "/6000");
+            reportInvalidPort(text, "its log", (portOffset > 0 ? given + "/" + port : given) + "/6000");
         }
-        if (parts.size() > used + 1) {
+        if (parts.size() > logPortIndex + 1) {
             throw new IllegalArgumentException("it has too many ports");
         }
         return new Peer(given, new LogMember(new Coordinator(id, given.host(), port), logPort));
@@ -111,21 +111,21 @@ final class PeerOptions {
         return Integer.parseInt(parts.get(index));
     }
 
-    private void noPort(String text, String of, String example) {
-        problems.add("--peers: " + text + " has no valid port for " + of
+    private void reportInvalidPort(String text, String portOwner, String example) {
+        problems.add("--peers: " + text + " has no valid port for " + portOwner
                 + ", which is a number up to " + Port.MAX + "; write one after it, as in "
                 + example);
     }
 
     /** Checks that this process listens where {@code --peers} says. */
-    void checkSelf(Peer self, ListenOptions.Listen where) {
-        Address advertised = where.advertisedAddress(where.port());
+    void checkSelf(Peer self, ListenOptions.Listen listen) {
+        Address advertised = listen.advertisedAddress(listen.port());
         if (!advertised.equals(self.given()) && problems.isEmpty()) {
             problems.add("--peers tells the others that " + self.id() + " is at " + self.given()
                     + ", and --host, --port and --advertise say " + advertised
                     + "; make them the same, or leave those three out");
         }
-        if (!isLoopback(self.given().host()) && where.secret().isEmpty()) {
+        if (!isLoopback(self.given().host()) && listen.secret().isEmpty()) {
             problems.add("--peers has " + self.given() + ", which other machines can reach, and"
                     + " without a cluster secret the traffic of the log would be open to them;"
                     + " give all coordinators the same --secret-file, or addresses of this"

@@ -24,7 +24,7 @@ final class ProcessWatch implements AutoCloseable {
     private final DeferredLog log;
     private final MembershipCheck membershipCheck;
     private final Joining joining;
-    private final DataDirectoryGuard inUse;
+    private final DataDirectoryGuard directoryGuard;
     private final Consumer<Throwable> onFailure;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(work -> {
@@ -45,7 +45,7 @@ final class ProcessWatch implements AutoCloseable {
         this.log = log;
         this.membershipCheck = membershipCheck;
         this.joining = joining;
-        this.inUse = DataDirectoryGuard.of(settings.listen().dataDir());
+        this.directoryGuard = DataDirectoryGuard.of(settings.listen().dataDir());
         this.onFailure = onFailure;
     }
 
@@ -56,11 +56,11 @@ final class ProcessWatch implements AutoCloseable {
 
     private void check() {
         try {
-            inUse.requireSame();
+            directoryGuard.requireSame();
             LogGroup group = log.group();
             boolean wasMember = !directory.cluster().isEmpty() && !directory.rejoining();
             if (wasMember && !group.hasLeader()) {
-                membershipCheck.require(others(group), directory.cluster());
+                membershipCheck.requireMember(others(group), directory.cluster());
             }
             if (group.members().size() > 1) {
                 directory.standalone(false);

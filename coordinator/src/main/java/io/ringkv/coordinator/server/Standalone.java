@@ -15,15 +15,15 @@ final class Standalone {
     /** Marks the directory of a standalone start. Closes the directory if it refuses. */
     static void check(CoordinatorSettings settings, CoordinatorDirectory directory)
             throws IOException {
-        Path home = settings.listen().dataDir();
-        if (settings.alone()) {
-            directory.standalone(!directory.hasLog() || RatisLog.savedMembers(home) == 1);
+        Path dataDir = settings.listen().dataDir();
+        if (settings.isStandalone()) {
+            directory.standalone(!directory.hasLog() || RatisLog.savedMembers(dataDir) == 1);
         } else if (directory.standalone()
                 && directory.hasLog()
-                && RatisLog.savedMembers(home) < 2) {
+                && RatisLog.savedMembers(dataDir) < 2) {
             directory.close();
             String id = settings.self().id();
-            throw new IOException(id + " has run standalone with " + home
+            throw new IOException(id + " has run standalone with " + dataDir
                     + ", and --peers does not add coordinators to an existing cluster; nothing was"
                     + " changed. To keep its data: start " + id + " without --peers and the others"
                     + " with empty directories, run the kv coordinators add and kv set-replicas"
