@@ -27,8 +27,8 @@ final class ErrorMessageCheck {
                     .as("the message names the option or its value")
                     .containsAnyOf(line.argument(), line.value().split(" ", 2)[0]);
         }
-        for (Pattern foreign : INTERNAL_DETAILS) {
-            assertThat(message).as(line.toString()).doesNotContainPattern(foreign);
+        for (Pattern internalDetail : INTERNAL_DETAILS) {
+            assertThat(message).as(line.toString()).doesNotContainPattern(internalDetail);
         }
     }
 }

@@ -58,13 +58,13 @@ class KvBadInputTest {
     }
 
     /** Adds the command and, recursively, its subcommands, by their full names. */
-    private static void collect(String above, CommandSpec command, Map<String, CommandSpec> into) {
-        String name = above + command.name();
+    private static void collect(String parentPrefix, CommandSpec command, Map<String, CommandSpec> into) {
+        String name = parentPrefix + command.name();
         into.put(name, command);
         command.subcommands()
                 .values()
-                .forEach(below ->
-                        collect(name.equals(ROOT) ? "" : name + "/", below.getCommandSpec(), into));
+                .forEach(subcommand ->
+                        collect(name.equals(ROOT) ? "" : name + "/", subcommand.getCommandSpec(), into));
     }
 
     /** Returns the shortest valid arguments of a command. Any action among them is one that starts no process. */
@@ -86,7 +86,7 @@ class KvBadInputTest {
         Map<String, CommandSpec> commands = commands();
         for (BadLine line : BadLines.read("kv.txt")) {
             if (line.command().equals(ANY_COMMAND)) {
-                commands.forEach((name, command) -> all.add(of(name, command, line)));
+                commands.forEach((name, command) -> all.add(forCommand(name, command, line)));
             } else {
                 all.add(line);
             }
@@ -94,7 +94,7 @@ class KvBadInputTest {
         return all;
     }
 
-    private static BadLine of(String name, CommandSpec command, BadLine line) {
+    private static BadLine forCommand(String name, CommandSpec command, BadLine line) {
         List<String> words = validArguments(name, command);
         words.addAll(line.words());
         return new BadLine(
@@ -144,12 +144,12 @@ class KvBadInputTest {
     void theEnvironmentVariableIsValidatedLikeItsOption(String server) throws IOException {
         for (List<String> words :
                 List.of(List.of("get", "k"), List.of("status"), List.of("shell"))) {
-            String[] says = {
+            String[] expectedParts = {
                 "KV_SERVER: not an address",
                 "'" + server.replace("h:1,", "") + "'",
                 "write host:port"
             };
-            assertRejected(BadLine.derived("kv", BadLine.Kind.MALFORMED, words, says), server);
+            assertRejected(BadLine.derived("kv", BadLine.Kind.MALFORMED, words, expectedParts), server);
         }
     }
 

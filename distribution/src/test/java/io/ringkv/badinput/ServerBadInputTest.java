@@ -136,8 +136,8 @@ class ServerBadInputTest {
 
     private static List<String> problems(
             BadLine line, Map<String, String> environment, List<String> words) throws IOException {
-        String[] placed = sideEffects.withDir(words).toArray(String[]::new);
-        List<String> problems = ServerMain.problems(server(line.command()), environment, placed);
+        String[] arguments = sideEffects.withDir(words).toArray(String[]::new);
+        List<String> problems = ServerMain.problems(server(line.command()), environment, arguments);
         sideEffects.check();
         return problems;
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class SideEffectCheck implements AutoCloseable {
     private final Path dir;
     private final ServerSocketChannel server;
-    private final List<String> before;
+    private final List<String> filesBefore;
 
     SideEffectCheck(Path dir) throws IOException {
         this.dir = dir;
@@ -30,7 +30,7 @@ final class SideEffectCheck implements AutoCloseable {
         server = ServerSocketChannel.open()
                 .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         server.configureBlocking(false);
-        before = files();
+        filesBefore = files();
     }
 
     String address() throws IOException {
@@ -49,15 +49,15 @@ final class SideEffectCheck implements AutoCloseable {
     }
 
     void check() throws IOException {
-        assertThat(files()).as("files").isEqualTo(before);
+        assertThat(files()).as("files").isEqualTo(filesBefore);
         assertThat(connections()).as("connections").isZero();
     }
 
     /** Counts all connections, and closes them, so that they do not count for the next command. */
     private int connections() throws IOException {
         int connections = 0;
-        for (SocketChannel one = server.accept(); one != null; one = server.accept()) {
-            one.close();
+        for (SocketChannel connection = server.accept(); connection != null; connection = server.accept()) {
+            connection.close();
             connections++;
         }
         return connections;

@@ -49,19 +49,19 @@ final class SpecLines {
     }
 
     private void words(List<BadLine> lines) {
-        String full = command.qualifiedName();
-        List<PositionalParamSpec> needed = command.positionalParameters().stream()
+        String qualifiedName = command.qualifiedName();
+        List<PositionalParamSpec> requiredParameters = command.positionalParameters().stream()
                 .filter(word -> word.arity().min() > 0)
                 .toList();
         List<String> words = validArguments.apply("");
-        for (int left = 0; left < needed.size(); left++) {
+        for (int supplied = 0; supplied < requiredParameters.size(); supplied++) {
             lines.add(BadLine.derived(
                     name,
                     BadLine.Kind.MISSING,
-                    words.subList(0, words.size() - needed.size() + left),
-                    needed.get(left).paramLabel(),
+                    words.subList(0, words.size() - requiredParameters.size() + supplied),
+                    requiredParameters.get(supplied).paramLabel(),
                     "missing",
-                    "write: " + full + " "));
+                    "write: " + qualifiedName + " "));
         }
         boolean takesAnyNumber = command.positionalParameters().stream()
                 .anyMatch(word -> word.arity().isVariable());
@@ -71,7 +71,7 @@ final class SpecLines {
                     BadLine.Kind.EXTRA,
                     with(words, "surplus"),
                     "'surplus' is one word too many",
-                    full + " takes ",
+                    qualifiedName + " takes ",
                     "leave it out"));
         }
         lines.add(BadLine.derived(
@@ -80,7 +80,7 @@ final class SpecLines {
                 with(words, "--surplus=1"),
                 "'--surplus'",
                 "unknown option",
-                full + " --help"));
+                qualifiedName + " --help"));
         lines.add(BadLine.derived(
                 name,
                 BadLine.Kind.EXTRA,
@@ -91,10 +91,10 @@ final class SpecLines {
     }
 
     private void addValueOptionLines(OptionSpec option, List<BadLine> lines) {
-        String wrong = option.longestName();
-        String subject = name + " " + wrong;
-        String write = "write " + wrong + "=" + option.paramLabel();
-        List<String> words = validArguments.apply(wrong);
+        String optionName = option.longestName();
+        String subject = name + " " + optionName;
+        String write = "write " + optionName + "=" + option.paramLabel();
+        List<String> words = validArguments.apply(optionName);
         OptionSpec other = command.options().stream()
                 .filter(some -> some != option && some.arity().max() > 0)
                 .findFirst()
@@ -102,56 +102,56 @@ final class SpecLines {
         lines.add(BadLine.derived(
                 subject,
                 BadLine.Kind.MISSING,
-                with(words, wrong),
-                wrong + " needs a value",
+                with(words, optionName),
+                optionName + " needs a value",
                 "nothing follows",
                 write));
         lines.add(BadLine.derived(
                 subject,
                 BadLine.Kind.MISSING,
-                with(validArguments.apply(other.longestName()), wrong, other.longestName() + "=1"),
-                wrong + " needs a value",
+                with(validArguments.apply(other.longestName()), optionName, other.longestName() + "=1"),
+                optionName + " needs a value",
                 "'" + other.longestName() + "=1' after it is another option",
                 write));
-        String given = wrong + "=" + sample(option.paramLabel());
+        String given = optionName + "=" + sample(option.paramLabel());
         lines.add(BadLine.derived(
                 subject,
                 BadLine.Kind.CONTRADICTORY,
                 with(words, given, given),
-                wrong + " is given twice",
+                optionName + " is given twice",
                 "given twice",
                 "leave one out"));
     }
 
     private void addFlagLines(OptionSpec option, List<BadLine> lines) {
-        String wrong = option.longestName();
+        String optionName = option.longestName();
         lines.add(BadLine.derived(
-                name + " " + wrong,
+                name + " " + optionName,
                 BadLine.Kind.MALFORMED,
-                with(validArguments.apply(wrong), wrong + "=much"),
-                wrong + "=much has a value",
+                with(validArguments.apply(optionName), optionName + "=much"),
+                optionName + "=much has a value",
                 "takes none",
-                "write " + wrong));
+                "write " + optionName));
         if (!option.usageHelp() && !option.versionHelp()) {
             lines.add(BadLine.derived(
-                    name + " " + wrong,
+                    name + " " + optionName,
                     BadLine.Kind.CONTRADICTORY,
-                    with(validArguments.apply(wrong), wrong, wrong),
-                    wrong + " is given twice",
+                    with(validArguments.apply(optionName), optionName, optionName),
+                    optionName + " is given twice",
                     "given twice",
                     "leave one out"));
         }
     }
 
     private void addMisspeltLine(OptionSpec option, List<BadLine> lines) {
-        String right = option.longestName();
+        String optionName = option.longestName();
         lines.add(BadLine.derived(
-                name + " " + right,
+                name + " " + optionName,
                 BadLine.Kind.MALFORMED,
-                with(validArguments.apply(right), right + "z"),
-                "'" + right + "z'",
+                with(validArguments.apply(optionName), optionName + "z"),
+                "'" + optionName + "z'",
                 "unknown option",
-                "did you mean " + right + "?"));
+                "did you mean " + optionName + "?"));
     }
 
     /** Returns a value that an option with this label accepts. */
