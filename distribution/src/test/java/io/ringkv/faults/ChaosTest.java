@@ -40,14 +40,14 @@ class ChaosTest extends FaultTestBase {
     }
 
     private void dropInbound(RealServer node) {
-        othersThan(node).forEach(other -> network.cutOneWay(other, node));
+        allExcept(node).forEach(other -> network.cutOneWay(other, node));
     }
 
     private void dropOutbound(RealServer node) {
-        othersThan(node).forEach(other -> network.cutOneWay(node, other));
+        allExcept(node).forEach(other -> network.cutOneWay(node, other));
     }
 
-    private List<RealServer> othersThan(RealServer node) {
+    private List<RealServer> allExcept(RealServer node) {
         return cluster.all().stream().filter(server -> server != node).toList();
     }
 

@@ -39,7 +39,7 @@ class ClientsTest extends FaultTestBase {
             List<Long> before = pids();
             putLarge();
             while (hasTimeLeft()) {
-                try (SlowReaders none = new SlowReaders(cluster.nodes(), READERS_EACH, LARGE)) {
+                try (SlowReaders nonReaders = new SlowReaders(cluster.nodes(), READERS_EACH, LARGE)) {
                     hold(4);
                 }
             }

@@ -31,9 +31,9 @@ class CoordinatorsTest extends FaultTestBase {
     }
 
     private RealServer findLeader() {
-        for (RealServer one : cluster.coordinators()) {
-            if (one.isRunning() && one.name().equals(replyField(one, "INFO", "leader"))) {
-                return one;
+        for (RealServer server : cluster.coordinators()) {
+            if (server.isRunning() && server.name().equals(replyField(server, "INFO", "leader"))) {
+                return server;
             }
         }
         return null;
@@ -42,7 +42,7 @@ class CoordinatorsTest extends FaultTestBase {
     private static String replyField(RealServer server, String line, String field) {
         try (Wire wire = server.wire(Duration.ofSeconds(1))) {
             return String.valueOf(wire.call(line).field(field));
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             return "";
         }
     }
@@ -89,29 +89,29 @@ class CoordinatorsTest extends FaultTestBase {
                 () -> {
                     cluster.coordinators().forEach(RealServer::kill9);
                     hold(2);
-                    RealServer dies = node(2);
-                    dies.kill9();
-                    ExtraNode joins = ExtraNode.join(cluster);
+                    RealServer victim = node(2);
+                    victim.kill9();
+                    ExtraNode newNode = ExtraNode.join(cluster);
                     load.awaitMore(100);
                     holdUntilDeadline();
-                    assertThat(joins.server().logText()).contains("no coordinator answers at");
-                    try (Wire wire = joins.server().wire()) {
+                    assertThat(newNode.server().logText()).contains("no coordinator answers at");
+                    try (Wire wire = newNode.server().wire()) {
                         assertThat(wire.call("PUT k v").text()).contains("has not joined");
                     }
                     cluster.coordinators().forEach(RealServer::start);
                     RealServer leader = leader();
-                    awaitState(leader, dies, "DOWN");
-                    awaitState(leader, joins.server(), "UP");
+                    awaitState(leader, victim, "DOWN");
+                    awaitState(leader, newNode.server(), "UP");
                     load.awaitMore(100);
-                    dies.start();
-                    joins.awaitFull();
-                    joins.drainAndRemove();
+                    victim.start();
+                    newNode.awaitAllSlots();
+                    newNode.drainAndRemove();
                 });
     }
 
-    private static void awaitState(RealServer asked, RealServer node, String state) {
+    private static void awaitState(RealServer coordinator, RealServer node, String state) {
         Await.until(node.name() + " is " + state, STATE_CHANGE_WITHIN, () -> {
-            try (Wire wire = asked.wire()) {
+            try (Wire wire = coordinator.wire()) {
                 return wire.call("LIST_NODES").items().stream()
                         .anyMatch(item -> item.word(1).equals(node.name())
                                 && state.equals(item.field("state")));
@@ -125,7 +125,7 @@ class CoordinatorsTest extends FaultTestBase {
             for (int i = 0; hasTimeLeft(); i++) {
                 RealServer cut = i % 2 == 0 ? leader() : cluster.coordinators().get(i % 3);
                 List<RealServer> others =
-                        cluster.all().stream().filter(one -> one != cut).toList();
+                        cluster.all().stream().filter(server -> server != cut).toList();
                 network.cut(cut, others);
                 hold(CUT_SECONDS);
                 assertThat(network.dropped()).as("packets dropped").isPositive();

@@ -38,7 +38,7 @@ final class ExtraNode {
         Await.until("the node receives slots", TIMEOUT, () -> slots() > 0);
     }
 
-    void awaitFull() {
+    void awaitAllSlots() {
         Await.until("the node has its share of the slots", TIMEOUT, () -> cluster.isBalanced() && slots() > 10_000);
     }
 

@@ -31,7 +31,7 @@ abstract class FaultTestBase {
     /** The fault that is injected while clients work. */
     @FunctionalInterface
     interface Fault {
-        void happen() throws Exception;
+        void inject() throws Exception;
     }
 
     protected Network network;
@@ -87,7 +87,7 @@ abstract class FaultTestBase {
         load = new RecordedLoad(cluster.all(), List.copyOf(cluster.nodes()));
         load.awaitMore(WARM_UP_OPERATIONS);
         deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-        fault.happen();
+        fault.inject();
         network.heal();
         cluster.all().stream().filter(RealServer::isRunning).forEach(RealServer::resume);
         cluster.startAll();

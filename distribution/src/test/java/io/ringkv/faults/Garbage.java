@@ -46,12 +46,12 @@ final class Garbage {
         int parts = 1 + random.nextInt(4);
         for (int i = 0; i < parts; i++) {
             if (random.nextInt(3) == 0) {
-                byte[] any = new byte[random.nextInt(BYTES_MAX)];
-                random.nextBytes(any);
-                bytes.writeBytes(any);
+                byte[] randomBytes = new byte[random.nextInt(BYTES_MAX)];
+                random.nextBytes(randomBytes);
+                bytes.writeBytes(randomBytes);
             } else {
-                String nearly = ALMOST_VALID.get(random.nextInt(ALMOST_VALID.size()));
-                bytes.writeBytes(nearly.getBytes(StandardCharsets.ISO_8859_1));
+                String almostValid = ALMOST_VALID.get(random.nextInt(ALMOST_VALID.size()));
+                bytes.writeBytes(almostValid.getBytes(StandardCharsets.ISO_8859_1));
             }
         }
         return bytes.toByteArray();

@@ -30,7 +30,7 @@ final class History {
     }
 
     long count(Status status) {
-        return operations.stream().filter(one -> one.status() == status).count();
+        return operations.stream().filter(operation -> operation.status() == status).count();
     }
 
     double seconds() {
@@ -44,11 +44,11 @@ final class History {
         Map<String, Long> last = new HashMap<>();
         long longest = 0;
         List<Operation> answered = new ArrayList<>(operations);
-        answered.removeIf(one -> one.status() != Status.OK && one.status() != Status.CONFLICT);
+        answered.removeIf(operation -> operation.status() != Status.OK && operation.status() != Status.CONFLICT);
         answered.sort(Comparator.comparingLong(Operation::returned));
-        for (Operation one : answered) {
-            Long before = last.put(one.key(), one.returned());
-            longest = before == null ? longest : Math.max(longest, one.returned() - before);
+        for (Operation operation : answered) {
+            Long before = last.put(operation.key(), operation.returned());
+            longest = before == null ? longest : Math.max(longest, operation.returned() - before);
         }
         return Duration.ofNanos(longest);
     }

@@ -9,18 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Gives each process its own network namespace and its own disk, which can fail independently. */
-record IsolatedMachines(Network network, SimulatedMachines power) implements RealCluster.Machines {
+record IsolatedMachines(Network network, SimulatedMachines disks) implements RealCluster.Machines {
     @Override
     public void prepare(Path dir, List<String> processes) throws IOException {
         Tools.requireInstalled("mkfs.xfs", "xfs_io", "losetup", "fallocate", "mount", "umount");
-        power.prepare(dir, processes);
+        disks.prepare(dir, processes);
         network.prepare(dir, processes);
     }
 
     @Override
     public List<String> launcher(String process) {
         List<String> words = new ArrayList<>(network.launcher(process));
-        words.addAll(power.launcher(process));
+        words.addAll(disks.launcher(process));
         return words;
     }
 
@@ -34,7 +34,7 @@ record IsolatedMachines(Network network, SimulatedMachines power) implements Rea
         try {
             network.close();
         } finally {
-            power.close();
+            disks.close();
         }
     }
 }

@@ -53,9 +53,9 @@ class LostRepliesTest extends FaultTestBase {
         try (CuttingProxy proxy = new CuttingProxy(node(0), CUT_PERCENT)) {
             List<Callable<Incrementer>> work = new ArrayList<>();
             for (int i = 0; i < clients; i++) {
-                Incrementer one =
+                Incrementer incrementer =
                         new Incrementer(proxy.port(), "counter" + i % COUNTERS, withRequestIds);
-                work.add(() -> one.runWhile(this::hasTimeLeft));
+                work.add(() -> incrementer.runWhile(this::hasTimeLeft));
             }
             List<Incrementer> done = new ArrayList<>();
             for (Future<Incrementer> each : threads.invokeAll(work)) {

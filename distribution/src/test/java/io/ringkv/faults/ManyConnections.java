@@ -52,11 +52,11 @@ final class ManyConnections {
     private void requestOnAll() throws IOException {
         int batchSize = Math.max(1, sockets.size() / BATCHES);
         for (int from = 0; from < sockets.size(); from += batchSize) {
-            List<Socket> some = sockets.subList(from, Math.min(from + batchSize, sockets.size()));
-            for (Socket socket : some) {
+            List<Socket> batch = sockets.subList(from, Math.min(from + batchSize, sockets.size()));
+            for (Socket socket : batch) {
                 socket.getOutputStream().write(REQUEST);
             }
-            for (Socket socket : some) {
+            for (Socket socket : batch) {
                 String line = line(socket);
                 if (!line.equals("NOT_FOUND")) {
                     throw new IOException("unexpected reply: " + line);

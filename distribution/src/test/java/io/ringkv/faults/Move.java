@@ -22,8 +22,8 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
     /** Waits until the target is a learner of some slots, and the source is sending data. */
     void awaitTransfers() {
         Await.until("learners on " + target.name(), TIMEOUT, () -> {
-            Item share = cluster.rebalanceStatusOf(target);
-            return share.longField("needed", 0) > share.longField("slots", 0);
+            Item targetStatus = cluster.rebalanceStatusOf(target);
+            return targetStatus.longField("needed", 0) > targetStatus.longField("slots", 0);
         });
         awaitGrowth("transferred bytes from " + source.name(), () -> source.stat("copy-bytes-sent"));
     }

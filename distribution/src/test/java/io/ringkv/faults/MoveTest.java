@@ -22,13 +22,13 @@ class MoveTest extends FaultTestBase {
     }
 
     private static void killAtEachStep(
-            Move move, RealServer whileCopied, RealServer asTermsBegin, RealServer whileDropped) {
+            Move move, RealServer duringTransfer, RealServer atNewTerm, RealServer duringCleanup) {
         move.awaitTransfers();
-        kill(whileCopied);
+        kill(duringTransfer);
         move.awaitNewReplicaSet();
-        kill(asTermsBegin);
+        kill(atNewTerm);
         move.awaitStaleSlots();
-        kill(whileDropped);
+        kill(duringCleanup);
     }
 
     /** The node is drained before it has all its slots, which is faster and also cancels moves in progress. */
@@ -49,12 +49,12 @@ class MoveTest extends FaultTestBase {
             ExtraNode extra = ExtraNode.join(cluster);
             Move filling = new Move(cluster, node(0), extra.server());
             killAtEachStep(filling, filling.target(), filling.source(), cluster.coordinator());
-            extra.awaitFull();
+            extra.awaitAllSlots();
             extra.drain();
             Move emptying = new Move(cluster, extra.server(), node(0));
             killAtEachStep(emptying, emptying.source(), cluster.coordinator(), emptying.target());
             extra.cancelDrain();
-            extra.awaitFull();
+            extra.awaitAllSlots();
             extra.drainAndRemove();
         });
     }
@@ -67,7 +67,7 @@ class MoveTest extends FaultTestBase {
             extra.server().pause();
             hold(LONGER_THAN_NODE_TIMEOUT_SECONDS);
             extra.server().resume();
-            extra.awaitFull();
+            extra.awaitAllSlots();
             extra.drainAndRemove();
         });
     }
@@ -83,7 +83,7 @@ class MoveTest extends FaultTestBase {
             hold(LONGER_THAN_NODE_TIMEOUT_SECONDS);
             assertThat(network.dropped()).as("packets dropped").isPositive();
             network.heal();
-            extra.awaitFull();
+            extra.awaitAllSlots();
             extra.drainAndRemove();
         });
     }

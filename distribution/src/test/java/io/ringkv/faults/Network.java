@@ -97,14 +97,14 @@ final class Network implements RealCluster.Machines {
     }
 
     private void connect(String process) {
-        String end = "rkv-" + process;
-        String space = namespace(process);
-        shell("ip netns add " + space + " && ip link add " + end
-                + " type veth peer name eth0 netns " + space + " && ip link set " + end
+        String vethName = "rkv-" + process;
+        String netns = namespace(process);
+        shell("ip netns add " + netns + " && ip link add " + vethName
+                + " type veth peer name eth0 netns " + netns + " && ip link set " + vethName
                 + " master rkv-bridge up");
-        shell("ip -n " + space + " link set lo up && ip -n " + space + " address add "
-                + host(process) + "/24 dev eth0 && ip -n " + space + " link set eth0 up");
-        shell("ip netns exec " + space + " nft 'add table inet rkv;"
+        shell("ip -n " + netns + " link set lo up && ip -n " + netns + " address add "
+                + host(process) + "/24 dev eth0 && ip -n " + netns + " link set eth0 up");
+        shell("ip netns exec " + netns + " nft 'add table inet rkv;"
                 + " add chain inet rkv arriving { type filter hook input priority 0; }'");
     }
 
@@ -148,8 +148,8 @@ final class Network implements RealCluster.Machines {
         }
     }
 
-    private void drop(RealServer at, String which) {
-        rule(at, which + " counter drop");
+    private void drop(RealServer at, String match) {
+        rule(at, match + " counter drop");
     }
 
     private void rule(RealServer at, String rule) {

@@ -10,10 +10,10 @@ import java.util.Map;
 
 /** Processes are paused with SIGSTOP, and resume with stale state. */
 class PauseTest extends FaultTestBase {
-    private static final int[] SECONDS = {1, 4, 10, 2, 20};
+    private static final int[] PAUSE_SECONDS = {1, 4, 10, 2, 20};
     private static final int LONGEST_SECONDS = 60;
-    private static final double SLOW_STOPS_SECONDS = 0.4;
-    private static final double SLOW_RUNS_SECONDS = 0.1;
+    private static final double SLOW_PAUSED_SECONDS = 0.4;
+    private static final double SLOW_RUNNING_SECONDS = 0.1;
 
     private void pauseFor(RealServer server, double seconds) {
         server.pause();
@@ -23,42 +23,42 @@ class PauseTest extends FaultTestBase {
 
     private void pauseNodesInTurn() {
         for (int i = 0; hasTimeLeft(); i++) {
-            pauseFor(node(i), SECONDS[i % SECONDS.length]);
+            pauseFor(node(i), PAUSE_SECONDS[i % PAUSE_SECONDS.length]);
             hold(1);
         }
     }
 
     @Test
     @Tag("faults-short")
-    void aNodeSleepsAndWakes() throws Exception {
+    void aNodeIsPausedAndResumed() throws Exception {
         run("SIGSTOP of a node for 1 to 20 s", this::pauseNodesInTurn);
     }
 
     /** The node resumes with leases that had not expired when it was paused. */
     @Test
-    void aNodeThatReadsByLeasesSleepsAndWakes() throws Exception {
+    void aNodeWithLeaseReadsIsPausedAndResumed() throws Exception {
         List<String> byLeases = List.of("KV_READS=lease");
         start(Map.of("n1", byLeases, "n2", byLeases, "n3", byLeases));
         run("SIGSTOP of a node for 1 to 20 s, with `--reads=lease`", this::pauseNodesInTurn);
     }
 
     @Test
-    void theCoordinatorSleepsAndWakes() throws Exception {
+    void theCoordinatorIsPausedAndResumed() throws Exception {
         run("SIGSTOP of the coordinator for 1 to 20 s", () -> {
             for (int i = 0; hasTimeLeft(); i++) {
-                pauseFor(cluster.coordinator(), SECONDS[i % SECONDS.length]);
+                pauseFor(cluster.coordinator(), PAUSE_SECONDS[i % PAUSE_SECONDS.length]);
                 hold(1);
             }
         });
     }
 
     @Test
-    void aNodeSleepsForAMinute() throws Exception {
+    void aNodeIsPausedForAMinute() throws Exception {
         run("SIGSTOP of a node for 60 s", () -> pauseFor(node(0), LONGEST_SECONDS));
     }
 
     @Test
-    void theCoordinatorSleepsForAMinute() throws Exception {
+    void theCoordinatorIsPausedForAMinute() throws Exception {
         run(
                 "SIGSTOP of the coordinator for 60 s",
                 () -> pauseFor(cluster.coordinator(), LONGEST_SECONDS));
@@ -69,8 +69,8 @@ class PauseTest extends FaultTestBase {
     void aNodeIsSlow() throws Exception {
         run("a node that runs for 0.1 s of every 0.5 s", () -> {
             while (hasTimeLeft()) {
-                pauseFor(node(1), SLOW_STOPS_SECONDS);
-                hold(SLOW_RUNS_SECONDS);
+                pauseFor(node(1), SLOW_PAUSED_SECONDS);
+                hold(SLOW_RUNNING_SECONDS);
             }
         });
     }

@@ -37,7 +37,7 @@ final class RecordedLoad implements AutoCloseable {
         private final Map<String, Caller.CallResult> lastSeen = new HashMap<>();
         private final List<Operation> operations = new ArrayList<>();
         private final List<String> unanswered = new ArrayList<>();
-        private int values;
+        private int valuesWritten;
 
         Client(int number, Caller caller) {
             this.number = number;
@@ -76,7 +76,7 @@ final class RecordedLoad implements AutoCloseable {
         }
 
         private Caller.CallResult execute(Kind kind, String key) {
-            String input = kind == Kind.PUT || kind == Kind.CAS ? number + "." + values++ : null;
+            String input = kind == Kind.PUT || kind == Kind.CAS ? number + "." + valuesWritten++ : null;
             Caller.CallResult last = lastSeen.getOrDefault(
                     key, new Caller.CallResult(Status.OK, null, Version.NONE));
             long called = System.nanoTime();

@@ -116,8 +116,8 @@ final class ReplicaComparison {
         assertThat(actual.keySet())
                 .as("rows of %s, and of %s", other, one)
                 .isEqualTo(expected.keySet());
-        expected.forEach((place, row) -> assertThat(actual.get(place))
-                .as("%s on %s and %s", place, one, other)
+        expected.forEach((rowId, row) -> assertThat(actual.get(rowId))
+                .as("%s on %s and %s", rowId, one, other)
                 .isEqualTo(row));
     }
 }

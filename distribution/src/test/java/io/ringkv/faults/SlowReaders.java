@@ -19,10 +19,10 @@ final class SlowReaders implements AutoCloseable {
     private long bytesRead;
 
     /** @param key a key with a large value */
-    SlowReaders(List<RealServer> nodes, int each, String key) throws IOException {
+    SlowReaders(List<RealServer> nodes, int connectionsPerNode, String key) throws IOException {
         byte[] requests = ("GET " + key + "\n").repeat(REQUESTS).getBytes(StandardCharsets.UTF_8);
         for (RealServer node : nodes) {
-            for (int i = 0; i < each; i++) {
+            for (int i = 0; i < connectionsPerNode; i++) {
                 Socket socket = new Socket();
                 sockets.add(socket);
                 socket.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_WITHIN_MS);

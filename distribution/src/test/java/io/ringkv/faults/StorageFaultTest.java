@@ -24,18 +24,18 @@ class StorageFaultTest extends FaultTestBase {
     private static final int WRITERS = 2;
     private static final int KEYS = 400;
     private static final int DOWN_SECONDS = 4;
-    private static final long LAST_BYTES = 12L << 20;
+    private static final long FREE_BYTES_LEFT = 12L << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Most of a node's third of the 16,384 slots. */
-    private static final int MOST_OF_ITS_SLOTS = 4_000;
+    private static final int PRIMARY_SLOTS_MIN = 4_000;
 
     private final SimulatedMachines power = new SimulatedMachines();
 
     /** A fault on one node's disk, including its repair. */
     @FunctionalInterface
     private interface DiskFault {
-        void happenTo(RealServer node, DiskImage disk) throws Exception;
+        void injectInto(RealServer node, DiskImage disk) throws Exception;
     }
 
     /** In addition to the recorded load, writers with private keys check the last value of each key at the end. */
@@ -49,7 +49,7 @@ class StorageFaultTest extends FaultTestBase {
             try (Writers writers = new Writers(cluster.nodes(), WRITERS, KEYS)) {
                 writers.awaitMore(KEYS);
                 for (int i = 0; hasTimeLeft(); i++) {
-                    fault.happenTo(node(i), power.diskOf(node(i)));
+                    fault.injectInto(node(i), power.diskOf(node(i)));
                     cluster.awaitHealthy();
                 }
                 writers.awaitMore(KEYS);
@@ -65,7 +65,7 @@ class StorageFaultTest extends FaultTestBase {
             disk.fillNearly();
             Await.until("the node is the primary of no slot", TIMEOUT, () -> node.stat("slots-primary") == 0);
             hold(DOWN_SECONDS);
-            disk.fillUpTo(LAST_BYTES);
+            disk.fillUpTo(FREE_BYTES_LEFT);
             hold(DOWN_SECONDS);
             node.kill9();
             node.start();
@@ -77,7 +77,7 @@ class StorageFaultTest extends FaultTestBase {
             Await.until(
                     "the node has regained its primary roles",
                     TIMEOUT,
-                    () -> node.stat("slots-primary") > MOST_OF_ITS_SLOTS);
+                    () -> node.stat("slots-primary") > PRIMARY_SLOTS_MIN);
         });
     }
 
