@@ -65,7 +65,7 @@ class StorageFaultTest extends FaultTestBase {
             disk.fillNearly();
             Await.until("the node is the primary of no slot", TIMEOUT, () -> node.stat("slots-primary") == 0);
             hold(DOWN_SECONDS);
-            disk.fillUpTo(FREE_BYTES_LEFT);
+            disk.fillLeaving(FREE_BYTES_LEFT);
             hold(DOWN_SECONDS);
             node.kill9();
             node.start();

@@ -63,17 +63,17 @@ class AnyEntryPointTest {
     }
 
     /** Starts a node in the directory of the cluster {@code owner}, with this server as its only seed address. */
-    private RealServer node(String id, int port, RealCluster of, RealServer seed) {
+    private RealServer node(String id, int port, RealCluster owner, RealServer seed) {
         RealServer node = new RealServer(
                 id,
                 port,
-                of.dir(),
+                owner.dir(),
                 List.of(
                         Tool.KV,
                         "node",
                         "--id=" + id,
                         "--port=" + port,
-                        "--data-dir=" + of.dir().resolve(id),
+                        "--data-dir=" + owner.dir().resolve(id),
                         "--coordinator=" + addressOf(seed)));
         started.add(node);
         node.start();
@@ -97,9 +97,9 @@ class AnyEntryPointTest {
         RealServer seed = cluster.nodes().get(0);
         RealServer joined = node("n4", Tool.freePort(), cluster, seed);
         awaitUp("n4");
-        Tool.Result asked = Tool.run(
+        Tool.Result status = Tool.run(
                 cluster.dir(), "", Tool.KV, "rebalance", "status", "--server=" + addressOf(joined));
-        assertThat(asked.exitCode()).as("%s", asked).isZero();
+        assertThat(status.exitCode()).as("%s", status).isZero();
         joined.kill9();
         seed.kill9();
         joined.start();
@@ -112,11 +112,11 @@ class AnyEntryPointTest {
 
     @Test
     void aClientContinuesWhenAllItsSeedServersAreDown() {
-        RealServer given = cluster.nodes().get(0);
-        HostAndPort address = new HostAndPort(given.host(), given.port());
+        RealServer seedNode = cluster.nodes().get(0);
+        HostAndPort address = new HostAndPort(seedNode.host(), seedNode.port());
         try (RingKvClient client = RingKvClient.connect(List.of(address))) {
             client.put("k".getBytes(UTF_8), "v".getBytes(UTF_8)).join();
-            given.kill9();
+            seedNode.kill9();
             Await.until(
                     "a write succeeds through another server",
                     TIMEOUT,

@@ -125,12 +125,12 @@ class BackupTest {
                     "--timeout=60s");
             assertThat(again.exitCode()).as(again.err()).isEqualTo(9);
             assertThat(again.err()).contains("restored 2 users", "differ");
-            assertThatTheLargestValueIsSaved(client, address(cluster));
+            assertLargestValueIsBackedUp(client, address(cluster));
         }
     }
 
     /** Runs through the launcher, to check that its heap limit is enough. Binary values need the most memory. */
-    private void assertThatTheLargestValueIsSaved(RingKvClient client, String server)
+    private void assertLargestValueIsBackedUp(RingKvClient client, String server)
             throws IOException {
         byte[] value = new byte[Limits.VALUE_BYTES_CEILING];
         Arrays.fill(value, (byte) 0xFF);

@@ -23,7 +23,7 @@ import java.util.List;
 @Tag("machine")
 class BothRolesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
-    private static final Duration STOP = Duration.ofSeconds(12);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);
 
     private final List<RealServer> servers = new ArrayList<>();
     private Path dir;
@@ -104,7 +104,7 @@ class BothRolesTest {
         assertThat(alone.logText()).contains("ready server s1: ready node s1 on 127.0.0.1:" + port);
         assertThat(dir.resolve("ringkv-s1/coordinator/log")).isDirectory();
         assertThat(dir.resolve("ringkv-s1/node/identity.properties")).exists();
-        assertThat(alone.stop(STOP)).isZero();
+        assertThat(alone.stop(STOP_TIMEOUT)).isZero();
         alone.start();
         awaitHealthy(1);
         try (Wire wire = alone.wire()) {
@@ -162,12 +162,12 @@ class BothRolesTest {
         for (RealServer lost : List.copyOf(servers)) {
             String key = "without:" + lost.name();
             lost.kill9();
-            for (RealServer left : servers) {
-                if (left.isRunning()) {
+            for (RealServer survivor : servers) {
+                if (survivor.isRunning()) {
                     Await.until(
-                            left.name() + " accepts a write",
+                            survivor.name() + " accepts a write",
                             TIMEOUT,
-                            () -> replyText(left, "PUT --level=quorum " + key + " v")
+                            () -> replyText(survivor, "PUT --level=quorum " + key + " v")
                                     .contains("2/3"));
                 }
             }
@@ -181,7 +181,7 @@ class BothRolesTest {
     void aGracefulStopHandsOffBothRoles() {
         startThree("s2", "s3");
         RealServer stopped = servers.get(0);
-        assertThat(stopped.stop(STOP)).isZero();
+        assertThat(stopped.stop(STOP_TIMEOUT)).isZero();
         assertThat(stopped.logText()).contains("NodeProcess stopped", "CoordinatorProcess stopped");
         assertThat(stopped.logText().indexOf("NodeProcess stopped"))
                 .isLessThan(stopped.logText().indexOf("CoordinatorProcess stopped"));
@@ -203,15 +203,15 @@ class BothRolesTest {
         runUntilSuccess("set-replicas", "2");
         runUntilSuccess("remove", "s3");
         assertThat(removed.isRunning()).isTrue();
-        assertThat(removed.stop(STOP)).isZero();
+        assertThat(removed.stop(STOP_TIMEOUT)).isZero();
         removed.embedded(false).start();
         removed.awaitExit(TIMEOUT);
         assertThat(removed.logText()).contains("kv server: ", "s3 was removed from the cluster");
         runUntilSuccess("coordinators", "remove", "s3");
-        Tool.Result kept = Tool.kv(
+        Tool.Result refused = Tool.kv(
                 dir, "127.0.0.1:" + servers.get(0).port(), "", "coordinators", "remove", "s2");
-        assertThat(kept.err()).contains("s2 also runs a node with data", "kv drain s2");
-        assertThat(kept.exitCode()).isNotZero();
+        assertThat(refused.err()).contains("s2 also runs a node with data", "kv drain s2");
+        assertThat(refused.exitCode()).isNotZero();
         runUntilSuccess("set-replicas", "1");
         runUntilSuccess("drain", "s2");
         runUntilSuccess("coordinators", "remove", "s2");
@@ -227,10 +227,10 @@ class BothRolesTest {
         RealServer other = server(
                 "s1", port, "--coordinator-port=" + coordinator, "--log-port=" + Tool.freePort());
         awaitHealthy(1);
-        RealServer same = server("s2", Tool.freePort(), "--coordinator-port=" + coordinator);
-        same.awaitExit(TIMEOUT);
-        assertThat(same.process().exitValue()).isEqualTo(1);
-        assertThat(same.logText())
+        RealServer portClash = server("s2", Tool.freePort(), "--coordinator-port=" + coordinator);
+        portClash.awaitExit(TIMEOUT);
+        assertThat(portClash.process().exitValue()).isEqualTo(1);
+        assertThat(portClash.logText())
                 .contains("kv server: cannot start: cannot listen on 127.0.0.1:" + coordinator);
         Files.createFile(Files.createDirectory(dir.resolve("n")).resolve("identity.properties"));
         RealServer foreign = server("s3", Tool.freePort(), "--data-dir=" + dir.resolve("n"));

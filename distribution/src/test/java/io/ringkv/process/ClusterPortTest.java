@@ -129,7 +129,7 @@ class ClusterPortTest {
     }
 
     @Test
-    void aServerWithBothRolesHasItToo() throws IOException {
+    void aServerWithBothRolesHasAClusterPort() throws IOException {
         int port = Tool.freePort();
         RealServer server = new RealServer(
                 "s1",

@@ -95,7 +95,7 @@ final class ClusterRounds implements AutoCloseable {
                 } catch (JedisClusterException e) {
                     throw new RespRounds.Interrupted(e);
                 } catch (JedisDataException e) {
-                    throw RespRounds.Interrupted.by(e);
+                    throw RespRounds.Interrupted.ifTransient(e);
                 } catch (JedisException e) {
                     throw new RespRounds.Interrupted(e);
                 }
@@ -123,7 +123,7 @@ final class ClusterRounds implements AutoCloseable {
                     assertThat(redis.set(id, id, SetArgs.Builder.ex(5_000))).isEqualTo("OK");
                     assertThat(redis.get(id)).isEqualTo(id);
                 } catch (RedisCommandExecutionException e) {
-                    throw RespRounds.Interrupted.by(e);
+                    throw RespRounds.Interrupted.ifTransient(e);
                 } catch (RedisException e) {
                     throw new RespRounds.Interrupted(e);
                 }

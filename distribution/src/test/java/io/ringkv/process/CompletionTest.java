@@ -59,7 +59,7 @@ class CompletionTest {
     }
 
     @Test
-    void bashCompletesWhatHelpExplains() {
+    void bashCompletesHelpTopics() {
         assertThat(bash("kv", "help", ""))
                 .contains("put", "doctor", "node", "GET_NODES_FOR_KEY", "PUT");
         assertThat(bash("kv", "help", "GET_N")).containsExactly("GET_NODES_FOR_KEY");

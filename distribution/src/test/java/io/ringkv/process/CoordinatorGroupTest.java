@@ -30,11 +30,11 @@ class CoordinatorGroupTest {
     private void start(String... processes) throws IOException {
         cluster = RealCluster.start(
                 3, 3, RealCluster.Options.NONE, RealCluster.embeddedExcept(processes));
-        for (RealServer one : cluster.coordinators()) {
+        for (RealServer coordinator : cluster.coordinators()) {
             Await.until(
-                    one.name() + " has the log",
+                    coordinator.name() + " has the log",
                     Tool.TIMEOUT,
-                    () -> request(one, "LIST_NODES").items().size() == 3);
+                    () -> request(coordinator, "LIST_NODES").items().size() == 3);
         }
     }
 
@@ -66,10 +66,10 @@ class CoordinatorGroupTest {
     }
 
     private RealServer findLeader() {
-        for (RealServer one : cluster.coordinators()) {
+        for (RealServer coordinator : cluster.coordinators()) {
             try {
-                if (leads(one)) {
-                    return one;
+                if (leads(coordinator)) {
+                    return coordinator;
                 }
             } catch (IOException e) {
                 // This coordinator is not responding.
@@ -81,7 +81,7 @@ class CoordinatorGroupTest {
     private RealServer follower() {
         RealServer leader = leader();
         return cluster.coordinators().stream()
-                .filter(one -> one != leader && one.isRunning())
+                .filter(coordinator -> coordinator != leader && coordinator.isRunning())
                 .findFirst()
                 .orElseThrow();
     }
@@ -100,10 +100,10 @@ class CoordinatorGroupTest {
     }
 
     /** Returns a second process with the same id on other ports, as if an operator had copied the command. */
-    private RealServer duplicateOf(RealServer one, Path dir) {
+    private RealServer duplicateOf(RealServer coordinator, Path dir) {
         int port = Tool.freePort();
         String peers = cluster.coordinators().stream()
-                .map(each -> each == one
+                .map(each -> each == coordinator
                         ? each.name() + "=127.0.0.1:" + port + "/" + Tool.freePort()
                         : each.name() + "=127.0.0.1:" + each.port() + "/" + cluster.logPortOf(each))
                 .collect(Collectors.joining(","));
@@ -114,12 +114,12 @@ class CoordinatorGroupTest {
                 List.of(
                         Tool.KV,
                         "coordinator",
-                        "--id=" + one.name(),
+                        "--id=" + coordinator.name(),
                         "--peers=" + peers,
                         "--data-dir=" + dir));
     }
 
-    private static void copyOf(Path from, Path to) throws IOException {
+    private static void copyDirectory(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path each : (Iterable<Path>) all::iterator) {
                 Files.copy(each, to.resolve(from.relativize(each).toString()));
@@ -178,7 +178,7 @@ class CoordinatorGroupTest {
                 "all coordinators report the new replica count",
                 TIMEOUT,
                 () -> cluster.coordinators().stream()
-                        .allMatch(one -> statusField(one, "replicas").equals("2")));
+                        .allMatch(coordinator -> statusField(coordinator, "replicas").equals("2")));
         Tool.runOrFail(
                 cluster.dir(),
                 Tool.KV,
@@ -200,20 +200,20 @@ class CoordinatorGroupTest {
     }
 
     @Test
-    void withoutAMajorityReadsAndWritesGoOnAndJoinsWaitUntilItIsBack() throws IOException {
+    void withoutAMajorityReadsAndWritesContinueAndJoinsWait() throws IOException {
         start("c1", "c2", "c3");
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
-            RealServer left = follower();
+            RealServer survivor = follower();
             List<RealServer> gone =
-                    cluster.coordinators().stream().filter(one -> one != left).toList();
+                    cluster.coordinators().stream().filter(coordinator -> coordinator != survivor).toList();
             gone.forEach(RealServer::kill9);
             Await.until(
                     "the surviving coordinator reports that it has no majority",
                     TIMEOUT,
-                    () -> RealCluster.status(left).items().toString().contains("no majority"));
+                    () -> RealCluster.status(survivor).items().toString().contains("no majority"));
             writers.awaitMore(300);
-            left.kill9();
+            survivor.kill9();
             writers.awaitMore(300);
             RealServer late = cluster.join();
             cluster.coordinators().forEach(RealServer::start);
@@ -291,7 +291,7 @@ class CoordinatorGroupTest {
                         .contains(replaced.name() + " is one of the coordinators again"));
         RealServer newest = leader();
         RealServer behind = cluster.coordinators().stream()
-                .filter(one -> one != replaced && one != newest)
+                .filter(coordinator -> coordinator != replaced && coordinator != newest)
                 .findFirst()
                 .orElseThrow();
         behind.kill9();
@@ -368,33 +368,33 @@ class CoordinatorGroupTest {
     @Test
     void aCoordinatorWithTheWrongIdentityIsRefused() throws IOException {
         start();
-        RealServer one = stoppedFollower();
-        Path identity = cluster.dir().resolve(one.name()).resolve("coordinator.properties");
+        RealServer coordinator = stoppedFollower();
+        Path identity = cluster.dir().resolve(coordinator.name()).resolve("coordinator.properties");
         String known = Files.readString(identity);
         Files.writeString(identity, known.replaceAll("(?m)^cluster=.*$", "cluster=another"));
-        one.start();
-        one.awaitExit(TIMEOUT);
-        assertThat(one.logText()).contains("belongs to cluster another", "start", "--data-dir");
+        coordinator.start();
+        coordinator.awaitExit(TIMEOUT);
+        assertThat(coordinator.logText()).contains("belongs to cluster another", "start", "--data-dir");
         Files.writeString(identity, known.replaceAll("(?m)^id=.*$", "id=c9"));
-        one.start();
-        one.awaitExit(TIMEOUT);
-        assertThat(one.logText()).contains("belongs to coordinator c9");
+        coordinator.start();
+        coordinator.awaitExit(TIMEOUT);
+        assertThat(coordinator.logText()).contains("belongs to coordinator c9");
         Files.writeString(identity, known);
 
         Path copy = cluster.dir().resolve("copy");
-        copyOf(cluster.dir().resolve(one.name()), copy);
-        one.embedded(true).start();
+        copyDirectory(cluster.dir().resolve(coordinator.name()), copy);
+        coordinator.embedded(true).start();
         for (Path dir : List.of(copy, cluster.dir().resolve("empty"))) {
-            RealServer twin = duplicateOf(one, dir);
+            RealServer twin = duplicateOf(coordinator, dir);
             twin.start();
             twin.awaitExit(TIMEOUT);
             assertThat(twin.logText())
                     .contains(
-                            "the others know coordinator " + one.name() + " at 127.0.0.1:"
-                                    + one.port(),
+                            "the others know coordinator " + coordinator.name() + " at 127.0.0.1:"
+                                    + coordinator.port(),
                             "To move");
         }
         assertThat(request(leader(), "LIST_COORDINATORS").items()).hasSize(3);
-        assertThat(one.isRunning()).isTrue();
+        assertThat(coordinator.isRunning()).isTrue();
     }
 }

@@ -38,7 +38,7 @@ class CoordinatorLossTest {
     }
 
     @Test
-    void anEmptyCoordinatorIsRefusedAndARebuiltOneTakesOverWhileWritesGoOn() throws IOException {
+    void anEmptyCoordinatorIsRefusedAndARebuiltOneTakesOverUnderWriteLoad() throws IOException {
         start("coordinator", "n1");
         Reply before = cluster.status();
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {

@@ -36,7 +36,7 @@ class CoordinatorsTest {
     private RealServer startAndAdd(String id) {
         int port = Tool.freePort();
         int logPort = Tool.freePort();
-        RealServer one = new RealServer(
+        RealServer coordinator = new RealServer(
                 id,
                 port,
                 cluster.dir(),
@@ -48,20 +48,20 @@ class CoordinatorsTest {
                                 + cluster.logPort() + "," + id + "=127.0.0.1:" + port + "/"
                                 + logPort,
                         "--data-dir=" + cluster.dir().resolve(id)));
-        one.start();
-        added.add(one);
+        coordinator.start();
+        added.add(coordinator);
         Await.until(
                 id + " waits to be added",
                 TIMEOUT,
-                () -> one.logText().contains("waits to be added to the coordinators"));
-        one.kill9();
-        one.start();
+                () -> coordinator.logText().contains("waits to be added to the coordinators"));
+        coordinator.kill9();
+        coordinator.start();
         Await.until(
                 id + " waits again",
                 TIMEOUT,
-                () -> one.logText().split("waits to be added to the coordinators", -1).length == 3);
+                () -> coordinator.logText().split("waits to be added to the coordinators", -1).length == 3);
         kv("add", id + "=127.0.0.1:" + port + "/" + logPort);
-        return one;
+        return coordinator;
     }
 
     private Tool.Result coordinators(String... words) {

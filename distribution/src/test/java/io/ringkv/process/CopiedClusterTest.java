@@ -15,7 +15,7 @@ import java.util.List;
 class CopiedClusterTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static String slots(RealCluster cluster, RealServer node) throws IOException {
+    private static String nodeListing(RealCluster cluster, RealServer node) throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
             return wire.call("LIST_NODES").items().stream()
                     .filter(item -> item.word(1).equals(node.name()))
@@ -30,14 +30,14 @@ class CopiedClusterTest {
     void aCopiedNodeIsRefusedAndTheOriginalIsUnaffected() throws IOException {
         try (RealCluster cluster = RealCluster.embedded(3)) {
             RealServer node = cluster.nodes().get(0);
-            String before = slots(cluster, node);
+            String before = nodeListing(cluster, node);
             for (RealServer copied : List.of(cluster.coordinator(), node)) {
                 Tool.runOrFail(cluster.dir(), "cp", "-r", copied.name(), copied.name() + "-copy");
             }
             int port = Tool.freePort();
             RealServer coordinator =
                     server(cluster, cluster.coordinator(), port, "--log-port=" + Tool.freePort());
-            RealServer stray = server(
+            RealServer copiedNode = server(
                     cluster,
                     node,
                     Tool.freePort(),
@@ -45,21 +45,21 @@ class CopiedClusterTest {
                     "--coordinator=127.0.0.1:" + port);
             try {
                 coordinator.start();
-                stray.start();
+                copiedNode.start();
                 Await.until(
                         "both other nodes refuse the copied node",
                         TIMEOUT,
                         () -> cluster.others(node).stream()
-                                .allMatch(other -> stray.logText()
+                                .allMatch(other -> copiedNode.logText()
                                         .contains(other.name() + " refuses this node: "
                                                 + node.name() + " runs at ")));
                 try (Wire wire = node.wire()) {
                     assertThat(wire.call("PUT city Bern").isOk()).isTrue();
                 }
                 assertThat(cluster.status().field("health")).isEqualTo("HEALTHY");
-                assertThat(slots(cluster, node)).isEqualTo(before);
+                assertThat(nodeListing(cluster, node)).isEqualTo(before);
             } finally {
-                RealServer.abort(List.of(coordinator, stray));
+                RealServer.abort(List.of(coordinator, copiedNode));
             }
         }
     }

@@ -68,7 +68,7 @@ class DashboardTest {
                 .doesNotContain("<img");
         assertThat(Tool.kv(cluster.dir(), server, "", "rebalance", "pause").exitCode())
                 .isZero();
-        RealServer joins = cluster.join();
+        RealServer newNode = cluster.join();
         Await.until(
                 "moves are pending",
                 TIMEOUT,
@@ -80,7 +80,7 @@ class DashboardTest {
                         "dashboard-phone",
                         "--window-size=400,2200",
                         "--force-dark-mode"))
-                .contains(joins.name(), "are pending; moves are paused")
+                .contains(newNode.name(), "are pending; moves are paused")
                 .doesNotContain("<table id=\"events\"><tbody></tbody>");
     }
 }

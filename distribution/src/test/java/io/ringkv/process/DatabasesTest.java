@@ -86,13 +86,13 @@ class DatabasesTest extends SharedClusterTestBase {
         String server = "127.0.0.1:" + node.port();
         try (RingKvClient client = RingKvClient.connect(server);
                 RespWire redis = database(node, 7);
-                Wire typed = node.wire()) {
+                Wire textWire = node.wire()) {
             RingKvClient seven = client.database(7);
             seven.apply(new Batch().put("one", "1").put("two", "2")).join();
             assertThat(client.get("one").join()).isEmpty();
             assertThat(seven.count().join()).isEqualTo(2);
             assertThat(redis.call("MGET", "one", "two")).isEqualTo("*2\r\n$1\r\n1\r\n$1\r\n2\r\n");
-            assertThat(text(typed.call("GET --db=7 two"))).isEqualTo("2");
+            assertThat(text(textWire.call("GET --db=7 two"))).isEqualTo("2");
             String lines = "put three 3\nput --database=8 other 8\nnodes\n";
             assertThat(Tool.kv(dir, server, lines, "--database=7").exitCode()).isZero();
             Tool.Result listed = Tool.kv(dir, server, "", "scan", "--database=7");

@@ -77,7 +77,7 @@ class DiskFaultTest {
         RealServer full = cluster.nodes().get(0);
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
-            machines.diskOf(full).fillUpTo(12L << 20);
+            machines.diskOf(full).fillLeaving(12L << 20);
             Await.until(
                     "values are refused",
                     TIMEOUT,

@@ -16,7 +16,7 @@ public final class DiskImage implements AutoCloseable {
     private static final String FILLER = "filler";
 
     /** Above the 95 % at which a node refuses puts, but with more space left than the tests write. */
-    private static final double NEARLY_ALL = 0.965;
+    private static final double NEARLY_FULL_FRACTION = 0.965;
 
     private final Path directory;
     private final Path image;
@@ -79,16 +79,16 @@ public final class DiskImage implements AutoCloseable {
     }
 
     /** Grows a filler file until only this many bytes are free. */
-    public void fillUpTo(long bytesLeft) {
+    public void fillLeaving(long bytesLeft) {
         try {
             FileStore store = Files.getFileStore(directory);
             Path filler = directory.resolve(FILLER);
-            long held = Files.exists(filler) ? Files.size(filler) : 0;
+            long fillerBytes = Files.exists(filler) ? Files.size(filler) : 0;
             // Allocate only the added range, because fallocate reserves space for the whole range,
             // even where it is already allocated.
             run(
                     "fallocate",
-                    "--offset=" + held,
+                    "--offset=" + fillerBytes,
                     "--length=" + (store.getUsableSpace() - bytesLeft),
                     filler.toString());
         } catch (IOException e) {
@@ -98,7 +98,7 @@ public final class DiskImage implements AutoCloseable {
 
     /** Fills the disk until its node refuses puts. */
     public void fillNearly() {
-        fillUpTo((long) (totalBytes() * (1 - NEARLY_ALL)));
+        fillLeaving((long) (totalBytes() * (1 - NEARLY_FULL_FRACTION)));
     }
 
     private long totalBytes() {

@@ -43,7 +43,7 @@ class EvictionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"memory", "rocksdb", "log"})
-    void writesGoOnWithinTheLimitAndAKeyThatIsReadOftenStays(String store) throws IOException {
+    void writesContinueWithinTheLimitAndAHotKeyIsNotEvicted(String store) throws IOException {
         List<String> options =
                 List.of("--store=" + store, "--max-store-bytes=" + LIMIT, "--eviction=allkeys-lru");
         try (RealCluster cluster = RealCluster.embedded(

@@ -78,7 +78,7 @@ class FailoverTest {
     }
 
     @Test
-    void writesGoOnAfterAPrimaryIsKilled() throws IOException {
+    void writesContinueAfterAPrimaryIsKilled() throws IOException {
         RealServer victim = cluster.nodes().get(0);
         try (WriteGaps gaps = new WriteGaps(cluster.keysOf(victim, 4), cluster.others(victim))) {
             gaps.awaitMore(50);
@@ -91,7 +91,7 @@ class FailoverTest {
     }
 
     @Test
-    void writesGoOnAfterAPrimaryIsPaused() throws IOException {
+    void writesContinueAfterAPrimaryIsPaused() throws IOException {
         RealServer victim = cluster.nodes().get(1);
         try (WriteGaps gaps = new WriteGaps(cluster.keysOf(victim, 4), cluster.others(victim))) {
             gaps.awaitMore(50);

@@ -23,7 +23,7 @@ import java.util.Map;
 /** Tests the health and reflection services of {@code kv grpc}, which load balancers and tools use. */
 @Tag("process")
 class GrpcHealthTest {
-    private static final String KEYS = "ringkv.v1.KeyValue";
+    private static final String SERVICE = "ringkv.v1.KeyValue";
 
     private static ServingStatus health(ManagedChannel channel, String service) {
         return HealthGrpc.newBlockingStub(channel)
@@ -48,15 +48,15 @@ class GrpcHealthTest {
                 Await.until(
                         "the health status is SERVING",
                         Tool.TIMEOUT,
-                        () -> health(channel, KEYS) == ServingStatus.SERVING);
-                assertThat(servicesByAlphaReflection(channel)).contains(KEYS);
+                        () -> health(channel, SERVICE) == ServingStatus.SERVING);
+                assertThat(servicesByAlphaReflection(channel)).contains(SERVICE);
 
                 RealServer.abort(cluster.nodes());
 
                 Await.until(
                         "the health status is NOT_SERVING",
                         Tool.TIMEOUT,
-                        () -> health(channel, KEYS) == ServingStatus.NOT_SERVING);
+                        () -> health(channel, SERVICE) == ServingStatus.NOT_SERVING);
                 assertThat(health(channel, "")).isEqualTo(ServingStatus.SERVING);
             } finally {
                 channel.shutdownNow();

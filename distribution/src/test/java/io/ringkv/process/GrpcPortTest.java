@@ -55,7 +55,7 @@ class GrpcPortTest {
             socket.setSSLParameters(parameters);
             socket.startHandshake();
             return true;
-        } catch (SSLException another) {
+        } catch (SSLException untrusted) {
             return false;
         }
     }

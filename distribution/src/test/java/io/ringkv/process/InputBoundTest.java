@@ -52,7 +52,7 @@ class InputBoundTest {
     }
 
     @Test
-    void theProcessesLiveAndOthersAreServed() throws IOException {
+    void theProcessesSurviveAndServeOtherClients() throws IOException {
         Map<String, String> smallHeap = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
         List<Wire> stalled = new ArrayList<>();
         try (RealCluster cluster = RealCluster.embedded(

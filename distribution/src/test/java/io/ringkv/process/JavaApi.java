@@ -56,11 +56,11 @@ record JavaApi(Path lib) {
             if (types.contains(name)) {
                 addBreaks(name, type, broken);
                 addBreaks(name, type.getSuperclass(), broken);
-                type.getInterfaces().forEach(one -> addBreaks(name, one, broken));
-                type.getConstructors().forEach(one -> addBreaks(name + "()", one, broken));
+                type.getInterfaces().forEach(member -> addBreaks(name, member, broken));
+                type.getConstructors().forEach(member -> addBreaks(name + "()", member, broken));
                 type.getMethods()
-                        .forEach(one -> addBreaks(name + "." + one.getName(), one, broken));
-                type.getFields().forEach(one -> addBreaks(name + "." + one.getName(), one, broken));
+                        .forEach(member -> addBreaks(name + "." + member.getName(), member, broken));
+                type.getFields().forEach(member -> addBreaks(name + "." + member.getName(), member, broken));
             }
         }
         return broken;
@@ -79,16 +79,16 @@ record JavaApi(Path lib) {
             urls.add(jar.toUri().toURL());
         }
         Set<String> types = new TreeSet<>();
-        Deque<String> named = new ArrayDeque<>(roots());
+        Deque<String> pending = new ArrayDeque<>(roots());
         try (URLClassLoader loader = new URLClassLoader(
                 urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            while (!named.isEmpty()) {
-                Class<?> type = Class.forName(named.remove(), false, loader);
+            while (!pending.isEmpty()) {
+                Class<?> type = Class.forName(pending.remove(), false, loader);
                 if (isVisible(type.getModifiers()) && types.add(type.getName())) {
                     signatures(type)
                             .flatMap(signature -> OWN_TYPE.matcher(signature).results())
                             .map(MatchResult::group)
-                            .forEach(named::add);
+                            .forEach(pending::add);
                 }
             }
         }
@@ -114,13 +114,13 @@ record JavaApi(Path lib) {
                         Arrays.stream(type.getGenericInterfaces()).map(Object::toString),
                         Arrays.stream(type.getDeclaredClasses()).map(Class::getName),
                         Arrays.stream(type.getDeclaredConstructors())
-                                .filter(one -> isVisible(one.getModifiers()))
+                                .filter(member -> isVisible(member.getModifiers()))
                                 .map(Constructor::toGenericString),
                         Arrays.stream(type.getDeclaredMethods())
-                                .filter(one -> isVisible(one.getModifiers()))
+                                .filter(member -> isVisible(member.getModifiers()))
                                 .map(Method::toGenericString),
                         Arrays.stream(type.getDeclaredFields())
-                                .filter(one -> isVisible(one.getModifiers()))
+                                .filter(member -> isVisible(member.getModifiers()))
                                 .map(Field::toGenericString))
                 .flatMap(some -> some);
     }

@@ -25,12 +25,12 @@ class JavaApiTest {
     }
 
     @Test
-    void this_build_breaks_nothing_of_it() throws Exception {
+    void this_build_is_compatible_with_the_released_api() throws Exception {
         assertThat(released.brokenIn(new JavaApi(Tool.LIB))).isEmpty();
     }
 
     @Test
-    void it_has_the_types_that_signatures_reach_and_no_others() throws Exception {
+    void the_api_consists_of_the_types_that_its_signatures_reach() throws Exception {
         assertThat(released.types())
                 .contains(
                         "io.ringkv.client.RingKvClient",

@@ -67,7 +67,7 @@ class JavaLibraryTest {
         Files.copy(Tool.ROOT.resolve("examples").resolve(EXAMPLE), program.resolve(EXAMPLE));
         // Use a separate local repository, which falls back to the user's repository for everything
         // but RingKV.
-        Path usual = Path.of(System.getProperty("user.home"), ".m2", "repository");
+        Path userRepository = Path.of(System.getProperty("user.home"), ".m2", "repository");
         Tool.Result built = Tool.run(
                 program,
                 "",
@@ -77,7 +77,7 @@ class JavaLibraryTest {
                         "-B",
                         "-ntp",
                         "-Dmaven.repo.local=" + program.resolve("repository"),
-                        "-Dmaven.repo.local.tail=" + usual,
+                        "-Dmaven.repo.local.tail=" + userRepository,
                         "compile",
                         "dependency:copy-dependencies"));
         assertThat(built.exitCode()).as(built.out()).isZero();

@@ -65,7 +65,7 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     }
 
     @Test
-    void clientsGoOnAfterAKill() throws Exception {
+    void clientsContinueAfterAKill() throws Exception {
         List<ScriptRounds> all = new ArrayList<>();
         all.add(rounds("ioredis", ports()));
         all.add(rounds("node-redis", ports()));
@@ -77,7 +77,7 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     }
 
     @Test
-    void limitsAndLocksHoldWhileANodeDies() throws Exception {
+    void rateLimitsAndLocksHoldWhileANodeDies() throws Exception {
         List<ScriptRounds> all = new ArrayList<>();
         for (String program : List.of("express-rate-limit", "rate-limiter-flexible", "redlock")) {
             all.add(rounds(program, ports()));
@@ -86,7 +86,7 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     }
 
     @Test
-    void callersOfGrpcGoOnAfterAKill() throws Exception {
+    void grpcClientsContinueAfterAKill() throws Exception {
         int port = Tool.freePort();
         String servers = cluster.nodes().stream()
                 .map(each -> "127.0.0.1:" + each.port())
@@ -113,7 +113,7 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     }
 
     @Test
-    void aSessionOutlivesTheNodeThatKeptIt() throws Exception {
+    void aSessionSurvivesTheLossOfItsPrimary() throws Exception {
         Path out = cluster.dir().resolve("sessions.out");
         List<String> command =
                 new ArrayList<>(List.of("node", HOME.resolve("sessions.js").toString()));

@@ -45,8 +45,8 @@ class KubernetesTest {
         Tool.delete(dir);
     }
 
-    private RealServer start(String name, String host, int itsPort, List<String> command) {
-        RealServer process = new RealServer(name, host, itsPort, dir, command);
+    private RealServer start(String name, String host, int listenPort, List<String> command) {
+        RealServer process = new RealServer(name, host, listenPort, dir, command);
         processes.add(process);
         process.start();
         return process;

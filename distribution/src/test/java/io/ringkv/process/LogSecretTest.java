@@ -36,7 +36,7 @@ class LogSecretTest {
             RealServer first = cluster.coordinators().get(0);
             first.kill9();
             RealServer second = cluster.coordinators().get(1);
-            Await.until("the other coordinators commit a change", TIMEOUT, () -> change(second).isOk());
+            Await.until("the other coordinators commit a change", TIMEOUT, () -> setReplicas(second).isOk());
 
             Files.writeString(secret, "guess\n");
             first.start();
@@ -50,8 +50,8 @@ class LogSecretTest {
         }
     }
 
-    private static Reply change(RealServer asked) throws IOException {
-        try (Wire wire = asked.wire()) {
+    private static Reply setReplicas(RealServer coordinator) throws IOException {
+        try (Wire wire = coordinator.wire()) {
             return wire.call("SET_REPLICAS 2");
         }
     }

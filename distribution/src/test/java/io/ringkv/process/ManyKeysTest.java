@@ -43,7 +43,7 @@ class ManyKeysTest extends SharedClusterTestBase {
     }
 
     @BeforeEach
-    void empty() {
+    void deleteAllKeys() {
         cluster.startAll();
         cluster.awaitHealthy();
         assertThat(kv("delete-all", "--yes", "--timeout=30s").exitCode()).isZero();
@@ -72,7 +72,7 @@ class ManyKeysTest extends SharedClusterTestBase {
             assertThat(client.get(bytes).join().orElseThrow().bytes()).isEqualTo(bytes);
             Duration left =
                     client.get("lasts").join().orElseThrow().timeToLive().orElseThrow();
-            assertThat(System.currentTimeMillis() + left.toMillis()).isCloseTo(until, within());
+            assertThat(System.currentTimeMillis() + left.toMillis()).isCloseTo(until, expiryTolerance());
         }
     }
 
@@ -85,7 +85,7 @@ class ManyKeysTest extends SharedClusterTestBase {
         return file;
     }
 
-    private static org.assertj.core.data.Offset<Long> within() {
+    private static org.assertj.core.data.Offset<Long> expiryTolerance() {
         return org.assertj.core.api.Assertions.within(60_000L);
     }
 

@@ -79,8 +79,8 @@ class MemoryBudgetTest {
             RespWire wire = new RespWire(node.port(), Tool.TIMEOUT);
             try {
                 wire.send(bytes).skipThrough("Zend");
-            } catch (SocketTimeoutException hangs) {
-                throw hangs;
+            } catch (SocketTimeoutException timeout) {
+                throw timeout;
             } catch (IOException closedOutOfMemory) {
                 assertThat(node.isRunning()).as("%s: %s", what, node.logText()).isTrue();
             }
@@ -114,9 +114,9 @@ class MemoryBudgetTest {
                     command.subcommands().isEmpty() ? List.of(command) : command.subcommands()) {
                 List<String> name = List.of(form.title().split(" "));
                 if (form.arity() != name.size()) {
-                    int least = Math.abs(form.arity()) - name.size();
+                    int requiredArguments = Math.abs(form.arity()) - name.size();
                     List<String> arguments =
-                            new ArrayList<>(List.of("k0", "1").subList(0, Math.max(0, least - 1)));
+                            new ArrayList<>(List.of("k0", "1").subList(0, Math.max(0, requiredArguments - 1)));
                     arguments.add(LARGE);
                     sendFromAll(name + " with a large argument", command(name, arguments));
                 }

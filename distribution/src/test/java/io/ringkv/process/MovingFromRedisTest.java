@@ -82,11 +82,11 @@ class MovingFromRedisTest extends SharedClusterTestBase {
             SplittableRandom random = new SplittableRandom(7);
             try (Jedis jedis = new Jedis("127.0.0.1", redis.port())) {
                 while (!stop.get()) {
-                    Pipeline some = jedis.pipelined();
+                    Pipeline pipeline = jedis.pipelined();
                     for (int i = 0; i < 10; i++) {
-                        write(some, random, key(random.nextInt(KEYS + 500)));
+                        write(pipeline, random, key(random.nextInt(KEYS + 500)));
                     }
-                    some.sync();
+                    pipeline.sync();
                     LockSupport.parkNanos(2_000_000);
                 }
             }

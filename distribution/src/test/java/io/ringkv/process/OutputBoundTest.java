@@ -31,7 +31,7 @@ class OutputBoundTest {
     }
 
     @Test
-    void theNodeLivesAndOthersAreServed() throws IOException {
+    void theNodeSurvivesAndServesOtherClients() throws IOException {
         Map<String, String> smallHeap = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
         List<Wire> nonReaders = new ArrayList<>();
         try (RealCluster cluster = RealCluster.embedded(

@@ -127,15 +127,15 @@ class PermissionsTest {
         }
         try (RespWire wire = new RespWire(PORT)) {
             for (String command : commands) {
-                StringBuilder typed = new StringBuilder(login + "\n");
+                StringBuilder textRequests = new StringBuilder(login + "\n");
                 for (String arguments : ARGUMENTS) {
                     String call = "CALL " + command + " " + arguments + "\n";
-                    typed.append(call)
+                    textRequests.append(call)
                             .append(call.replace("CALL", "CALL --resp=2"))
                             .append("BATCH --count=1\n")
                             .append(call);
                 }
-                check.of("CALL " + command, replies(PORT, typed.toString()));
+                check.of("CALL " + command, replies(PORT, textRequests.toString()));
                 for (String arguments : ARGUMENTS) {
                     String line = (command + " " + arguments).strip();
                     String script =

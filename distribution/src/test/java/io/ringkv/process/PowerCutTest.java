@@ -30,7 +30,7 @@ class PowerCutTest {
     }
 
     @Test
-    void withFsyncEveryAcknowledgedWriteIsThereAfterACutOfOneAndOfAll() throws IOException {
+    void withFsyncAcknowledgedWritesSurvivePowerCutsOfOneAndOfAllMachines() throws IOException {
         try (RealCluster cluster = cluster("fsync");
                 Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(500);
@@ -50,7 +50,7 @@ class PowerCutTest {
     }
 
     @Test
-    void withAnIntervalACutOfOneLosesNothingAndACutOfAllIsReported() throws IOException {
+    void withIntervalDurabilityOnePowerCutLosesNothingAndATotalOneIsReported() throws IOException {
         try (RealCluster cluster = cluster("interval")) {
             try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
                 writers.awaitMore(500);

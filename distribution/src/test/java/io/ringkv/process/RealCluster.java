@@ -293,8 +293,8 @@ public final class RealCluster implements AutoCloseable {
         return all;
     }
 
-    public List<RealServer> others(RealServer than) {
-        return nodes.stream().filter(node -> node != than).toList();
+    public List<RealServer> others(RealServer excluded) {
+        return nodes.stream().filter(node -> node != excluded).toList();
     }
 
     public void startAll() {
@@ -327,8 +327,8 @@ public final class RealCluster implements AutoCloseable {
     }
 
     public void awaitHealthy() {
-        boolean decided = Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
-        if (!decided || !allNodesRun()) {
+        boolean finishedWaiting = Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
+        if (!finishedWaiting || !allNodesRun()) {
             Assertions.fail("the cluster did not become healthy: " + logTails());
         }
     }

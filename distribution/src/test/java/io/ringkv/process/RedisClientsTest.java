@@ -41,23 +41,23 @@ class RedisClientsTest extends SharedClusterTestBase {
     }
 
     @Test
-    void jedisGoesOnAfterAKill() throws Exception {
+    void jedisContinuesAfterAKill() throws Exception {
         survivesAKill("jedis", JedisRounds::new);
     }
 
     @Test
-    void lettuceGoesOnAfterAKill() throws Exception {
+    void lettuceContinuesAfterAKill() throws Exception {
         survivesAKill("lettuce", LettuceRounds::new);
     }
 
     @Test
-    void redisCliGoesOnAfterAKill() throws Exception {
+    void redisCliContinuesAfterAKill() throws Exception {
         survivesAKill("cli", CommandLineRounds::new);
     }
 
-    private static void survivesAKill(String name, RespRounds.Connector connecting)
+    private static void survivesAKill(String name, RespRounds.Connector connector)
             throws Exception {
-        try (RespRounds rounds = new RespRounds(name, ports(), connecting)) {
+        try (RespRounds rounds = new RespRounds(name, ports(), connector)) {
             rounds.awaitMore(20);
             node.kill9();
             rounds.awaitMore(20);
@@ -139,7 +139,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 assertThat(jedis.set(id, id, SetParams.setParams().ex(5_000))).isEqualTo("OK");
                 assertThat(jedis.get(id)).isEqualTo(id);
             } catch (JedisDataException e) {
-                throw RespRounds.Interrupted.by(e);
+                throw RespRounds.Interrupted.ifTransient(e);
             } catch (JedisException e) {
                 throw new RespRounds.Interrupted(e);
             }
@@ -189,7 +189,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 assertThat(redis.set(id, id, SetArgs.Builder.ex(5_000))).isEqualTo("OK");
                 assertThat(redis.get(id)).isEqualTo(id);
             } catch (RedisCommandExecutionException e) {
-                throw RespRounds.Interrupted.by(e);
+                throw RespRounds.Interrupted.ifTransient(e);
             } catch (RedisException e) {
                 throw new RespRounds.Interrupted(e);
             }
@@ -226,7 +226,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 String output = (result.out() + result.err()).strip();
                 RuntimeException error = new IllegalStateException(output);
                 throw output.startsWith("ERR")
-                        ? RespRounds.Interrupted.by(error)
+                        ? RespRounds.Interrupted.ifTransient(error)
                         : new RespRounds.Interrupted(error);
             }
             return result.out().strip();

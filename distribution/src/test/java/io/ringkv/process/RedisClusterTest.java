@@ -62,7 +62,7 @@ class RedisClusterTest {
     }
 
     @Test
-    void clientsGoOnWhileOneNodeIsKilledAndAnotherIsDrained() throws Exception {
+    void clientsContinueWhileOneNodeIsKilledAndAnotherIsDrained() throws Exception {
         int port = clusterPort(first);
         try (ClusterRounds clients = new ClusterRounds();
                 ScriptRounds python = new ScriptRounds(

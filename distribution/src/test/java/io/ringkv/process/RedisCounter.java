@@ -15,7 +15,7 @@ final class RedisCounter implements AutoCloseable {
 
     private final List<RealServer> nodes;
     private final long[] lastSum = new long[KEYS];
-    private final int[] unknownSince = new int[KEYS];
+    private final int[] attemptsSinceLastAck = new int[KEYS];
     private final AtomicInteger acknowledged = new AtomicInteger();
     private final CompletableFuture<Void> running;
     private volatile boolean stopped;
@@ -40,15 +40,15 @@ final class RedisCounter implements AutoCloseable {
     }
 
     private void increment(RespWire wire, int key) throws IOException {
-        unknownSince[key]++;
+        attemptsSinceLastAck[key]++;
         String reply = wire.call("INCR", "counter:" + key);
         if (reply.startsWith(":")) {
             long sum = Long.parseLong(reply.substring(1).strip());
             assertThat(sum)
                     .as("counter %d", key)
-                    .isBetween(lastSum[key] + 1, lastSum[key] + unknownSince[key]);
+                    .isBetween(lastSum[key] + 1, lastSum[key] + attemptsSinceLastAck[key]);
             lastSum[key] = sum;
-            unknownSince[key] = 0;
+            attemptsSinceLastAck[key] = 0;
             acknowledged.incrementAndGet();
         } else if (!reply.startsWith("-UNKNOWN")) {
             assertThat(reply).matches("(?s)-(TRYAGAIN|CLUSTERDOWN|LOADING) .*");

@@ -123,7 +123,7 @@ class RedisItselfTest extends SharedClusterTestBase {
     @ValueSource(longs = {1, 2})
     void randomCommandsGetTheSameAnswers(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
-        List<String> different = new ArrayList<>();
+        List<String> mismatches = new ArrayList<>();
         try (RespWire ringKv = new RespWire(node.port());
                 RespWire reference = new RespWire(redis.port())) {
             ringKv.call("DEL", "a", "b", "c");
@@ -133,11 +133,11 @@ class RedisItselfTest extends SharedClusterTestBase {
                 String answer = ringKv.call(command);
                 String expected = reference.call(command);
                 if (!answer.equals(expected) && !isNear(command.get(0), answer, expected)) {
-                    different.add(command + ": " + answer + " instead of " + expected);
+                    mismatches.add(command + ": " + answer + " instead of " + expected);
                 }
             }
         }
-        assertThat(different).isEmpty();
+        assertThat(mismatches).isEmpty();
     }
 
     private static List<String> command(SplittableRandom random, int number) {
@@ -156,25 +156,25 @@ class RedisItselfTest extends SharedClusterTestBase {
         if (EXPIRING.contains(name)) {
             // Nothing may expire between the two servers' replies, and all expiry times must
             // differ.
-            String late = Long.toString(9_000_000_000L + 1_000L * number);
-            words.replaceAll(word -> word.matches("[1-9][0-9]{0,10}") ? late : word);
+            String farFuture = Long.toString(9_000_000_000L + 1_000L * number);
+            words.replaceAll(word -> word.matches("[1-9][0-9]{0,10}") ? farFuture : word);
         }
         return words;
     }
 
-    private static String one(SplittableRandom random, String[] of) {
-        return of[random.nextInt(of.length)];
+    private static String one(SplittableRandom random, String[] choices) {
+        return choices[random.nextInt(choices.length)];
     }
 
     /** Time passes between the two commands, so replies that depend on the clock may differ slightly. */
     private static boolean isNear(String command, String one, String other) {
         Matcher first = NUMBER.matcher(one);
         Matcher second = NUMBER.matcher(other);
-        long most = command.equals("PEXPIRETIME") ? 60_000 : 60;
+        long tolerance = command.equals("PEXPIRETIME") ? 60_000 : 60;
         return List.of("TTL", "EXPIRETIME", "PEXPIRETIME").contains(command)
                 && first.matches()
                 && second.matches()
                 && Math.abs(Long.parseLong(first.group(1)) - Long.parseLong(second.group(1)))
-                        < most;
+                        < tolerance;
     }
 }

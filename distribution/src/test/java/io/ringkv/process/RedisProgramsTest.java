@@ -140,7 +140,7 @@ class RedisProgramsTest extends SharedClusterTestBase {
          * A node replies within 5 s. An owner that releases the lock later than this could release the next owner's
          * lock.
          */
-        private static final Duration WORK = Duration.ofSeconds(2);
+        private static final Duration RELEASE_WITHIN = Duration.ofSeconds(2);
 
         private static final Duration CLOCK_DIFFERENCE = Duration.ofMillis(200);
 
@@ -166,7 +166,7 @@ class RedisProgramsTest extends SharedClusterTestBase {
                 try {
                     redis.opsForValue().set(id, id);
                 } finally {
-                    if (System.nanoTime() - requestedAt < WORK.toNanos()) {
+                    if (System.nanoTime() - requestedAt < RELEASE_WITHIN.toNanos()) {
                         heldUntil.set(0);
                         lock.unlock();
                     }
@@ -175,7 +175,7 @@ class RedisProgramsTest extends SharedClusterTestBase {
             } catch (DataAccessException | LockException e) {
                 Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
                 throw cause instanceof RedisCommandExecutionException errorReply
-                        ? RespRounds.Interrupted.by(errorReply)
+                        ? RespRounds.Interrupted.ifTransient(errorReply)
                         : new RespRounds.Interrupted(e);
             }
         }

@@ -31,7 +31,7 @@ final class RespRounds implements AutoCloseable {
 
     /** Creates a client, which connects at the latest in its first round. */
     interface Connector {
-        Client to(int port) throws Interrupted;
+        Client connect(int port) throws Interrupted;
     }
 
     /** The connection broke, or an error says that the cluster is temporarily unavailable. */
@@ -43,7 +43,7 @@ final class RespRounds implements AutoCloseable {
         }
 
         /** Wraps a transient error, and rethrows any other. */
-        static Interrupted by(RuntimeException error) {
+        static Interrupted ifTransient(RuntimeException error) {
             String message = String.valueOf(error.getMessage());
             if (List.of("TRYAGAIN ", "CLUSTERDOWN ", "UNKNOWN ").stream()
                     .noneMatch(message::startsWith)) {
@@ -74,7 +74,7 @@ final class RespRounds implements AutoCloseable {
         int started = 0;
         try {
             for (int i = 0; !stopped; i++) {
-                try (Client client = connector.to(ports.get(i % ports.size()))) {
+                try (Client client = connector.connect(ports.get(i % ports.size()))) {
                     while (!stopped) {
                         String id = name + ":" + started++;
                         client.round(id);

@@ -17,7 +17,7 @@ final class RespTable {
     private static final String ARROW = " => ";
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-f]{2}|.)");
     private static final Pattern POSITIVE = Pattern.compile(":([1-9][0-9]*)\r\n");
-    private static final int SECONDS_MAX = 60;
+    private static final int TTL_TOLERANCE_SECONDS = 60;
 
     /** One line of the table: what is sent, and the expected replies in RESP2 and RESP3. */
     private record Row(String line, String sent, String version2, String version3) {
@@ -81,8 +81,8 @@ final class RespTable {
 
     static void check(int port, String section, int version, Mode mode) throws IOException {
         List<Row> rows = rows(section);
-        SoftAssertions all = new SoftAssertions();
-        all.assertThat(rows).isNotEmpty();
+        SoftAssertions softly = new SoftAssertions();
+        softly.assertThat(rows).isNotEmpty();
         try (RespWire wire = new RespWire(port)) {
             List<String> delete = new ArrayList<>(List.of("DEL"));
             delete.addAll(new TreeSet<>(rows.stream()
@@ -92,37 +92,37 @@ final class RespTable {
             WrappedCommands wrapped = new WrappedCommands(wire, mode, version);
             wire.call(delete);
             if (version == 3) {
-                all.assertThat(wire.call("HELLO", "3")).startsWith("%7\r\n");
+                softly.assertThat(wire.call("HELLO", "3")).startsWith("%7\r\n");
             }
             for (Row row : rows) {
                 String expected = version == 3 ? row.version3() : row.version2();
                 String answer = wrapped.run(row.words(), expected);
-                all.assertThat(isTtlWithinTolerance(row, answer, expected) ? expected : answer)
+                softly.assertThat(isTtlWithinTolerance(row, answer, expected) ? expected : answer)
                         .as(row.line())
                         .isEqualTo(expected);
             }
-            all.assertThat(wrapped.count())
+            softly.assertThat(wrapped.count())
                     .as("rows in this mode")
                     .isGreaterThan(mode == Mode.PLAIN ? 0 : rows.size() / 2);
         }
-        all.assertAll();
+        softly.assertAll();
     }
 
     /** Whether a TTL reply is the expected value minus the time that has passed since it was set. */
     private static boolean isTtlWithinTolerance(Row row, String answer, String expected) {
-        Matcher left = POSITIVE.matcher(answer);
-        Matcher most = POSITIVE.matcher(expected);
-        if (!row.sent().startsWith("TTL ") || !left.matches() || !most.matches()) {
+        Matcher actualTtl = POSITIVE.matcher(answer);
+        Matcher expectedTtl = POSITIVE.matcher(expected);
+        if (!row.sent().startsWith("TTL ") || !actualTtl.matches() || !expectedTtl.matches()) {
             return false;
         }
-        long passed = Long.parseLong(most.group(1)) - Long.parseLong(left.group(1));
-        return passed >= 0 && passed < SECONDS_MAX;
+        long passed = Long.parseLong(expectedTtl.group(1)) - Long.parseLong(actualTtl.group(1));
+        return passed >= 0 && passed < TTL_TOLERANCE_SECONDS;
     }
 
     /** Sends each row on a connection of its own. */
     static void checkBytes(int port, String section) throws IOException {
-        SoftAssertions all = new SoftAssertions();
-        all.assertThat(rows(section)).isNotEmpty();
+        SoftAssertions softly = new SoftAssertions();
+        softly.assertThat(rows(section)).isNotEmpty();
         for (Row row : rows(section)) {
             try (RespWire wire = new RespWire(port)) {
                 wire.send(unescaped(row.sent()));
@@ -130,9 +130,9 @@ final class RespTable {
                 String answers = closes
                         ? wire.readToEnd() + RespWire.CLOSED
                         : wire.finishSending().readToEnd();
-                all.assertThat(answers).as(row.line()).isEqualTo(row.version2());
+                softly.assertThat(answers).as(row.line()).isEqualTo(row.version2());
             }
         }
-        all.assertAll();
+        softly.assertAll();
     }
 }

@@ -145,7 +145,7 @@ class ShellInPipesTest {
     }
 
     @Test
-    void outputGoesThroughAPipeOfTheShell() {
+    void outputGoesThroughAShellPipe() {
         assertThat(kv("", "put", "piped", "through").exitCode()).isZero();
         String line = "'" + Tool.KV + "' get piped --server " + server + " | cat";
         Tool.Result result = Tool.run(cluster.dir(), "", "sh", "-c", line);

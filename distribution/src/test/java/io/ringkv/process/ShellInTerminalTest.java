@@ -31,21 +31,21 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void aPersonTypes() throws Exception {
+    void anInteractiveSessionRunsCommandsAndEndsWithControlD() throws Exception {
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' shell --server " + server)) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("PUT typed two words\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("PUT other some${more}\r")
                     .type("get typed\r")
-                    .sees("two words\r\n")
+                    .expect("two words\r\n")
                     .type("help PUT\r")
-                    .sees("--if")
+                    .expect("--if")
                     .type("FROBNICATE\r")
-                    .sees("kv: ")
+                    .expect("kv: ")
                     .type("GET absent\r")
-                    .sees("NOT_FOUND")
+                    .expect("NOT_FOUND")
                     .type("\u0004");
             assertThat(terminal.exitCode()).isZero();
             assertThat(terminal.screen()).doesNotContain("Exception");
@@ -56,9 +56,9 @@ class ShellInTerminalTest {
     void whatIsTypedBeforeThePromptIsRun() throws Exception {
         try (Terminal terminal = shell()) {
             terminal.type("put early bird\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("get early\r")
-                    .sees("bird\r\n")
+                    .expect("bird\r\n")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -69,42 +69,42 @@ class ShellInTerminalTest {
     void aCommandWithTheKvPrefixIsRunAndHelpStartsNoPager() throws Exception {
         String pager = "env PAGER=less '" + Tool.KV + "' shell --server " + server;
         try (Terminal terminal = new Terminal(cluster.dir(), pager)) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("bin/kv put user:alice '{\"age\": 30}'\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("help\r")
-                    .sees("put KEY VALUE")
+                    .expect("put KEY VALUE")
                     .type("kv get user:alice\r")
-                    .sees("{\"age\": 30}\r\n")
+                    .expect("{\"age\": 30}\r\n")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
     }
 
     @Test
-    void exitLeaves() throws Exception {
+    void exitEndsTheShell() throws Exception {
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server " + server)) {
-            terminal.sees("kv> ").type("exit\r");
+            terminal.expect("kv> ").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
     }
 
     /** Starts the shell without any setup, as a new user would. */
     private static Terminal shell(String... environment) throws IOException {
-        String with = String.join(" ", environment);
-        return new Terminal(cluster.dir(), "env " + with + " '" + Tool.KV + "' --server " + server);
+        String variables = String.join(" ", environment);
+        return new Terminal(cluster.dir(), "env " + variables + " '" + Tool.KV + "' --server " + server);
     }
 
     @Test
     void tabCompletesVerbsOptionsAndKeys() throws Exception {
         try (Terminal terminal = shell()) {
             // Without completion, this line would be rejected.
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("pu\t--lev\tqu\tcompleted:key by hand\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("get compl\t\r")
-                    .sees("by hand\r\n")
+                    .expect("by hand\r\n")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -113,7 +113,7 @@ class ShellInTerminalTest {
     @Test
     void aHintShowsWhatIsMissing() throws Exception {
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ").type("put ").sees("[options] key value").type("\u0003exit\r");
+            terminal.expect("kv> ").type("put ").expect("[options] key value").type("\u0003exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
     }
@@ -122,7 +122,7 @@ class ShellInTerminalTest {
     void controlCEndsTheCommandAndNotTheShell() throws Exception {
         RealServer node = cluster.nodes().get(0);
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ").type("put before c\r").sees("OK v=");
+            terminal.expect("kv> ").type("put before c\r").expect("OK v=");
             node.pause();
             try {
                 terminal.type("put during c\r");
@@ -142,7 +142,7 @@ class ShellInTerminalTest {
                 return Await.holdsWithin(
                         Duration.ofSeconds(2), () -> terminal.screen().contains("\r\nc\r\n"));
             });
-            terminal.type("put --length=9 block\r").sees("  > ");
+            terminal.type("put --length=9 block\r").expect("  > ");
             terminal.type("\u0003").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -152,7 +152,7 @@ class ShellInTerminalTest {
     void keysTypedDuringACommandAreForThePromptAfterIt() throws Exception {
         RealServer node = cluster.nodes().get(0);
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ").type("put sought once\r").sees("OK v=");
+            terminal.expect("kv> ").type("put sought once\r").expect("OK v=");
             node.pause();
             try {
                 terminal.type("put meanwhile c\r");
@@ -163,15 +163,15 @@ class ShellInTerminalTest {
                 node.resume();
             }
             assertThat(terminal.exitCode()).isZero();
-            terminal.sees("OK v=").sees("put sought once").sees("OK v=");
+            terminal.expect("OK v=").expect("put sought once").expect("OK v=");
         }
     }
 
     @Test
     void topShowsLiveOutput() throws Exception {
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ").type("top\r").sees("writes/s").sees("Ctrl-C ends");
-            terminal.type("\u0003").sees("interrupted").type("exit\r");
+            terminal.expect("kv> ").type("top\r").expect("writes/s").expect("Ctrl-C ends");
+            terminal.type("\u0003").expect("interrupted").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
     }
@@ -180,17 +180,17 @@ class ShellInTerminalTest {
     void theHistoryIsSearchedAndKeepsNoSecret() throws Exception {
         Path history = cluster.dir().resolve(".ringkv_history");
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("put searched found-again\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("auth s3cret\r")
-                    .sees("AUTH is for connections")
+                    .expect("AUTH is for connections")
                     .type("put --length=7 block\r")
-                    .sees("7 bytes to come  > ")
+                    .expect("7 bytes to come  > ")
                     .type("of-data\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("\u0012searched")
-                    .sees("put searched found-again")
+                    .expect("put searched found-again")
                     .type("\r\u0004");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -205,19 +205,19 @@ class ShellInTerminalTest {
     void outputGoesToAProgramAndLongOutputToThePager() throws Exception {
         Path paged = cluster.dir().resolve("paged");
         try (Terminal terminal = shell("PAGER='tee " + paged + "'")) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("put loud whisper | shout\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("get loud | tr a-z A-Z\r")
-                    .sees("WHISPER | SHOUT")
+                    .expect("WHISPER | SHOUT")
                     .type("get loud | wc -c\r")
-                    .sees("\r\n15\r\n")
+                    .expect("\r\n15\r\n")
                     .type("nodes --output jsonl | wc -l\r")
-                    .sees("\r\n1\r\n")
+                    .expect("\r\n1\r\n")
                     .type("get loud | (exit 7)\r")
-                    .sees("kv: '(exit 7)' failed with exit code 7\r\n");
+                    .expect("kv: '(exit 7)' failed with exit code 7\r\n");
             assertThat(paged).as("short output is not paged").doesNotExist();
-            terminal.type("help put\r").sees("As a line of the protocol:").type("exit\r");
+            terminal.type("help put\r").expect("As a line of the protocol:").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
             assertThat(paged)
                     .content()
@@ -229,15 +229,15 @@ class ShellInTerminalTest {
     @Test
     void commandsOfKvWorkInTheShell() throws Exception {
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("nodes\r")
-                    .sees("address")
+                    .expect("address")
                     .type("status\r")
-                    .sees("health=HEALTHY")
+                    .expect("health=HEALTHY")
                     .type("refresh\r")
-                    .sees(", 1 nodes")
+                    .expect(", 1 nodes")
                     .type("exsits k\r")
-                    .sees("did you mean EXISTS?")
+                    .expect("did you mean EXISTS?")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -247,18 +247,18 @@ class ShellInTerminalTest {
     void aLineBehavesLikeTheCommandLine() throws Exception {
         Path file = Files.writeString(cluster.dir().resolve("typed-file"), "of a file");
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("put cond first\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("put cond second --if absent\r")
-                    .sees("CONFLICT v=")
+                    .expect("CONFLICT v=")
                     .type("get cond\r")
-                    .sees("\r\nfirst\r\n")
+                    .expect("\r\nfirst\r\n")
                     .type("put cond x --lvel one\r")
-                    .sees("did you mean --level?")
+                    .expect("did you mean --level?")
                     .type("put \"a key\" @" + file + "\r")
                     .type("get \"a key\" --level one\r")
-                    .sees("\r\nof a file\r\n")
+                    .expect("\r\nof a file\r\n")
                     .type("exit 3\r");
             assertThat(terminal.exitCode()).isEqualTo(3);
         }
@@ -269,15 +269,15 @@ class ShellInTerminalTest {
     @Test
     void irreversibleRequestsAskForConfirmation() throws Exception {
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("ACCEPT_LOSS 1\r")
-                    .sees("Go on? [y/N]")
+                    .expect("Go on? [y/N]")
                     .type("n\r")
-                    .sees("kv: nothing was changed")
+                    .expect("kv: nothing was changed")
                     .type("ACKNOWLEDGE_LOSS 1\r")
-                    .sees("the report of the possible loss ends. Go on? [y/N]")
+                    .expect("the report of the possible loss ends. Go on? [y/N]")
                     .type("\u0003")
-                    .sees("kv: the report stays")
+                    .expect("kv: the report stays")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -286,13 +286,13 @@ class ShellInTerminalTest {
     @Test
     void pastedLinesNeedConfirmation() throws Exception {
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("\u001b[200~put js {\r\"a\": 1,\rPUT torn apart\u001b[201~\r")
-                    .sees("3 lines were pasted")
+                    .expect("3 lines were pasted")
                     .type("n\r")
-                    .sees("kv: nothing was run")
+                    .expect("kv: nothing was run")
                     .type("exists torn\r")
-                    .sees("NOT_FOUND")
+                    .expect("NOT_FOUND")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -301,13 +301,13 @@ class ShellInTerminalTest {
     @Test
     void controlCDoesNotEndTheShellOfADumbTerminal() throws Exception {
         try (Terminal terminal = shell("TERM=dumb")) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("get half")
-                    .sees("get half")
+                    .expect("get half")
                     .type("\u0003")
-                    .sees("^C\r\nkv> ")
+                    .expect("^C\r\nkv> ")
                     .type("put whole c\r")
-                    .sees("OK v=")
+                    .expect("OK v=")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -319,9 +319,9 @@ class ShellInTerminalTest {
                         .exitCode())
                 .isZero();
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("get loud\r")
-                    .sees("a\\x1b[2Jx\r\n")
+                    .expect("a\\x1b[2Jx\r\n")
                     .type("get loud --level one\r")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
@@ -333,18 +333,18 @@ class ShellInTerminalTest {
 
     @Test
     void withoutItsCoordinatorAClusterIsNotUnreachable() throws Exception {
-        String both = "127.0.0.1:" + cluster.coordinator().port();
+        String coordinatorAddress = "127.0.0.1:" + cluster.coordinator().port();
         try (Terminal terminal =
-                new Terminal(cluster.dir(), "'" + Tool.KV + "' --server " + both)) {
-            terminal.sees("kv> ").type("status\r").sees("health=HEALTHY");
+                new Terminal(cluster.dir(), "'" + Tool.KV + "' --server " + coordinatorAddress)) {
+            terminal.expect("kv> ").type("status\r").expect("health=HEALTHY");
             cluster.coordinator().stop(Tool.TIMEOUT);
             try {
-                terminal.type("status\r").sees("only a coordinator knows of losses");
+                terminal.type("status\r").expect("only a coordinator knows of losses");
                 Await.until("the prompt shows that the cluster is degraded", Duration.ofSeconds(20), () -> {
                     terminal.type("\r");
                     return terminal.screen().contains("kv (degraded)");
                 });
-                terminal.type("put without c\r").sees("OK v=").type("nodes\r").sees("epoch=");
+                terminal.type("put without c\r").expect("OK v=").type("nodes\r").expect("epoch=");
                 assertThat(terminal.screen()).doesNotContain("unreachable");
             } finally {
                 cluster.coordinator().start();
@@ -356,24 +356,24 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void coloursAndHintsAreForTerminalsThatWantThem() throws Exception {
+    void noColorAndDumbTerminalsDisableColours() throws Exception {
         String green = "\u001b[32mkv";
         try (Terminal terminal = shell()) {
-            terminal.sees("kv> ").type("ping\r").sees("PONG").type("exit\r");
+            terminal.expect("kv> ").type("ping\r").expect("PONG").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
             assertThat(terminal.raw()).contains(green);
         }
         try (Terminal terminal = shell("NO_COLOR=1")) {
-            terminal.sees("kv> ").type("ping\r").sees("PONG").type("exit\r");
+            terminal.expect("kv> ").type("ping\r").expect("PONG").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
             assertThat(terminal.raw()).doesNotContain(green);
         }
         try (Terminal terminal = shell("TERM=dumb")) {
-            terminal.sees("kv> ")
+            terminal.expect("kv> ")
                     .type("put a\r")
-                    .sees("kv: ")
+                    .expect("kv: ")
                     .type("ping\r")
-                    .sees("PONG")
+                    .expect("PONG")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
             assertThat(terminal.raw()).doesNotContain("\u001b").doesNotContain("[options]");
@@ -384,10 +384,10 @@ class ShellInTerminalTest {
     void theShellSurvivesAnUnreachableCluster() throws Exception {
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server 127.0.0.1:1")) {
-            terminal.sees("kv")
+            terminal.expect("kv")
                     .type("get k\r")
-                    .sees("cannot reach 127.0.0.1:1")
-                    .sees("kv (unreachable)")
+                    .expect("cannot reach 127.0.0.1:1")
+                    .expect("kv (unreachable)")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }

@@ -56,7 +56,7 @@ class SmallHeapTest {
     }
 
     @Test
-    void aFullStoreInMemoryRefusesPutsAndGoesOn() throws IOException {
+    void aFullMemoryStoreRefusesPutsAndKeepsServing() throws IOException {
         try (RealCluster cluster = start("100m", "--store=memory", "--max-store-bytes=30000000");
                 Wire wire = cluster.nodes().get(0).wire()) {
             int stored = putUntilFull(wire);

@@ -55,9 +55,9 @@ class StoreDamageTest extends StoreDamageTestBase {
                 () -> kv("status").out().contains("kv accept-loss"));
         assertThat(kv("doctor").out())
                 .contains("a majority of the stores of these slots is gone", "kv accept-loss");
-        Tool.Result unsure = kv("accept-loss");
-        assertThat(unsure.exitCode()).isEqualTo(2);
-        assertThat(unsure.err()).contains("16399 slots", "--yes");
+        Tool.Result unconfirmed = kv("accept-loss");
+        assertThat(unconfirmed.exitCode()).isEqualTo(2);
+        assertThat(unconfirmed.err()).contains("16399 slots", "--yes");
         Await.until(
                 "accept-loss succeeds once the third replica is up",
                 Duration.ofSeconds(20),

@@ -75,14 +75,14 @@ abstract class StoreDamageTestBase {
     }
 
     interface Damage {
-        void to(StoreFiles files) throws IOException;
+        void applyTo(StoreFiles files) throws IOException;
     }
 
     void assertQuarantined(RealServer node, String reason, Damage damage) throws IOException {
         write();
         int before = files(node).quarantined().size();
         node.kill9();
-        damage.to(files(node));
+        damage.applyTo(files(node));
         restart(node);
         assertThat(files(node).quarantined()).hasSize(before + 1);
         assertThat(node.logText()).contains(reason, "starts empty and copies its data");

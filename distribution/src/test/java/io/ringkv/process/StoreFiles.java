@@ -17,7 +17,7 @@ public final class StoreFiles {
     public static final List<String> TABLE = List.of(".sst", ".seg");
 
     private static final int ONE_BIT = 0x10;
-    private static final int FIRST_WRITES = 1_000;
+    private static final int EARLY_WRITE_OFFSET = 1_000;
 
     private final Path data;
 
@@ -50,9 +50,9 @@ public final class StoreFiles {
         return data.resolve("store");
     }
 
-    public Path largest(List<String> endings) throws IOException {
+    public Path largest(List<String> suffixes) throws IOException {
         try (Stream<Path> files = Files.list(store())) {
-            return files.filter(file -> endings.stream().anyMatch(file.toString()::endsWith))
+            return files.filter(file -> suffixes.stream().anyMatch(file.toString()::endsWith))
                     .max(Comparator.comparingLong(file -> file.toFile().length()))
                     .orElseThrow();
         }
@@ -79,7 +79,7 @@ public final class StoreFiles {
             Path oldest = files.filter(file -> file.toString().endsWith(".seg"))
                     .min(Comparator.naturalOrder())
                     .orElseThrow();
-            flipABit(oldest, FIRST_WRITES);
+            flipABit(oldest, EARLY_WRITE_OFFSET);
         }
     }
 

@@ -60,7 +60,7 @@ final class Terminal implements AutoCloseable {
     }
 
     /** Waits until the text appears after the previous match. */
-    Terminal sees(String text) throws IOException {
+    Terminal expect(String text) throws IOException {
         boolean found = Await.holdsWithin(
                 Duration.ofSeconds(20), () -> screen().indexOf(text, searchFrom) >= 0);
         assertThat(found).as("%s on the screen: %s", text, screen()).isTrue();

@@ -140,16 +140,16 @@ class TlsClientsTest {
     }
 
     /** Writes a trust store with the certificate, and returns its path. */
-    private static Path trusted() throws Exception {
-        KeyStore known = KeyStore.getInstance("PKCS12");
-        known.load(null, null);
+    private static Path writeTrustStore() throws Exception {
+        KeyStore trustStore = KeyStore.getInstance("PKCS12");
+        trustStore.load(null, null);
         try (InputStream in = Files.newInputStream(certificate)) {
-            known.setCertificateEntry(
+            trustStore.setCertificateEntry(
                     "ours", CertificateFactory.getInstance("X.509").generateCertificate(in));
         }
         Path file = cluster.dir().resolve("trusted.p12");
         try (OutputStream out = Files.newOutputStream(file)) {
-            known.store(out, PASSWORD);
+            trustStore.store(out, PASSWORD);
         }
         return file;
     }
@@ -159,7 +159,7 @@ class TlsClientsTest {
         String value = "v".repeat(900_000);
         var config = DefaultJedisClientConfig.builder()
                 .sslOptions(redis.clients.jedis.SslOptions.builder()
-                        .truststore(trusted().toFile(), PASSWORD)
+                        .truststore(writeTrustStore().toFile(), PASSWORD)
                         .trustStoreType("PKCS12")
                         .build())
                 .build();

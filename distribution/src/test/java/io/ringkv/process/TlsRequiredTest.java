@@ -104,7 +104,7 @@ class TlsRequiredTest {
         }
         String[] tls = {"--tls", "--cacert", caFile.toString(), "GET", "closed"};
         assertThat(redisCli(cluster, node, tls)).startsWith("NOPERM");
-        String[] named = {
+        String[] withClientCertificate = {
             "--tls",
             "--cacert",
             caFile.toString(),
@@ -115,7 +115,7 @@ class TlsRequiredTest {
             "GET",
             "closed"
         };
-        assertThat(redisCli(cluster, node, named)).isEqualTo("1\n");
+        assertThat(redisCli(cluster, node, withClientCertificate)).isEqualTo("1\n");
     }
 
     private void theJavaLibraryContinuesWhileANodeIsDown(RealCluster cluster) throws Exception {
@@ -123,8 +123,8 @@ class TlsRequiredTest {
         List<HostAndPort> servers =
                 List.of(HostAndPort.parse(address(cluster.nodes().get(2))));
         Tls tls = Tls.trusting(caFile).with(dir.resolve("app.pem"), dir.resolve("app.key"));
-        Credentials nobody = null;
-        try (RingKvClient client = RingKvClient.connect("test", servers, nobody, tls)) {
+        Credentials noCredentials = null;
+        try (RingKvClient client = RingKvClient.connect("test", servers, noCredentials, tls)) {
             client.put("java", "1").get(10, TimeUnit.SECONDS);
             lost.kill9();
             Await.until(

@@ -19,7 +19,7 @@ import java.util.Map;
 @Tag("process")
 class TlsSecretTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final String DIFFERS = "the cluster secret does not match";
+    private static final String SECRET_MISMATCH = "the cluster secret does not match";
 
     @TempDir
     private Path dir;
@@ -62,15 +62,15 @@ class TlsSecretTest {
         try (RealCluster cluster = start(1)) {
             RealServer stranger = cluster.node("n9", Tool.freePort(), secretFile("wrong"));
             stranger.start();
-            assertExitsWith(stranger, DIFFERS);
+            assertExitsWith(stranger, SECRET_MISMATCH);
             RealServer withoutSecret = cluster.node("n8", Tool.freePort());
             withoutSecret.start();
             assertExitsWith(withoutSecret, "this cluster requires TLS between servers");
             RealServer member = cluster.nodes().get(0);
             member.stop(TIMEOUT);
             member.embedded(false).start();
-            assertExitsWith(member, DIFFERS);
-            assertThat(lines(cluster.coordinator(), DIFFERS)).isBetween(1L, 2L);
+            assertExitsWith(member, SECRET_MISMATCH);
+            assertThat(lines(cluster.coordinator(), SECRET_MISMATCH)).isBetween(1L, 2L);
         }
     }
 
@@ -81,7 +81,7 @@ class TlsSecretTest {
             third.stop(TIMEOUT);
             secretFile("wrong");
             third.embedded(false).start();
-            assertExitsWith(third, DIFFERS);
+            assertExitsWith(third, SECRET_MISMATCH);
         }
     }
 }

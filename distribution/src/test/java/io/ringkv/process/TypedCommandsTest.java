@@ -56,7 +56,7 @@ class TypedCommandsTest extends SharedClusterTestBase {
     }
 
     @Test
-    void lines_of_kv_run_a_transaction_in_its_database() throws IOException {
+    void piped_lines_run_a_transaction_in_the_selected_database() throws IOException {
         assertThat(kv("MULTI\nSET line:a 1\nCALL APPEND line:b xy\nEXEC\n", "--database=5")
                         .out())
                 .isEqualTo("OK\nQUEUED\nQUEUED\n1) OK\n2) (integer) 2\n");

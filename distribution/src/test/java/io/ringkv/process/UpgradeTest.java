@@ -32,7 +32,7 @@ class UpgradeTest {
         public void prepare(Path cluster, List<String> processes) throws IOException {
             dir = cluster;
             release.install(cluster.resolve("old"));
-            Path choice = Files.writeString(script(), """
+            Path versionScript = Files.writeString(script(), """
                     #!/bin/sh
                     name=$1
                     new=$2
@@ -40,7 +40,7 @@ class UpgradeTest {
                     [ -e "%1$s/upgraded-$name" ] || new=%1$s/old/bin/kv
                     exec "$new" "$@"
                     """.formatted(cluster));
-            assertThat(choice.toFile().setExecutable(true)).isTrue();
+            assertThat(versionScript.toFile().setExecutable(true)).isTrue();
         }
 
         private Path script() {
@@ -128,7 +128,7 @@ class UpgradeTest {
                 assertThat(writers.check()).isEqualTo(400);
             }
             assertThat(cluster.status().toString()).doesNotContain("every member runs");
-            assertOldNodesStayOut(cluster);
+            assertOldNodesAreRefused(cluster);
         }
     }
 
@@ -151,7 +151,7 @@ class UpgradeTest {
         }
     }
 
-    private static void assertOldNodesStayOut(RealCluster cluster) {
+    private static void assertOldNodesAreRefused(RealCluster cluster) {
         RealServer old = cluster.join();
         Await.until(
                 "the status reports the refused node of the old version",

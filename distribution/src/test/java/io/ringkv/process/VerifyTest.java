@@ -23,8 +23,8 @@ class VerifyTest {
         try (RealCluster cluster = RealCluster.embedded(3, "n3");
                 Writers writers = new Writers(List.copyOf(cluster.nodes()), 2, KEYS)) {
             writers.awaitMore(2 * KEYS);
-            Tool.Result meanwhile = kv(cluster, "verify");
-            assertThat(meanwhile.exitCode()).as(meanwhile.toString()).isZero();
+            Tool.Result underLoad = kv(cluster, "verify");
+            assertThat(underLoad.exitCode()).as(underLoad.toString()).isZero();
             writers.close();
             assertThat(writers.check()).isEqualTo(KEYS);
 

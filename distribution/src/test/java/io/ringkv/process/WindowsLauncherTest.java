@@ -156,7 +156,7 @@ class WindowsLauncherTest {
     }
 
     @Test
-    void whatIsMissingIsNamed() throws IOException {
+    void aMissingJavaOrMissingJarsAreReported() throws IOException {
         Tool.Result noJava = cmd("nothing here", "\"a place\\bin\\kv.bat\" status");
         assertThat(noJava.exitCode()).isEqualTo(1);
         assertThat(noJava.err()).contains("JAVA_HOME is", "nothing here", "no bin\\java.exe");

@@ -71,7 +71,7 @@ class WireTest extends SharedClusterTestBase {
     }
 
     @Test
-    void quotedKeysHoldAnything() throws IOException {
+    void quotedKeysMayContainAnyBytes() throws IOException {
         try (Wire wire = node.wire()) {
             String quoted = "\"two words \\\" \\n\\r\\t\\0\\xff\"";
             assertThat(wire.call("PUT " + quoted + " quoted").isOk()).isTrue();
@@ -86,7 +86,7 @@ class WireTest extends SharedClusterTestBase {
     }
 
     @Test
-    void aBlockHoldsLineEndsAndLooksLikeRequests() throws IOException {
+    void aBlockMayContainLineEndingsAndRequests() throws IOException {
         String block = "DELETE block\r\nGET x\n\r\nOK";
         try (Wire wire = node.wire()) {
             wire.send("PUT --length=" + block.length() + " block\r\n" + block + "\r\n");
@@ -196,9 +196,9 @@ class WireTest extends SharedClusterTestBase {
             assertThat(unknown.errorCode()).isEqualTo("UNKNOWN_COMMAND");
             assertThat(unknown.text()).contains("FROBNICATE").contains("HELP");
             for (String line : List.of("MDELETE a b")) {
-                Reply later = wire.call(line);
-                assertThat(later.errorCode()).as(line).isEqualTo("UNSUPPORTED");
-                assertThat(later.text()).contains(line.split(" ")[0]);
+                Reply unsupported = wire.call(line);
+                assertThat(unsupported.errorCode()).as(line).isEqualTo("UNSUPPORTED");
+                assertThat(unsupported.text()).contains(line.split(" ")[0]);
             }
             assertThat(wire.call("PUT k").errorCode()).isEqualTo("SYNTAX");
             assertThat(wire.call("HELP PUT").toString()).contains("PUT");
@@ -232,7 +232,7 @@ class WireTest extends SharedClusterTestBase {
     }
 
     @Test
-    void aMebibyteGoesInAndOut() throws IOException {
+    void aValueOfOneMebibyteRoundTrips() throws IOException {
         byte[] value = new byte[1 << 20];
         new Random(1).nextBytes(value);
         Request put = Request.builder(Verb.PUT)

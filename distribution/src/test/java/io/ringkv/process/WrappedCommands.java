@@ -100,9 +100,9 @@ final class WrappedCommands {
             throws IOException {
         // In RESP3 a nil ends a Lua table, so the script uses RESP3 only for the types that need
         // it.
-        int inScript = version == 3 && expected.matches("(?s)[%~=].*") ? 3 : 2;
+        int scriptRespVersion = version == 3 && expected.matches("(?s)[%~=].*") ? 3 : 2;
         List<String> eval = new ArrayList<>(List.of(
-                "EVAL", "redis.setresp(" + inScript + ") return redis.pcall(unpack(ARGV))", "0"));
+                "EVAL", "redis.setresp(" + scriptRespVersion + ") return redis.pcall(unpack(ARGV))", "0"));
         eval.addAll(words);
         String reply = wire.call(eval);
         if (command == null

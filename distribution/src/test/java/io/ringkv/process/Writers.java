@@ -58,8 +58,8 @@ public final class Writers implements AutoCloseable {
                 keysStarted.incrementAndGet();
                 return new KeyState();
             });
-            List<RealServer> now = List.copyOf(nodes);
-            RealServer node = now.get(random.nextInt(now.size()));
+            List<RealServer> currentNodes = List.copyOf(nodes);
+            RealServer node = currentNodes.get(random.nextInt(currentNodes.size()));
             try {
                 Reply reply = wire(node).call("PUT " + key + " " + value);
                 if (reply.isOk()) {
