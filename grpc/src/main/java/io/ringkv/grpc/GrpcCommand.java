@@ -54,7 +54,7 @@ import java.util.stream.Collectors;
         exitCodeList = {"0:stopped by a signal", "1:could not start", "2:usage"})
 public final class GrpcCommand implements ServerCommand {
     private static final int PORT = 9090;
-    private static final int CALLS_MAX = 100;
+    private static final int CALLS_PER_CONNECTION_MAX = 100;
     private static final long STOP_SECONDS_MAX = 5;
 
     @Option(
@@ -144,7 +144,7 @@ public final class GrpcCommand implements ServerCommand {
         clusterHealth.start();
         Server server = NettyServerBuilder.forAddress(address, serverCredentials())
                 .directExecutor()
-                .maxConcurrentCallsPerConnection(CALLS_MAX)
+                .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .addService(new KeyValueService(cluster))
                 .addService(health.getHealthService())
                 .addService(ProtoReflectionServiceV1.newInstance())
@@ -161,16 +161,16 @@ public final class GrpcCommand implements ServerCommand {
     }
 
     private ServerCredentials serverCredentials() {
-        PortCertificate certified = portCertificate;
-        if (certified == null) {
+        PortCertificate keyManager = portCertificate;
+        if (keyManager == null) {
             return InsecureServerCredentials.create();
         }
-        certified.watch(Executors.newSingleThreadScheduledExecutor(work -> {
+        keyManager.watch(Executors.newSingleThreadScheduledExecutor(work -> {
             Thread thread = new Thread(work, "tls");
             thread.setDaemon(true);
             return thread;
         }));
-        return TlsServerCredentials.newBuilder().keyManager(certified).build();
+        return TlsServerCredentials.newBuilder().keyManager(keyManager).build();
     }
 
     private record Started(

@@ -22,10 +22,10 @@ import javax.net.ssl.X509ExtendedKeyManager;
 final class PortCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "port";
 
-    private final CertificateReloader<Identity> files;
+    private final CertificateReloader<Identity> reloader;
 
     PortCertificate(Path certificate, Path key) throws IOException {
-        files = new CertificateReloader<>(List.of(certificate, key), content -> {
+        reloader = new CertificateReloader<>(List.of(certificate, key), content -> {
             try {
                 Identity identity = Identity.read(content[0], content[1]);
                 if (!identity.suitsBoringSsl()) {
@@ -42,7 +42,7 @@ final class PortCertificate extends X509ExtendedKeyManager {
 
     /** @param thread polls the files for changes */
     void watch(ScheduledExecutorService thread) {
-        files.watch(thread);
+        reloader.watch(thread);
     }
 
     @Override
@@ -64,12 +64,12 @@ final class PortCertificate extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate[] getCertificateChain(String name) {
-        return files.current().chain().toArray(X509Certificate[]::new);
+        return reloader.current().chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public PrivateKey getPrivateKey(String name) {
-        return files.current().key();
+        return reloader.current().key();
     }
 
     @Override
