@@ -16,9 +16,9 @@ final class DatabasePlacement {
     private final Map<String, Integer> primaryQuota = new LinkedHashMap<>();
 
     DatabasePlacement(List<RingMember> members) {
-        int weights = members.stream().mapToInt(RingMember::weight).sum();
+        int totalWeight = members.stream().mapToInt(RingMember::weight).sum();
         for (RingMember member : members) {
-            primaryQuota.put(member.id(), (DATABASES * member.weight() + weights - 1) / weights);
+            primaryQuota.put(member.id(), (DATABASES * member.weight() + totalWeight - 1) / totalWeight);
         }
     }
 
@@ -28,11 +28,11 @@ final class DatabasePlacement {
      * @param replicaSets the replica set of each slot of database 0
      */
     List<List<String>> place(List<List<String>> replicaSets) {
-        List<List<String>> found = new ArrayList<>(DATABASES);
+        List<List<String>> placed = new ArrayList<>(DATABASES);
         for (int i = 0; i < DATABASES; i++) {
-            found.add(nextFrom(i * (Slots.COUNT / Slots.DATABASES), replicaSets));
+            placed.add(nextFrom(i * (Slots.COUNT / Slots.DATABASES), replicaSets));
         }
-        return found;
+        return placed;
     }
 
     private List<String> nextFrom(int first, List<List<String>> replicaSets) {

@@ -41,16 +41,16 @@ final class PlacementBuilder {
 
     /** Returns the replica set of each slot, its preferred primary first. */
     List<List<String>> replicaSets() {
-        List<List<String>> lists = new ArrayList<>(Slots.COUNT);
+        List<List<String>> sets = new ArrayList<>(Slots.COUNT);
         for (int slot = 0; slot < Slots.COUNT; slot++) {
-            lists.add(List.of());
+            sets.add(List.of());
         }
         for (int position = 0; position < Slots.COUNT && replicaCount > 0; position++) {
             int slot = SlotOrder.slotAt(position);
-            lists.set(slot, place(slot, position + 1));
+            sets.set(slot, place(slot, position + 1));
         }
-        lists.addAll(new DatabasePlacement(ring.members()).place(lists));
-        return List.copyOf(lists);
+        sets.addAll(new DatabasePlacement(ring.members()).place(sets));
+        return List.copyOf(sets);
     }
 
     private List<String> place(int slot, int round) {
@@ -89,7 +89,7 @@ final class PlacementBuilder {
         walk.from(slot);
         int firstWithinQuota = -1;
         int firstWithCapacity = -1;
-        int any = -1;
+        int firstUnchosen = -1;
         for (int member = walk.next(); member >= 0; member = walk.next()) {
             if (chosenInRound[member] != round) {
                 boolean withinQuota = chosenInZone[zones.of(member)] < zones.quota();
@@ -100,12 +100,12 @@ final class PlacementBuilder {
                 firstWithinQuota = firstWithinQuota < 0 && withinQuota ? member : firstWithinQuota;
                 firstWithCapacity =
                         firstWithCapacity < 0 && hasCapacity ? member : firstWithCapacity;
-                any = any < 0 ? member : any;
+                firstUnchosen = firstUnchosen < 0 ? member : firstUnchosen;
             }
         }
         return firstWithinQuota >= 0
                 ? firstWithinQuota
-                : firstWithCapacity >= 0 ? firstWithCapacity : any;
+                : firstWithCapacity >= 0 ? firstWithCapacity : firstUnchosen;
     }
 
     private static int bound(double share, double loadBound) {

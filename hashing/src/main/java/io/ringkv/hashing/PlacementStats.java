@@ -57,18 +57,18 @@ public record PlacementStats(int nodes, double busiestPrimary, double busiestRep
      * sum of all shares.
      */
     public static double idealMoved(Placement before, Placement after) {
-        TreeMap<String, Double> held = new TreeMap<>();
+        TreeMap<String, Double> oldShareById = new TreeMap<>();
         FairShares old = shares(before);
         for (int i = 0; i < before.members().size(); i++) {
-            held.put(before.members().get(i).id(), old.replicas(i));
+            oldShareById.put(before.members().get(i).id(), old.replicas(i));
         }
-        FairShares now = shares(after);
+        FairShares newShares = shares(after);
         double gained = 0;
         double all = 0;
         for (int i = 0; i < after.members().size(); i++) {
-            double share = now.replicas(i);
+            double share = newShares.replicas(i);
             gained +=
-                    Math.max(0, share - held.getOrDefault(after.members().get(i).id(), 0.0));
+                    Math.max(0, share - oldShareById.getOrDefault(after.members().get(i).id(), 0.0));
             all += share;
         }
         return all == 0 ? 0 : gained / all;
