@@ -13,14 +13,14 @@ import java.util.stream.Stream;
  * this machine, and a page from that name would then count as same-origin.
  */
 final class AllowedHosts {
-    private static final List<String> PRIVATE =
+    private static final List<String> PRIVATE_SUFFIXES =
             List.of(".localhost", ".local", ".internal", ".lan", ".home.arpa", ".svc");
 
-    private final List<String> given;
+    private final List<String> configuredNames;
 
     /** The advertised name and those of {@code --http-names} are always allowed. */
     AllowedHosts(String advertised, List<String> names) {
-        this.given = Stream.concat(Stream.of(advertised), names.stream())
+        this.configuredNames = Stream.concat(Stream.of(advertised), names.stream())
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
     }
@@ -31,10 +31,10 @@ final class AllowedHosts {
             return true;
         }
         String host = withoutPort(header).toLowerCase(Locale.ROOT);
-        return given.contains(host)
+        return configuredNames.contains(host)
                 || !host.contains(".")
                 || NetUtil.isValidIpV4Address(host)
-                || PRIVATE.stream().anyMatch(host::endsWith);
+                || PRIVATE_SUFFIXES.stream().anyMatch(host::endsWith);
     }
 
     private static String withoutPort(String header) {

@@ -21,7 +21,7 @@ final class BasicLogin {
     static CompletableFuture<Reply> executeAsUser(
             ActorLoop loop, Request request, HttpCall httpRequest) {
         try {
-            return loop.submit(request, visitor(httpRequest));
+            return loop.submit(request, caller(httpRequest));
         } catch (IllegalArgumentException invalid) {
             return CompletableFuture.completedFuture(
                     Reply.error(ErrorCode.NOT_LOGGED_IN, String.valueOf(invalid.getMessage())));
@@ -29,15 +29,15 @@ final class BasicLogin {
     }
 
     /** Returns the client's identity. Throws an IllegalArgumentException if the header is malformed. */
-    static HttpCaller visitor(HttpCall httpRequest) {
-        String given = httpRequest.headers().get(HttpHeaderNames.AUTHORIZATION);
-        if (given == null) {
+    static HttpCaller caller(HttpCall httpRequest) {
+        String header = httpRequest.headers().get(HttpHeaderNames.AUTHORIZATION);
+        if (header == null) {
             return new HttpCaller(httpRequest.address(), httpRequest.certifiedUser(), null);
         }
-        if (!given.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+        if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             throw malformedHeader();
         }
-        String pair = new String(decoded(given.substring(SCHEME.length())), StandardCharsets.UTF_8);
+        String pair = new String(decoded(header.substring(SCHEME.length())), StandardCharsets.UTF_8);
         int colon = pair.indexOf(':');
         if (colon < 0) {
             throw malformedHeader();

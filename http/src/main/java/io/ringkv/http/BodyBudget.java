@@ -18,7 +18,7 @@ final class BodyBudget {
         return true;
     }
 
-    void free(long taken) {
-        bytes -= taken;
+    void free(long reserved) {
+        bytes -= reserved;
     }
 }

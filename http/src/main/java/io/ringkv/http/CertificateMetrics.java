@@ -17,13 +17,13 @@ public final class CertificateMetrics implements MetricSource {
     @Override
     public CompletionStage<Metrics> read() {
         Metrics metrics = new Metrics();
-        Instant end = tls.certificateExpiry();
+        Instant expiry = tls.certificateExpiry();
         return CompletableFuture.completedStage(
-                end == null
+                expiry == null
                         ? metrics
                         : metrics.gauge(
                                 "certificate_expiry_timestamp_seconds",
                                 "The Unix time at which the certificate for clients expires.",
-                                end.getEpochSecond()));
+                                expiry.getEpochSecond()));
     }
 }

@@ -61,7 +61,7 @@ public final class ClusterEndpoint implements Endpoint {
     @Override
     public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
         if (!httpRequest.method().equals("GET")) {
-            return CompletableFuture.completedStage(HttpReply.onlyGet());
+            return CompletableFuture.completedStage(HttpReply.methodNotAllowed());
         }
         boolean isSlot = httpRequest.path().equals(SLOT);
         try {
@@ -149,10 +149,10 @@ public final class ClusterEndpoint implements Endpoint {
             json.writeNumberField("epoch", view.epoch());
             json.writeNumberField("replicas", view.replicas());
             json.writeArrayFieldStart("lists");
-            for (View.AssignedSlots share : view.shares()) {
-                Assignment assignment = share.assignment();
+            for (View.AssignedSlots assigned : view.shares()) {
+                Assignment assignment = assigned.assignment();
                 json.writeStartObject();
-                json.writeStringField("slots", share.slots().toString());
+                json.writeStringField("slots", assigned.slots().toString());
                 json.writeStringField("primary", assignment.primary());
                 writeNodes(json, "nodes", Disk.nodes(assignment.voters()));
                 writeNodes(json, "next", Disk.nodes(assignment.next()));

@@ -46,6 +46,6 @@ public final class DashboardEndpoint implements Endpoint {
         return CompletableFuture.completedStage(
                 httpRequest.method().equals("GET")
                         ? requireNonNull(files.get(httpRequest.path()))
-                        : HttpReply.onlyGet());
+                        : HttpReply.methodNotAllowed());
     }
 }

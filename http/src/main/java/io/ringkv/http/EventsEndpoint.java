@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code /v1/events}: the most recent events that this process has logged, such as a node going down or a new term. */
 public final class EventsEndpoint implements Endpoint {
-    private static final int KEPT = 200;
+    private static final int EVENTS_MAX = 200;
     private static final int CHARS_MAX = 1_000;
 
     private record Event(long number, long atMs, String text) {}
@@ -27,11 +27,11 @@ public final class EventsEndpoint implements Endpoint {
     }
 
     public synchronized void add(String text) {
-        if (newest.size() == KEPT) {
+        if (newest.size() == EVENTS_MAX) {
             newest.removeLast();
         }
-        String kept = text.substring(0, Math.min(text.length(), CHARS_MAX));
-        newest.addFirst(new Event(++count, System.currentTimeMillis(), kept));
+        String truncated = text.substring(0, Math.min(text.length(), CHARS_MAX));
+        newest.addFirst(new Event(++count, System.currentTimeMillis(), truncated));
     }
 
     private synchronized List<Event> newest() {
@@ -46,7 +46,7 @@ public final class EventsEndpoint implements Endpoint {
     @Override
     public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
         if (!httpRequest.method().equals("GET")) {
-            return CompletableFuture.completedStage(HttpReply.onlyGet());
+            return CompletableFuture.completedStage(HttpReply.methodNotAllowed());
         }
         try {
             Parameters.check(httpRequest);

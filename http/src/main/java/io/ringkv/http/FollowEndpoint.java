@@ -39,7 +39,7 @@ public final class FollowEndpoint implements Endpoint {
         try {
             ChangeStream stream = new ChangeStream(
                     loop, httpRequest.headers().containsValue("Accept", ChangeStream.TYPE, true));
-            loop.subscribe(request(httpRequest), BasicLogin.visitor(httpRequest), stream);
+            loop.subscribe(request(httpRequest), BasicLogin.caller(httpRequest), stream);
             return stream.response();
         } catch (IllegalArgumentException invalid) {
             return CompletableFuture.completedStage(Problem.of(invalid));
@@ -59,10 +59,10 @@ public final class FollowEndpoint implements Endpoint {
 
     /** Returns the cursor: the body of a POST, or the last event id that a reconnecting browser sends. */
     private static byte @Nullable [] cursor(HttpCall httpRequest) {
-        String last = httpRequest.headers().get("Last-Event-ID");
+        String lastEventId = httpRequest.headers().get("Last-Event-ID");
         if (httpRequest.method().equals("POST")) {
             return httpRequest.body();
         }
-        return last == null ? null : last.getBytes(StandardCharsets.UTF_8);
+        return lastEventId == null ? null : lastEventId.getBytes(StandardCharsets.UTF_8);
     }
 }

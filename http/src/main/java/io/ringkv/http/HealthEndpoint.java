@@ -48,7 +48,7 @@ public final class HealthEndpoint implements Endpoint {
     @Override
     public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
         if (!httpRequest.method().equals("GET")) {
-            return CompletableFuture.completedStage(HttpReply.onlyGet());
+            return CompletableFuture.completedStage(HttpReply.methodNotAllowed());
         }
         return httpRequest.path().equals(LIVE) ? CompletableFuture.completedStage(live()) : ready();
     }

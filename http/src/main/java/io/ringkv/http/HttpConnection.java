@@ -164,8 +164,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void refuseAsTooLong(
-            ChannelHandlerContext context, HttpRequest request, boolean clientSends) {
-        discardingBody = clientSends;
+            ChannelHandlerContext context, HttpRequest request, boolean bodyFollows) {
+        discardingBody = bodyFollows;
         reply(context, request, completed(RequestBody.tooLong(port.bodyBytesMax())), false);
     }
 
@@ -187,7 +187,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 .semicolonIsNormalChar(true)
                 .build(request.uri().replaceFirst("^https?://[^/]*", ""));
         String path = uri.rawPath();
-        if (lacksTls && !port.isForProbes(path)) {
+        if (lacksTls && !port.isProbePath(path)) {
             return completed(Problem.tlsRequired());
         }
         Endpoint endpoint = port.endpointOf(path);

@@ -44,7 +44,7 @@ public final class HttpPort implements AutoCloseable {
     private final List<Endpoint> endpoints = new ArrayList<>();
     private final AllowedHosts hosts;
     private final int bodyBytesMax;
-    private final BodyBudget bodies;
+    private final BodyBudget bodyBudget;
     private final ServerTls tls;
     private final IoThread thread =
             new IoThread(new DefaultThreadFactory("http"), NioIoHandler.newFactory());
@@ -62,7 +62,7 @@ public final class HttpPort implements AutoCloseable {
             ServerTls tls) {
         this.tls = tls;
         this.bodyBytesMax = bodyBytesMax;
-        this.bodies = new BodyBudget(Math.max(BODIES_BYTES_MAX, bodyBytesMax));
+        this.bodyBudget = new BodyBudget(Math.max(BODIES_BYTES_MAX, bodyBytesMax));
         this.health = health;
         this.hosts = hosts;
         List<MetricSource> sources = new ArrayList<>(metrics);
@@ -92,11 +92,11 @@ public final class HttpPort implements AutoCloseable {
         AllowedHosts hosts = new AllowedHosts(
                 listen.advertisedAddress(processPort).host(), listen.http().names());
         HttpPort http = new HttpPort(health, metrics, others, hosts, bodyBytesMax, tls);
-        Integer given = listen.http().port();
-        int port = given == null ? Port.forHttp(processPort) : given;
+        Integer configuredPort = listen.http().port();
+        int port = configuredPort == null ? Port.forHttp(processPort) : configuredPort;
         Address address = new Address(listen.http().host(), port);
         String problem = port == 0 ? "" : http.bind(address);
-        if (!problem.isEmpty() && given != null) {
+        if (!problem.isEmpty() && configuredPort != null) {
             http.close();
             throw new IOException("cannot listen for HTTP on " + address + ": " + problem
                     + "; choose another --http-port, or 0 for none");
@@ -156,7 +156,7 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /** Whether the path is a health probe, which is served without TLS. */
-    boolean isForProbes(String path) {
+    boolean isProbePath(String path) {
         return health.serves(path);
     }
 
@@ -169,7 +169,7 @@ public final class HttpPort implements AutoCloseable {
     }
 
     RequestBody newBody() {
-        return new RequestBody(bodies, bodyBytesMax);
+        return new RequestBody(bodyBudget, bodyBytesMax);
     }
 
     /** Returns null if nothing serves the path. */

@@ -40,7 +40,7 @@ public record HttpReply(
         return of(status, TEXT, new byte[0]);
     }
 
-    static HttpReply onlyGet() {
+    static HttpReply methodNotAllowed() {
         return text(405, "only GET and HEAD are allowed here").with("Allow", "GET, HEAD");
     }
 

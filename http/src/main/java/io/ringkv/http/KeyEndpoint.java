@@ -40,7 +40,7 @@ public final class KeyEndpoint implements Endpoint {
 
     @Override
     public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
-        if (httpRequest.path().equals(KeyRequests.LIST) && !httpRequest.method().equals("GET")) {
+        if (httpRequest.path().equals(KeyRequests.LIST_PATH) && !httpRequest.method().equals("GET")) {
             return CompletableFuture.completedStage(Problem.refused(
                             405,
                             ErrorCode.BAD_KEY.name(),

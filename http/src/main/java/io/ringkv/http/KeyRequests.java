@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
  * IllegalArgumentException}, whose message is for the client.
  */
 final class KeyRequests {
-    static final String LIST = "/v1/keys";
-    private static final String KEY_PREFIX = LIST + "/";
+    static final String LIST_PATH = "/v1/keys";
+    private static final String KEY_PREFIX = LIST_PATH + "/";
     private static final String BASE64_KEY_PREFIX = "/v1/keys64/";
     private static final int KEYS_MAX = 1_000;
     private static final Pattern ETAG = Pattern.compile("\"([0-9]+\\.[0-9]+)\"");
@@ -31,13 +31,13 @@ final class KeyRequests {
     private KeyRequests() {}
 
     static boolean isKeyPath(String path) {
-        return path.equals(LIST)
+        return path.equals(LIST_PATH)
                 || path.startsWith(KEY_PREFIX)
                 || path.startsWith(BASE64_KEY_PREFIX);
     }
 
     static Request of(HttpCall httpRequest) {
-        if (httpRequest.path().equals(LIST)) {
+        if (httpRequest.path().equals(LIST_PATH)) {
             return list(httpRequest);
         }
         if (httpRequest.headers().contains(HttpHeaderNames.CONTENT_RANGE)) {
@@ -62,12 +62,12 @@ final class KeyRequests {
         if (condition != null) {
             request.option(Option.IF, condition);
         }
-        Request made = request.build();
-        if (made.nanosOption(Option.TTL, 1) == 0) {
+        Request built = request.build();
+        if (built.nanosOption(Option.TTL, 1) == 0) {
             throw new IllegalArgumentException(
                     "ttl must be at least 1ms; use DELETE to remove a key now, or omit ttl for a key that never expires");
         }
-        return made;
+        return built;
     }
 
     private static Request list(HttpCall httpRequest) {

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 
 /** The metrics of every process: its version, its connections and its event loop's CPU time. */
 public final class LoopMetrics implements MetricSource {
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final String version = Version.number();
     private final String role;
@@ -26,9 +26,9 @@ public final class LoopMetrics implements MetricSource {
         return loop.stats().thenApplyAsync(this::metrics);
     }
 
-    private Metrics metrics(LoopStats figures) {
+    private Metrics metrics(LoopStats stats) {
         Metrics.Points failures = new Metrics.Points();
-        figures.failedLogins().forEach((reason, count) -> failures.with(count, "reason", reason));
+        stats.failedLogins().forEach((reason, count) -> failures.with(count, "reason", reason));
         return new Metrics()
                 .counter(
                         "auth_failures",
@@ -42,15 +42,15 @@ public final class LoopMetrics implements MetricSource {
                         "connections",
                         "Open connections.",
                         new Metrics.Points()
-                                .with(figures.clients(), "kind", "client")
-                                .with(figures.servers(), "kind", "server"))
+                                .with(stats.clients(), "kind", "client")
+                                .with(stats.servers(), "kind", "server"))
                 .gauge(
                         "connections_limit",
                         "The maximum number of client connections.",
-                        figures.connectionsMax())
+                        stats.connectionsMax())
                 .counter(
                         "loop_busy_seconds",
                         "CPU time of the event loop thread; a rate of 1 means that it is saturated.",
-                        figures.cpuNanos() / NANOS);
+                        stats.cpuNanos() / NANOS_PER_SECOND);
     }
 }

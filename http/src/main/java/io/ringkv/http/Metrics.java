@@ -22,7 +22,7 @@ import java.util.Map;
 /** The metrics of one scrape. All names get the prefix {@code ringkv_}. */
 public final class Metrics {
     private static final String PREFIX = "ringkv_";
-    private static final double MICROS = 1e6;
+    private static final double MICROS_PER_SECOND = 1e6;
 
     private final List<MetricSnapshot> all = new ArrayList<>();
 
@@ -77,8 +77,8 @@ public final class Metrics {
                 .dataPoint(SummaryDataPointSnapshot.builder()
                         .count(count)
                         .quantiles(Quantiles.of(
-                                new Quantile(0.5, p50Micros / MICROS),
-                                new Quantile(0.99, p99Micros / MICROS)))
+                                new Quantile(0.5, p50Micros / MICROS_PER_SECOND),
+                                new Quantile(0.99, p99Micros / MICROS_PER_SECOND)))
                         .build())
                 .build());
         return this;
@@ -93,7 +93,7 @@ public final class Metrics {
         public Durations(List<Long> boundsMicros) {
             bounds = new double[boundsMicros.size() + 1];
             for (int i = 0; i < boundsMicros.size(); i++) {
-                bounds[i] = boundsMicros.get(i) / MICROS;
+                bounds[i] = boundsMicros.get(i) / MICROS_PER_SECOND;
             }
             bounds[boundsMicros.size()] = Double.POSITIVE_INFINITY;
         }

@@ -36,7 +36,7 @@ public final class MetricsEndpoint implements Endpoint {
     @Override
     public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
         if (!httpRequest.method().equals("GET")) {
-            return CompletableFuture.completedStage(HttpReply.onlyGet());
+            return CompletableFuture.completedStage(HttpReply.methodNotAllowed());
         }
         ExpositionFormatWriter writer =
                 formats.findWriter(httpRequest.headers().get(HttpHeaderNames.ACCEPT));

@@ -17,10 +17,10 @@ final class Problem {
         if (reply.isError(ErrorCode.NOT_LOGGED_IN)) {
             return notLoggedIn(reply.text());
         }
-        ErrorClass known = Objects.requireNonNullElse(reply.errorClass(), ErrorClass.UNKNOWN);
+        ErrorClass errorClass = Objects.requireNonNullElse(reply.errorClass(), ErrorClass.UNKNOWN);
         String code = Objects.requireNonNullElse(reply.errorCode(), "");
-        HttpReply response = of(status(known, code), known, code, reply.text());
-        return known == ErrorClass.BUSY ? response.with("Retry-After", "1") : response;
+        HttpReply response = of(status(errorClass, code), errorClass, code, reply.text());
+        return errorClass == ErrorClass.BUSY ? response.with("Retry-After", "1") : response;
     }
 
     /** Returns the 401 response that makes browsers prompt for a user and password. */

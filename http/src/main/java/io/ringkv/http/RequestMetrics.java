@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 
 /** The outcomes and latencies of a node's client requests. */
 public final class RequestMetrics implements MetricSource {
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
     private static final String COMMAND = "command";
 
     private final ActorLoop loop;
@@ -22,14 +22,14 @@ public final class RequestMetrics implements MetricSource {
         return loop.stats().thenApplyAsync(RequestMetrics::metrics);
     }
 
-    private static Metrics metrics(LoopStats figures) {
+    private static Metrics metrics(LoopStats stats) {
         Metrics.Points requests = new Metrics.Points();
         Metrics.Durations durations = new Metrics.Durations(LoopStats.BOUNDS_MICROS);
-        for (LoopStats.CommandStats command : figures.commands()) {
+        for (LoopStats.CommandStats command : stats.commands()) {
             command.outcomes()
                     .forEach((outcome, count) ->
                             requests.with(count, COMMAND, command.name(), "outcome", outcome));
-            durations.with(command.buckets(), command.nanos() / NANOS, COMMAND, command.name());
+            durations.with(command.buckets(), command.nanos() / NANOS_PER_SECOND, COMMAND, command.name());
         }
         return new Metrics()
                 .counter("requests", "Client requests for keys, by command and outcome.", requests)
