@@ -168,11 +168,11 @@ class FollowEndpointTest {
                     .asString(StandardCharsets.UTF_8)
                     .isEqualTo("xyz");
             BlockingQueue<Long> unsent = new LinkedBlockingQueue<>();
-            long most = 0;
-            while (most < 10 * VALUE_BYTES) {
+            long unsentNow = 0;
+            while (unsentNow < 10 * VALUE_BYTES) {
                 push(Push.of("END").withText("x".repeat(VALUE_BYTES)));
                 loop.execute(actor -> unsent.add(feed.network.unsentBytes(feed.connection)));
-                most = unsent.take();
+                unsentNow = unsent.take();
             }
             loop.execute(actor -> feed.network.close(feed.connection));
             BufferedReader lines = new BufferedReader(

@@ -159,10 +159,10 @@ class HttpPortTest {
 
     @Test
     void when_tls_is_required_only_probes_may_use_plaintext(@TempDir Path dir) throws Exception {
-        TestCertificate made = TestCertificate.make();
+        TestCertificate certificate = TestCertificate.make();
         Tls required = new Tls(
-                made.writeCertificate(dir.resolve("cert.pem")),
-                made.writeKey(dir.resolve("key.pem")),
+                certificate.writeCertificate(dir.resolve("cert.pem")),
+                certificate.writeKey(dir.resolve("key.pem")),
                 true,
                 null);
         http.close();
@@ -177,7 +177,7 @@ class HttpPortTest {
                 assertThat(text(refused)).contains("TLS_REQUIRED", "use https");
             }
             HttpClient secure =
-                    HttpClient.newBuilder().sslContext(made.trusted()).build();
+                    HttpClient.newBuilder().sslContext(certificate.trusted()).build();
             byte[] value = new byte[300_000];
             HttpRequest put = HttpRequest.newBuilder(URI.create(url("https", "/v1/keys/k")))
                     .PUT(BodyPublishers.ofByteArray(value))
@@ -190,20 +190,20 @@ class HttpPortTest {
 
     @Test
     void a_certificate_logs_its_client_in(@TempDir Path dir) throws Exception {
-        TestCertificate made = TestCertificate.make();
-        Path caFile = made.writeCertificate(dir.resolve("cert.pem"));
-        Tls named = new Tls(caFile, made.writeKey(dir.resolve("key.pem")), false, caFile);
+        TestCertificate certificate = TestCertificate.make();
+        Path caFile = certificate.writeCertificate(dir.resolve("cert.pem"));
+        Tls withClientCa = new Tls(caFile, certificate.writeKey(dir.resolve("key.pem")), false, caFile);
         Users users = Users.NONE
                 .with("app", List.of("on", "~*", "+@all"))
                 .with("default", List.of("-@all"));
         loop.execute(actor -> loop.network().enforceUsers(users));
         http.close();
-        try (ServerTls tls = ServerTls.open(named, "")) {
+        try (ServerTls tls = ServerTls.open(withClientCa, "")) {
             port = TestPorts.next();
             http = open(port, tls);
-            assertThat(statusFor(made.trusted(made.sign("app")))).isEqualTo(404);
-            assertThat(statusFor(made.trusted(made.sign("ghost")))).isEqualTo(403);
-            assertThat(statusFor(made.trusted())).isEqualTo(403);
+            assertThat(statusFor(certificate.trusted(certificate.sign("app")))).isEqualTo(404);
+            assertThat(statusFor(certificate.trusted(certificate.sign("ghost")))).isEqualTo(403);
+            assertThat(statusFor(certificate.trusted())).isEqualTo(403);
         }
     }
 
@@ -368,7 +368,7 @@ class HttpPortTest {
     void a_request_over_the_body_budget_is_rejected_after_the_earlier_responses()
             throws IOException {
         List<Socket> slow = new ArrayList<>();
-        byte[] most = new byte[VALUE_BYTES_MAX - 1];
+        byte[] almostWholeBody = new byte[VALUE_BYTES_MAX - 1];
         String head = "PUT /v1/keys/slow HTTP/1.1\r\nHost: n\r\nContent-Length: " + VALUE_BYTES_MAX
                 + "\r\n\r\n";
         try {
@@ -378,8 +378,8 @@ class HttpPortTest {
                 Socket upload = new Socket("127.0.0.1", port);
                 slow.add(upload);
                 upload.getOutputStream().write(head.getBytes(StandardCharsets.ISO_8859_1));
-                upload.getOutputStream().write(most);
-                responses = pipelined(first + head.replace("slow", "none"), most);
+                upload.getOutputStream().write(almostWholeBody);
+                responses = pipelined(first + head.replace("slow", "none"), almostWholeBody);
                 assertThat(responses).startsWith("HTTP/1.1 204 ");
             }
             assertThat(responses).contains("\"applied\":false");

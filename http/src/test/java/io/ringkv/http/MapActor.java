@@ -21,7 +21,7 @@ final class MapActor implements Actor {
 
     private final Network network;
     private final Map<String, Value> values = new TreeMap<>();
-    private long versions;
+    private long lastVersion;
 
     MapActor(Network network) {
         this.network = network;
@@ -56,8 +56,8 @@ final class MapActor implements Actor {
                         : Reply.value(found.bytes).with("v", "1." + found.version);
             case PUT -> {
                 byte[] value = request.requiredValue();
-                values.put(key, new Value(value, ++versions));
-                yield Reply.ok().with("v", "1." + versions);
+                values.put(key, new Value(value, ++lastVersion));
+                yield Reply.ok().with("v", "1." + lastVersion);
             }
             case DELETE -> {
                 values.remove(key);
