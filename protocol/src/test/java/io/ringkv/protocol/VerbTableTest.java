@@ -41,7 +41,7 @@ class VerbTableTest {
 
     @ParameterizedTest
     @EnumSource(Verb.class)
-    void whatAVerbDoesAgreesWithItsShapeAndOptions(Verb verb) {
+    void aVerbsEffectIsConsistentWithItsOptions(Verb verb) {
         boolean hasLevel = verb.supports(Option.LEVEL) && verb.supports(Option.TIMEOUT);
         // WATCH has no level option, because its log position is always confirmed by a majority.
         assertThat(verb.isData())
@@ -68,7 +68,7 @@ class VerbTableTest {
     }
 
     @Test
-    void writesKnowTheirOptions() {
+    void writeVerbsAcceptTheirOptions() {
         assertThat(Verb.PUT.supports(Option.IF) && Verb.DELETE.supports(Option.IF))
                 .isTrue();
         assertThat(Verb.PUT.supports(Option.TTL)).isTrue();
