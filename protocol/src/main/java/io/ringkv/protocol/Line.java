@@ -55,7 +55,7 @@ public record Line(
 
     /** Whether this line shares its word list with the other one: an identity check that avoids comparing words. */
     @SuppressWarnings("ReferenceEquality")
-    boolean hasWordsOf(Line other) {
+    boolean sharesWordsWith(Line other) {
         return words == other.words;
     }
 
@@ -65,22 +65,22 @@ public record Line(
 
     /** Truncates a long text, and replaces control characters with spaces so that it cannot end the line early. */
     private static String oneLine(String text) {
-        String cut = text;
+        String truncated = text;
         if (text.length() > TEXT_CHARS_MAX) {
             boolean splitsSurrogatePair =
                     Character.isHighSurrogate(text.charAt(TEXT_CHARS_MAX - 1));
-            cut = text.substring(0, splitsSurrogatePair ? TEXT_CHARS_MAX - 1 : TEXT_CHARS_MAX);
+            truncated = text.substring(0, splitsSurrogatePair ? TEXT_CHARS_MAX - 1 : TEXT_CHARS_MAX);
         }
-        for (int i = 0; i < cut.length(); i++) {
-            if (isControl(cut.charAt(i))) {
-                StringBuilder clean = new StringBuilder(cut);
+        for (int i = 0; i < truncated.length(); i++) {
+            if (isControl(truncated.charAt(i))) {
+                StringBuilder clean = new StringBuilder(truncated);
                 for (int at = i; at < clean.length(); at++) {
                     clean.setCharAt(at, isControl(clean.charAt(at)) ? ' ' : clean.charAt(at));
                 }
                 return clean.toString();
             }
         }
-        return cut;
+        return truncated;
     }
 
     private static boolean isControl(char c) {

@@ -11,10 +11,10 @@ public final class Port {
     public static final int COORDINATOR_OFFSET = 100;
 
     /** Offset of a node's default Redis Cluster port from its main port; subtracted if the sum is not a port. */
-    private static final int CLUSTER_CLIENTS_BEHIND = 10_000;
+    private static final int CLUSTER_PORT_OFFSET = 10_000;
 
     /** Offset of a process's default HTTP port from its main port; subtracted if the sum is not a port. */
-    private static final int HTTP_BEHIND = 2_000;
+    private static final int HTTP_OFFSET = 2_000;
 
     private static final int DIGITS_MAX = 5;
 
@@ -32,14 +32,14 @@ public final class Port {
 
     /** Returns the default port for Redis Cluster clients, given the node's main port. */
     public static int forClusterClients(int port) {
-        return isPort(port + CLUSTER_CLIENTS_BEHIND)
-                ? port + CLUSTER_CLIENTS_BEHIND
-                : port - CLUSTER_CLIENTS_BEHIND;
+        return isPort(port + CLUSTER_PORT_OFFSET)
+                ? port + CLUSTER_PORT_OFFSET
+                : port - CLUSTER_PORT_OFFSET;
     }
 
     /** Returns the default HTTP port, given the process's main port. */
     public static int forHttp(int port) {
-        return isPort(port + HTTP_BEHIND) ? port + HTTP_BEHIND : port - HTTP_BEHIND;
+        return isPort(port + HTTP_OFFSET) ? port + HTTP_OFFSET : port - HTTP_OFFSET;
     }
 
     public static boolean isPort(int number) {

@@ -26,7 +26,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
 
     public Reply {
         items = List.copyOf(items);
-        if (!line.hasWordsOf(OK) && !(line.hasWordsOf(VALUE) && line.block() != null)) {
+        if (!line.sharesWordsWith(OK) && !(line.sharesWordsWith(VALUE) && line.block() != null)) {
             check(line);
         }
     }
@@ -130,10 +130,10 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
     }
 
     public Status status() {
-        if (line.hasWordsOf(VALUE)) {
+        if (line.sharesWordsWith(VALUE)) {
             return Status.VALUE;
         }
-        return line.hasWordsOf(OK) ? Status.OK : Status.named(line.word(0));
+        return line.sharesWordsWith(OK) ? Status.OK : Status.named(line.word(0));
     }
 
     public boolean isOk() {
