@@ -66,11 +66,11 @@ class UserRulesTest {
             !STORED       ; !***  ; The password you are trying to remove from the user does not exist
             #pbkdf2:1:2:3 ; #***  ; This is no password that a server has stored
             """)
-    void an_invalid_rule_is_reported_without_its_password(String rules, String rule, String why) {
+    void an_invalid_rule_is_reported_without_its_password(String rules, String rule, String reason) {
         assertThatThrownBy(() -> apply(rules))
-                .isInstanceOfSatisfying(BadRuleException.class, wrong -> {
-                    assertThat(wrong.rule()).isEqualTo(rule);
-                    assertThat(wrong.reason()).isEqualTo(why);
+                .isInstanceOfSatisfying(BadRuleException.class, error -> {
+                    assertThat(error.rule()).isEqualTo(rule);
+                    assertThat(error.reason()).isEqualTo(reason);
                 });
     }
 }

@@ -17,19 +17,19 @@ class UsersTest {
     @Test
     void encoding_round_trips() throws BadRuleException {
         Users users = with(Users.NONE, "alice", "on", "#" + STORED, "~a:*", "+@read", "-get");
-        Users read = Users.decode(users.encode());
-        assertThat(read).isEqualTo(users);
-        assertThat(read.version()).isEqualTo(1);
-        assertThat(read.toString()).doesNotContain("aaaa");
-        assertThat(read.all().toString()).contains("alice on #stored:").doesNotContain("aaaa");
+        Users decoded = Users.decode(users.encode());
+        assertThat(decoded).isEqualTo(users);
+        assertThat(decoded.version()).isEqualTo(1);
+        assertThat(decoded.toString()).doesNotContain("aaaa");
+        assertThat(decoded.all().toString()).contains("alice on #stored:").doesNotContain("aaaa");
     }
 
     @Test
     void damaged_text_is_refused() {
         assertThatThrownBy(() -> Users.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class);
-        byte[] whole = Users.NONE.encode();
-        assertThatThrownBy(() -> Users.decode(java.util.Arrays.copyOf(whole, whole.length - 1)))
+        byte[] encoded = Users.NONE.encode();
+        assertThatThrownBy(() -> Users.decode(java.util.Arrays.copyOf(encoded, encoded.length - 1)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
