@@ -42,7 +42,7 @@ final class CommandRules {
         return allowedByDefault && rules.isEmpty();
     }
 
-    boolean needFormat3() {
+    boolean needsFormat3() {
         return rules.stream()
                 .anyMatch(
                         rule -> !rule.target.startsWith("@") && AclNames.format(rule.target) == 3);

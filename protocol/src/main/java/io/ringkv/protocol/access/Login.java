@@ -22,8 +22,8 @@ public final class Login {
     private User user;
     private boolean authenticated;
     private boolean loggedIn;
-    private boolean waitingAllowed;
-    private String certifiedName = "";
+    private boolean delaysRequests;
+    private String certificateUser = "";
     /** Whether permission checks can be skipped. Cached in a field, because every request reads it. */
     private boolean unrestricted;
 
@@ -58,7 +58,7 @@ public final class Login {
      * Logs in as the user that a client certificate names. The user stays unchanged if there is no such enabled user.
      */
     public void logInByCertificate(String name) {
-        certifiedName = name;
+        certificateUser = name;
         User named = users.find(name);
         if (named != null && named.on()) {
             logInAs(named);
@@ -75,7 +75,7 @@ public final class Login {
         users = changed;
         if (firstLoad) {
             reset();
-            logInByCertificate(certifiedName);
+            logInByCertificate(certificateUser);
             return true;
         }
         User current = changed.find(user.name());
@@ -94,12 +94,12 @@ public final class Login {
 
     /** Sets whether requests are delayed or rejected while the server has not yet received the user list. */
     public void waitForUsers(boolean waits) {
-        waitingAllowed = waits;
+        delaysRequests = waits;
     }
 
     /** Whether requests that need authentication must wait for the user list. */
     public boolean waitsForUsers() {
-        return waitingAllowed && !users.areKnown();
+        return delaysRequests && !users.areKnown();
     }
 
     /** Whether this request must wait for the user list. Handshakes between servers and status requests do not wait. */

@@ -44,7 +44,7 @@ public record User(
 
     /** Returns the cluster format that a member must support in order to read this user's rules. */
     public int format() {
-        return commands.needFormat3() ? 3 : 2;
+        return commands.needsFormat3() ? 3 : 2;
     }
 
     boolean canLogIn() {
@@ -86,7 +86,7 @@ public record User(
 
     /** Returns the channel patterns as space-separated rules. */
     public String channelRules() {
-        return String.join(" ", channels.stream().map(one -> "&" + one).toList());
+        return String.join(" ", channels.stream().map(entry -> "&" + entry).toList());
     }
 
     public String commandRules() {
@@ -115,7 +115,7 @@ public record User(
 
     private String rules(Function<StoredPassword, String> password) {
         List<String> words = new ArrayList<>(flags());
-        passwords.forEach(one -> words.add("#" + password.apply(one)));
+        passwords.forEach(entry -> words.add("#" + password.apply(entry)));
         if (!keys.isEmpty()) {
             words.add(keyRules());
         }

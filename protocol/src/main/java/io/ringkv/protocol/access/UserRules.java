@@ -149,7 +149,7 @@ public final class UserRules {
 
     private void addPassword(String rule) throws BadRuleException {
         String text = rule.substring(1);
-        boolean exists = passwords.stream().anyMatch(one -> matchesText(one, text));
+        boolean exists = passwords.stream().anyMatch(password -> matchesText(password, text));
         if (!exists) {
             if (passwords.size() >= PASSWORDS_MAX) {
                 throw new BadRuleException(
@@ -174,7 +174,7 @@ public final class UserRules {
     }
 
     private void removePassword(String rule) throws BadRuleException {
-        if (!passwords.removeIf(one -> matchesText(one, rule.substring(1)))) {
+        if (!passwords.removeIf(password -> matchesText(password, rule.substring(1)))) {
             throw new BadRuleException(
                     rule, "The password you are trying to remove from the user does not exist");
         }
