@@ -55,7 +55,7 @@ final class Link {
                     next != null;
                     next = requestDecoder.next(requests)) {
                 Request request = (Request) next;
-                to.core().request(now, id, order.arrived(request.tag()), request);
+                to.core().request(now, id, order.register(request.tag()), request);
             }
             requests.clear();
         } else {

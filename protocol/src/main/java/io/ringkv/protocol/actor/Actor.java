@@ -34,9 +34,9 @@ public interface Actor {
     /**
      * An outbound connection could not be opened.
      *
-     * @param why the human-readable reason; continues the sentence "it cannot be reached, ..."
+     * @param reason the human-readable reason; continues the sentence "it cannot be reached, ..."
      */
-    default void notConnected(long now, long connection, String why) {
+    default void notConnected(long now, long connection, String reason) {
         disconnected(now, connection);
     }
 

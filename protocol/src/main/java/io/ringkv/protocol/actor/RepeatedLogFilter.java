@@ -28,7 +28,7 @@ public final class RepeatedLogFilter {
     }
 
     /** Forgets all messages, so that each is logged again. */
-    public void forget() {
+    public void reset() {
         lastSeen.clear();
     }
 }

@@ -28,7 +28,7 @@ public final class ReplyOrder {
     private boolean outOfOrder;
 
     /** Registers a request, and returns the sequence number for its reply. */
-    public long arrived(@Nullable String tag) {
+    public long register(@Nullable String tag) {
         if (next - first == tags.length) {
             grow();
         }

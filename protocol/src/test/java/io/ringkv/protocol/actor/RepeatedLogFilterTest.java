@@ -30,7 +30,7 @@ class RepeatedLogFilterTest {
     @Test
     void a_message_is_logged_again_after_a_reset() {
         assertThat(filter.shouldLog(0, "a")).isTrue();
-        filter.forget();
+        filter.reset();
         assertThat(filter.shouldLog(1, "a")).isTrue();
     }
 

@@ -24,9 +24,9 @@ class ReplyOrderTest {
 
     @Test
     void replies_are_sent_in_request_order_with_their_tags() {
-        long a = order.arrived("1");
-        long b = order.arrived(null);
-        long c = order.arrived("3");
+        long a = order.register("1");
+        long b = order.register(null);
+        long c = order.register("3");
         complete(c, "c");
         complete(b, "b");
         assertThat(sent).isEmpty();
@@ -38,8 +38,8 @@ class ReplyOrderTest {
 
     @Test
     void tagged_replies_overtake_once_out_of_order_replies_are_allowed() {
-        long a = order.arrived("1");
-        long b = order.arrived("2");
+        long a = order.register("1");
+        long b = order.register("2");
         order.allowOutOfOrder();
         complete(b, "b");
         assertThat(sent).containsExactly("2=b");
@@ -49,9 +49,9 @@ class ReplyOrderTest {
 
     @Test
     void untagged_replies_stay_in_order() {
-        long a = order.arrived(null);
-        long b = order.arrived(null);
-        long c = order.arrived("3");
+        long a = order.register(null);
+        long b = order.register(null);
+        long c = order.register("3");
         complete(b, "b");
         order.allowOutOfOrder();
         complete(c, "c");
@@ -70,7 +70,7 @@ class ReplyOrderTest {
         int requests = 5_000;
         for (long next = 0; next < requests || !pending.isEmpty(); ) {
             if (next < requests && (pending.isEmpty() || random.nextBoolean())) {
-                pending.add(order.arrived(next % 3 == 0 ? "t" + next : null));
+                pending.add(order.register(next % 3 == 0 ? "t" + next : null));
                 next++;
             } else {
                 long one = pending.remove(random.nextInt(pending.size()));
@@ -91,7 +91,7 @@ class ReplyOrderTest {
 
     @Test
     void no_request_is_answered_twice() {
-        long a = order.arrived("1");
+        long a = order.register("1");
         complete(a, "a");
         assertThatThrownBy(() -> complete(a, "again")).isInstanceOf(IllegalStateException.class);
     }

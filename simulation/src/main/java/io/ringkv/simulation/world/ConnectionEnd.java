@@ -141,7 +141,7 @@ final class ConnectionEnd {
             if (in == null) {
                 return;
             }
-            long sequence = order.arrived(null);
+            long sequence = order.register(null);
             if (in instanceof Request request) {
                 actor.request(owner.clock(), id, sequence, request);
             } else {
@@ -168,7 +168,7 @@ final class ConnectionEnd {
                     in != null && open;
                     in = requests.next(received)) {
                 if (in instanceof Request request) {
-                    long sequence = order.arrived(request.tag());
+                    long sequence = order.register(request.tag());
                     Reply refusal = accessControl.intercept(request);
                     if (refusal != null) {
                         answer(sequence, refusal);

@@ -45,7 +45,7 @@ public final class Pipeline {
 
     private long next(@Nullable String tag) {
         inFlightLimit.add(released ? 0 : 1);
-        return order.arrived(tag);
+        return order.register(tag);
     }
 
     public void complete(long sequence, Reply reply) {

@@ -233,7 +233,7 @@ public final class CoordinatorLink {
             content.onCoordinatorReply(reply);
             addresses.leaderFound();
             lastProblem = "";
-            logFilter.forget();
+            logFilter.reset();
             journal.event("registered with a coordinator as " + config.id());
             whenAdmitted.accept("doubtful".equals(reply.field("store")));
             views.registered(reply.longField("epoch", 0));
