@@ -35,7 +35,7 @@ class RepeatedLogFilterTest {
     }
 
     @Test
-    void of_many_texts_only_the_last_ones_are_remembered() {
+    void only_the_most_recent_messages_are_remembered() {
         for (int i = 0; i <= RepeatedLogFilter.TEXTS_MAX; i++) {
             assertThat(filter.shouldLog(i, "text " + i)).isTrue();
         }

@@ -73,8 +73,8 @@ class ReplyOrderTest {
                 pending.add(order.register(next % 3 == 0 ? "t" + next : null));
                 next++;
             } else {
-                long one = pending.remove(random.nextInt(pending.size()));
-                order.complete(one, Reply.ok().with("of", one), (repliedTo, reply) -> {
+                long sequence = pending.remove(random.nextInt(pending.size()));
+                order.complete(sequence, Reply.ok().with("of", sequence), (repliedTo, reply) -> {
                     assertThat(reply.longField("of", -1)).isEqualTo(repliedTo);
                     assertThat(reply.tag()).isEqualTo(repliedTo % 3 == 0 ? "t" + repliedTo : null);
                     all.add(repliedTo);
