@@ -228,7 +228,7 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public @Nullable Refusal onEndOfInput(ByteBuf in) {
-        return decoder.ended(in);
+        return decoder.onEndOfInput(in);
     }
 
     private long sessionBytes() {
@@ -242,7 +242,7 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public Refusal closeOutOfMemory() {
-        return decoder.closeForWantOfRoom();
+        return decoder.closeOutOfMemory();
     }
 
     @Override

@@ -17,7 +17,7 @@ public final class BlockReader {
         MORE,
         DONE,
         /** The block needs more memory than its budget allows. */
-        NO_ROOM,
+        OVER_BUDGET,
         /** No line end follows the block, so both sides disagree about where it ends. */
         BROKEN
     }
@@ -26,7 +26,7 @@ public final class BlockReader {
     private static final int INITIAL_CAPACITY = 4096;
 
     private final LongPredicate mayHold;
-    private final boolean anyEnd;
+    private final boolean anyTerminator;
     private int length;
     private int read;
     private boolean keep;
@@ -37,15 +37,15 @@ public final class BlockReader {
         this(mayHold, false);
     }
 
-    /** @param anyEnd whether any two bytes end a block, as in RESP */
-    public BlockReader(LongPredicate mayHold, boolean anyEnd) {
+    /** @param anyTerminator whether any two bytes end a block, as in RESP */
+    public BlockReader(LongPredicate mayHold, boolean anyTerminator) {
         this.mayHold = mayHold;
-        this.anyEnd = anyEnd;
+        this.anyTerminator = anyTerminator;
     }
 
-    public void start(int blockLength, boolean keepIt) {
+    public void start(int blockLength, boolean retain) {
         length = blockLength;
-        keep = keepIt;
+        keep = retain;
         read = 0;
         block = EMPTY;
     }
@@ -53,7 +53,7 @@ public final class BlockReader {
     public Progress read(ByteBuf in) {
         int chunkBytes = Math.min(length - read, in.readableBytes());
         if (chunkBytes > 0 && !readChunk(in, chunkBytes)) {
-            return Progress.NO_ROOM;
+            return Progress.OVER_BUDGET;
         }
         return read < length ? Progress.MORE : lineEnd(in);
     }
@@ -107,7 +107,7 @@ public final class BlockReader {
 
     /** Consumes a line end only when it is complete: a CR alone waits for its LF. */
     private Progress lineEnd(ByteBuf in) {
-        if (anyEnd) {
+        if (anyTerminator) {
             boolean complete = in.readableBytes() >= 2;
             in.skipBytes(complete ? 2 : 0);
             return complete ? Progress.DONE : Progress.MORE;

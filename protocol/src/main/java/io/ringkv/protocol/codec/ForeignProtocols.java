@@ -34,9 +34,9 @@ final class ForeignProtocols {
      * Checks a line's first byte before the line is complete. Returns the refusal, or null if a request may start with
      * this byte.
      *
-     * @param later whether the connection has received bytes before; TLS is detected only by the very first byte
+     * @param hasEarlierBytes whether the connection has received bytes before; TLS is detected only by the very first byte
      */
-    static @Nullable Refusal firstByte(byte first, boolean later) {
+    static @Nullable Refusal firstByte(byte first, boolean hasEarlierBytes) {
         return switch (first & 0xFF) {
             case TELNET_COMMAND ->
                 close(
@@ -44,7 +44,7 @@ final class ForeignProtocols {
                         "the line starts with byte 0xFF, a telnet negotiation. This port is plain"
                                 + " text: use nc, or a telnet without negotiation; the connection closes");
             case TLS_HANDSHAKE ->
-                later
+                hasEarlierBytes
                         ? null
                         : close(
                                 UNSUPPORTED,

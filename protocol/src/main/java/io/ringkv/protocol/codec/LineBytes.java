@@ -10,7 +10,7 @@ final class LineBytes {
     private static final int SCRATCH_BYTES_MIN = 256;
 
     /** Small, because ten thousand connections keep one scratch array each. */
-    private static final int SCRATCH_BYTES_KEPT = 1 << 10;
+    private static final int SCRATCH_BYTES_RETAINED = 1 << 10;
 
     private byte[] scratch = new byte[0];
     private byte[] bytes = scratch;
@@ -40,7 +40,7 @@ final class LineBytes {
 
     /** Drops the reference to a buffer's array, which may be reused as soon as the line is consumed. */
     void release() {
-        if (scratch.length > SCRATCH_BYTES_KEPT) {
+        if (scratch.length > SCRATCH_BYTES_RETAINED) {
             scratch = new byte[0];
         }
         bytes = scratch;

@@ -67,11 +67,11 @@ public final class RequestDecoder {
     public @Nullable Inbound next(ByteBuf in) {
         Inbound found = decodeOne(in);
         while (found != null) {
-            Inbound whole = batch.accept(found);
-            if (whole != null) {
-                return whole instanceof Refusal refusal && refusal.closes()
+            Inbound complete = batch.accept(found);
+            if (complete != null) {
+                return complete instanceof Refusal refusal && refusal.closes()
                         ? close(refusal)
-                        : whole;
+                        : complete;
             }
             found = decodeOne(in);
         }
@@ -99,7 +99,7 @@ public final class RequestDecoder {
      * Handles the end of the input. Returns the error for a truncated request, or null if there is none. The buffer
      * still holds any incomplete line.
      */
-    public @Nullable Refusal ended(ByteBuf in) {
+    public @Nullable Refusal onEndOfInput(ByteBuf in) {
         if (state == State.BLOCKS) {
             return close(Refusal.of(truncatedError("within the block that it announced"), true));
         }
@@ -147,7 +147,7 @@ public final class RequestDecoder {
     }
 
     /** Stops reading, because the process has no memory left for this request. */
-    public Refusal closeForWantOfRoom() {
+    public Refusal closeOutOfMemory() {
         return close(Refusal.of(outOfMemoryError(), true));
     }
 
@@ -231,8 +231,8 @@ public final class RequestDecoder {
             case MORE -> {
                 return null;
             }
-            case NO_ROOM -> {
-                return closeForWantOfRoom();
+            case OVER_BUDGET -> {
+                return closeOutOfMemory();
             }
             case BROKEN -> {
                 return close(unterminatedBlockError());

@@ -76,7 +76,7 @@ class BatchReaderTest {
     @Test
     void a_connection_that_ends_inside_a_batch_gets_an_error() {
         read("BATCH --count=2\nPUT a 1\n");
-        Refusal refusal = Objects.requireNonNull(decoder.ended(Unpooled.EMPTY_BUFFER));
+        Refusal refusal = Objects.requireNonNull(decoder.onEndOfInput(Unpooled.EMPTY_BUFFER));
         assertThat(refusal(refusal).text()).contains("ended within a BATCH");
     }
 

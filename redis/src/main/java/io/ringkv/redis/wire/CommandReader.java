@@ -191,7 +191,7 @@ public final class CommandReader {
             case MORE -> {
                 return false;
             }
-            case NO_ROOM ->
+            case OVER_BUDGET ->
                 throw new RespProtocolException(
                         "too many incomplete requests on this server; nothing was applied");
             case BROKEN, DONE -> {
