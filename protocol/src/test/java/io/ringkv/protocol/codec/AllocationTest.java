@@ -65,7 +65,7 @@ class AllocationTest {
     }
 
     @Test
-    void aGetOrPutTakesLittleMoreThanItsKeyAndValue() throws ProtocolException {
+    void aGetOrPutAllocatesLittleMoreThanItsKeyAndValue() throws ProtocolException {
         RequestDecoder decoder = new RequestDecoder(Limits.DEFAULT);
         Request get = Request.builder(Verb.GET).argument("user:alice").build();
         Request put = Request.builder(Verb.PUT)
@@ -91,7 +91,7 @@ class AllocationTest {
     }
 
     @Test
-    void anOkOrValueTakesLittleMoreThanItsFieldsAndValue() throws ProtocolException {
+    void anOkOrValueAllocatesLittleMoreThanItsFieldsAndValue() throws ProtocolException {
         ReplyDecoder decoder = new ReplyDecoder(Limits.DEFAULT);
         Reply ok = Reply.ok().with("v", "17.812").with("acks", "2/3");
         Reply value = Reply.value(new byte[VALUE_BYTES]).with("v", "17.812");

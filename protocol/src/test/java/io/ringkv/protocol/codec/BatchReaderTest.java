@@ -57,7 +57,7 @@ class BatchReaderTest {
                 "BATCH --count=2 --if=absent",
                 "BATCH --count=2 more"
             })
-    void a_wrong_first_line_closes_the_connection(String line) {
+    void an_invalid_batch_header_closes_the_connection(String line) {
         List<Inbound> found = read(line + "\nPUT a 1\nPUT b 2\n");
         assertThat(found).hasSize(1);
         assertThat(((Refusal) found.get(0)).closes()).isTrue();
@@ -66,8 +66,8 @@ class BatchReaderTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"PUTT a 1", "PUT a", "PING", "SCAN", "GET --level=one a", "PUT --db=1 a 1"})
-    void an_invalid_request_refuses_the_whole_batch_and_the_next_line_is_read(String wrong) {
-        List<Inbound> found = read("BATCH --count=3\nPUT a 1\n" + wrong + "\nPUT b 2\nGET b\n");
+    void an_invalid_request_refuses_the_whole_batch_and_the_next_line_is_read(String invalidLine) {
+        List<Inbound> found = read("BATCH --count=3\nPUT a 1\n" + invalidLine + "\nPUT b 2\nGET b\n");
         assertThat(found).hasSize(2);
         assertThat(refusal(found.get(0)).field("at")).isEqualTo("2");
         assertThat(found.get(1)).isInstanceOf(Request.class);

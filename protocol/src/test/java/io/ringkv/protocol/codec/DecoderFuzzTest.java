@@ -78,9 +78,9 @@ class DecoderFuzzTest {
 
     @FuzzTest(maxDuration = "60s")
     void anyBytesAreRequestsOrRefusals(byte[] bytes) {
-        List<Inbound> whole = requests(bytes, () -> Math.max(1, bytes.length));
-        assertThat(requests(bytes, () -> 1)).isEqualTo(whole);
-        for (Inbound found : whole) {
+        List<Inbound> unfragmented = requests(bytes, () -> Math.max(1, bytes.length));
+        assertThat(requests(bytes, () -> 1)).isEqualTo(unfragmented);
+        for (Inbound found : unfragmented) {
             if (found instanceof Request request) {
                 assertThat(Wire.requests(
                                 Wire.encode(request), Limits.DEFAULT, Unpooled.buffer(), () -> 7))
@@ -91,9 +91,9 @@ class DecoderFuzzTest {
 
     @FuzzTest(maxDuration = "60s")
     void anyBytesAreRepliesOrRefused(byte[] bytes) throws ProtocolException {
-        List<Incoming> whole = replies(bytes, () -> Math.max(1, bytes.length));
-        assertThat(replies(bytes, () -> 1)).isEqualTo(whole);
-        for (Incoming found : whole) {
+        List<Incoming> unfragmented = replies(bytes, () -> Math.max(1, bytes.length));
+        assertThat(replies(bytes, () -> 1)).isEqualTo(unfragmented);
+        for (Incoming found : unfragmented) {
             assertThat(Wire.replies(Wire.encode(found), Limits.DEFAULT, Unpooled.buffer(), () -> 7))
                     .containsExactly(found);
         }
@@ -101,7 +101,7 @@ class DecoderFuzzTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void randomBytesNeverHurtADecoder(long seed) throws ProtocolException {
+    void randomBytesNeverCrashADecoder(long seed) throws ProtocolException {
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 1500; round++) {
             byte[] bytes = round % 4 == 0 ? noise(random) : randomTokens(random);
@@ -112,7 +112,7 @@ class DecoderFuzzTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void validTrafficWithAFewWrongBytesNeverHurtsADecoder(long seed) throws ProtocolException {
+    void validTrafficWithCorruptedBytesNeverCrashesADecoder(long seed) throws ProtocolException {
         SplittableRandom random = new SplittableRandom(seed);
         Messages messages = new Messages(seed);
         for (int round = 0; round < 600; round++) {

@@ -93,17 +93,17 @@ class FramingTest {
                 "DELETE /k HTTP/1.1",
                 "@7 X HTTP/1.9"
             })
-    void aFirstLineOfHttpIsAnsweredInHttpAndCloses(String line) {
+    void anHttpRequestLineGetsAnHttpResponseAndCloses(String line) {
         for (String start : List.of("", "\r\n", "\n  \n")) {
-            List<String> answers =
+            List<String> replies =
                     Wire.heads(start + line + "\r\nHost: x\r\nContent-Length: 9\r\n\r\nDELETE a\n");
 
-            assertThat(answers).hasSize(1);
-            assertThat(answers.get(0))
+            assertThat(replies).hasSize(1);
+            assertThat(replies.get(0))
                     .startsWith("HTTP/1.1 400 Bad Request\r\n")
                     .contains("Connection: close\r\n")
                     .endsWith("(closes)");
-            String[] parts = answers.get(0).split("\r\n\r\n", 2);
+            String[] parts = replies.get(0).split("\r\n\r\n", 2);
             assertThat(parts[0])
                     .contains("Content-Length: " + (parts[1].length() - " (closes)".length()));
         }
@@ -126,8 +126,8 @@ class FramingTest {
     }
 
     @Test
-    void halfSentInputLeavesTheDecoderWaiting() {
-        for (String half : List.of(
+    void partialInputLeavesTheDecoderWaiting() {
+        for (String partial : List.of(
                 "GET a",
                 "GET a\r",
                 "PUT --length=5 k\nhell",
@@ -136,12 +136,12 @@ class FramingTest {
                 "PUT --key-length=1 --length=1\nk\n",
                 "@",
                 "\n")) {
-            assertThat(Wire.requests(half)).as(half).isEmpty();
+            assertThat(Wire.requests(partial)).as(partial).isEmpty();
         }
     }
 
     @Test
-    void aFirstByteOfTlsIsRefusedByNameAtOnceAndCloses() {
+    void aTlsHandshakeIsDetectedByItsFirstByteAndCloses() {
         assertThat(Wire.heads("\u0016\u0003\u0001\u0002"))
                 .containsExactly("ERR FATAL UNSUPPORTED (closes)");
         assertThat(Wire.requests("\u0016").get(0).toString()).contains("TLS");
@@ -165,7 +165,7 @@ class FramingTest {
     }
 
     @Test
-    void afterAClosingAnswerNothingIsReadAndNothingIsKept() {
+    void inputAfterAClosingErrorIsDiscarded() {
         RequestDecoder decoder = new RequestDecoder(Limits.DEFAULT);
         ByteBuf in = Unpooled.copiedBuffer(Wire.bytes("PUT --length=x k\nGET a\n"));
 
@@ -203,7 +203,7 @@ class FramingTest {
     }
 
     @Test
-    void aKeyOfExactlyTheLimitIsServedTypedOrInABlock() {
+    void aKeyOfExactlyTheLimitIsAcceptedInlineOrInABlock() {
         String key = "k".repeat(1024);
 
         assertThat(Wire.request("GET " + key + "\n").key()).hasSize(1024);
@@ -211,7 +211,7 @@ class FramingTest {
     }
 
     @Test
-    void aTypedKeyAboveTheLimitIsRefusedAndAnAnnouncedOneCloses() {
+    void anOversizedInlineKeyIsRefusedAndAnOversizedKeyBlockCloses() {
         String key = "k".repeat(1025);
 
         assertThat(Wire.heads("GET " + key + "\nGET a\n"))
@@ -234,7 +234,7 @@ class FramingTest {
     }
 
     @Test
-    void aTypedValueAboveItsLimitIsRefused() {
+    void anOversizedInlineValueIsRefused() {
         Limits small = Limits.DEFAULT.withValueBytesMax(4);
 
         assertThat(Wire.requests(Wire.bytes("PUT k 1234\nPUT k 12345\nGET a\n"), small).stream()

@@ -66,7 +66,7 @@ class ReplyDecoderTest {
     }
 
     @Test
-    void wordsOfANewerServerSurvive() throws ProtocolException {
+    void unknownWordsFromANewerServerArePreserved() throws ProtocolException {
         Reply status = Wire.reply("LATER_WORD x v=1 len=2\nab\n");
         Reply error = Wire.reply("ERR GONE BY_THEN a=b : text\n");
 
@@ -152,7 +152,7 @@ class ReplyDecoderTest {
     }
 
     @Test
-    void aReplyWithoutEndIsRefusedBeforeItFillsTheMemory() {
+    void anEndlessReplyIsRejectedBeforeItExhaustsMemory() {
         Limits limits = new Limits(100, 10, 10, 10, 10, 10_000);
 
         assertReads(false, Wire.bytes("*\n".repeat(1000)), limits);

@@ -36,7 +36,7 @@ class RequestTableTest {
                 "PUT k {\"age\": 30}|{\"age\": 30}",
                 "put k -1|-1",
             })
-    void aTypedValueIsTheRestOfTheLineAsTyped(String line, String value) {
+    void anInlineValueIsTheRestOfTheLineVerbatim(String line, String value) {
         assertThat(Wire.text(Wire.request(line + "\n").value())).isEqualTo(value);
     }
 
@@ -120,7 +120,7 @@ class RequestTableTest {
     }
 
     @Test
-    void blocksFollowTheKeysFirstThenTheValuesThenUnknownOnes() {
+    void theKeyBlockComesFirstThenTheValueThenUnknownBlocks() {
         assertThat(Wire.request("PUT --length=3 --key-length=1\nk\nv\nw\n"))
                 .isEqualTo(put("k", "v\nw"));
         assertThat(Wire.heads("PUT --x-length=1 --length=3 --key-length=2\nkk\nvvv\nx\nGET a\n"))
@@ -157,7 +157,7 @@ class RequestTableTest {
     }
 
     @Test
-    void quotedWordsKnowTheirEscapes() {
+    void quotedWordsSupportEscapes() {
         byte[] key = Wire.request("GET \"a b\\n\\r\\t\\0\\\"\\\\\\x7f\\xFF\"\n").key();
 
         assertThat(Wire.text(key)).isEqualTo("a b\n\r\t\0\"\\\u007f\u00ff");
@@ -193,7 +193,7 @@ class RequestTableTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"MGET a b", "TOUCH k", "MDELETE"})
-    void aVerbThatThisBuildDoesNotHaveIsRefusedByName(String line) {
+    void anUnsupportedVerbIsNamedInItsError(String line) {
         String name = line.split(" ")[0];
 
         assertThat(Wire.refusal(line + "\n")).isEqualTo("ERR FATAL UNSUPPORTED");
@@ -260,7 +260,7 @@ class RequestTableTest {
                 "@012345678901234567890123456789012 GET a",
                 "@\"a\" GET a"
             })
-    void aWrongTagIsRefusedAndNotEchoed(String line) {
+    void anInvalidTagIsRefusedAndNotEchoed(String line) {
         assertThat(Wire.refusal(line + "\n")).isEqualTo("ERR FATAL SYNTAX");
     }
 

@@ -79,7 +79,7 @@ class RoundTripTest {
                 "PUT --key-length=2 --length=1|\"k|v",
                 "PUT k\"|k\"|",
             })
-    void aRequestIsWrittenAsItWouldBeTypedWhereThatIsPossible(
+    void aRequestIsEncodedInlineWherePossible(
             String line, String key, String value) {
         Request put = Request.builder(Verb.PUT)
                 .argument(key)

@@ -31,15 +31,15 @@ final class Wire {
     }
 
     static List<Inbound> requests(byte[] bytes, Limits limits) {
-        List<Inbound> whole = requests(bytes, limits, Unpooled.buffer(), () -> bytes.length);
+        List<Inbound> unfragmented = requests(bytes, limits, Unpooled.buffer(), () -> bytes.length);
         assertThat(requests(bytes, limits, Unpooled.directBuffer(), () -> 1))
                 .as("byte by byte")
-                .isEqualTo(whole);
+                .isEqualTo(unfragmented);
         SplittableRandom random = new SplittableRandom(Arrays.hashCode(bytes));
         assertThat(requests(bytes, limits, Unpooled.buffer(), () -> 1 + random.nextInt(20)))
                 .as("in random chunks")
-                .isEqualTo(whole);
-        return whole;
+                .isEqualTo(unfragmented);
+        return unfragmented;
     }
 
     static List<Inbound> requests(byte[] bytes, Limits limits, ByteBuf in, IntSupplier chunkSize) {
@@ -109,12 +109,12 @@ final class Wire {
 
     static List<Incoming> replies(String text) throws ProtocolException {
         byte[] bytes = bytes(text);
-        List<Incoming> whole =
+        List<Incoming> unfragmented =
                 replies(bytes, Limits.DEFAULT, Unpooled.buffer(), () -> bytes.length);
         assertThat(replies(bytes, Limits.DEFAULT, Unpooled.directBuffer(), () -> 1))
                 .as("byte by byte")
-                .isEqualTo(whole);
-        return whole;
+                .isEqualTo(unfragmented);
+        return unfragmented;
     }
 
     static Reply reply(String text) throws ProtocolException {
