@@ -51,7 +51,7 @@ class KeyRangeTest {
     }
 
     @Test
-    void what_lies_beyond_a_key_depends_on_the_direction() {
+    void the_range_beyond_a_cursor_depends_on_the_scan_direction() {
         KeyRange range = KeyRange.ofPrefix(bytes("a"));
         assertThat(has(range.beyond(bytes("ab"), false), "ab")).isFalse();
         assertThat(has(range.beyond(bytes("ab"), false), "ab\0")).isTrue();

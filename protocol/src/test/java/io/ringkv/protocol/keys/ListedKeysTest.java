@@ -18,7 +18,7 @@ class ListedKeysTest {
     private static final byte[] VALUE = {1, 2};
 
     @Test
-    void a_block_keeps_keys_and_values() {
+    void keys_and_values_survive_a_round_trip() {
         ListedKey keyOnly = ListedKey.of(KEY);
         ListedKey withValue = new ListedKey(KEY, new Version(7, 9), 12, VALUE);
         List<ListedKey> read =
@@ -39,10 +39,10 @@ class ListedKeysTest {
                 List.of(ListedKey.of(KEY), new ListedKey(KEY, new Version(7, 9), 12, VALUE)));
         int firstEntryLength = ListedKeys.encode(List.of(ListedKey.of(KEY))).length;
         for (int length = 1; length < block.length; length++) {
-            byte[] cut = Arrays.copyOf(block, length);
+            byte[] truncated = Arrays.copyOf(block, length);
             if (length != firstEntryLength) {
-                assertThatThrownBy(() -> ListedKeys.decode(cut))
-                        .as("truncated to " + cut.length)
+                assertThatThrownBy(() -> ListedKeys.decode(truncated))
+                        .as("truncated to " + truncated.length)
                         .isInstanceOf(IllegalArgumentException.class);
             }
         }
