@@ -12,14 +12,14 @@ public final class KeyText {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     /** The first character of a numeric cursor, as Redis clients use. No encoded key starts with it. */
-    public static final char NUMBER = '#';
+    public static final char NUMERIC_CURSOR_PREFIX = '#';
 
     private KeyText() {}
 
     public static String of(byte[] key) {
         StringBuilder text = new StringBuilder(key.length);
         for (byte b : key) {
-            if (b > ' ' && b <= '~' && b != '%' && b != NUMBER) {
+            if (b > ' ' && b <= '~' && b != '%' && b != NUMERIC_CURSOR_PREFIX) {
                 text.append((char) b);
             } else {
                 text.append('%').append(HEX.toHexDigits(b));

@@ -88,7 +88,7 @@ public final class ScanCommands {
             return;
         }
         Request.Builder scan = scanRequest(call, pattern)
-                .option(Option.CURSOR, KeyText.NUMBER + cursor)
+                .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + cursor)
                 .option(Option.LIMIT, Math.min(Math.max(count, COUNT_MIN), COUNT_MAX))
                 .option(Option.TIMEOUT, "1s");
         call.send(scan, ReplyHandlers.single((reply, out) -> {

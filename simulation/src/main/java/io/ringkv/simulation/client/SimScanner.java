@@ -98,7 +98,7 @@ public final class SimScanner implements RequestSender.Outcome {
         backwards = random.nextBoolean();
         withValues = random.nextBoolean();
         usesNumericCursor = random.nextInt(4) == 0;
-        cursor = usesNumericCursor ? KeyText.NUMBER + "0" : "";
+        cursor = usesNumericCursor ? KeyText.NUMERIC_CURSOR_PREFIX + "0" : "";
         range = KeyRange.ALL;
     }
 

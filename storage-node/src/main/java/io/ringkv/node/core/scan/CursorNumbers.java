@@ -31,7 +31,7 @@ final class CursorNumbers {
 
     static boolean hasNumericCursor(Request request) {
         String cursor = request.option(Option.CURSOR);
-        return cursor != null && !cursor.isEmpty() && cursor.charAt(0) == KeyText.NUMBER;
+        return cursor != null && !cursor.isEmpty() && cursor.charAt(0) == KeyText.NUMERIC_CURSOR_PREFIX;
     }
 
     /** Returns 0 for the start of a scan, and for a request whose cursor is not numeric. */
@@ -40,7 +40,7 @@ final class CursorNumbers {
         if (cursor == null || !hasNumericCursor(request)) {
             return 0;
         }
-        int end = cursor.indexOf(KeyText.NUMBER, 1);
+        int end = cursor.indexOf(KeyText.NUMERIC_CURSOR_PREFIX, 1);
         try {
             long number = Long.parseLong(cursor, 1, end < 0 ? cursor.length() : end, 10);
             if (number == 0 || number > 0 && belongsTo(request.database(), slotOf(number))) {
@@ -59,13 +59,13 @@ final class CursorNumbers {
 
     /** Returns the cursor that resumes a primary's search for the number after this key. */
     static String after(long number, byte[] lastScannedKey) {
-        return KeyText.NUMBER + Long.toString(number) + KeyText.NUMBER + KeyText.of(lastScannedKey);
+        return KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(number) + KeyText.NUMERIC_CURSOR_PREFIX + KeyText.of(lastScannedKey);
     }
 
     /** Returns the key after which the search for the number resumes; null to start at the first key. */
     static byte @Nullable [] resumeKeyIn(Request request) {
         String cursor = String.valueOf(request.option(Option.CURSOR));
-        int end = cursor.indexOf(KeyText.NUMBER, 1);
+        int end = cursor.indexOf(KeyText.NUMERIC_CURSOR_PREFIX, 1);
         return end < 0 ? null : KeyText.parse(cursor.substring(end + 1));
     }
 

@@ -199,7 +199,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         return page.with(
                 "cursor",
                 CursorNumbers.hasNumericCursor(request)
-                        ? KeyText.NUMBER + Long.toString(numbers.numberOf(request.database(), end))
+                        ? KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(numbers.numberOf(request.database(), end))
                         : KeyText.of(end));
     }
 
