@@ -18,7 +18,7 @@ import java.util.List;
  * @param previous the version that the primary replaced, {@link Version#NONE} if the key was new
  * @param replacesLive whether the previous version was a value, not a tombstone
  * @param joined whether the next record belongs to the same operation; a replica stores both or none (rule G1)
- * @param forgotten the request-id rows of this key that are deleted, because their clients have acknowledged the
+ * @param droppedIds the request-id rows of this key that are deleted, because their clients have acknowledged the
  *     replies
  * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNKNOWN_LENGTH}
  *     while a member of the cluster does not support format 2
@@ -33,20 +33,20 @@ public record ReplicatedRecord(
         @Nullable StoredRequestId storedId,
         int replacedBytes,
         boolean joined,
-        List<StoredRequestId> forgotten) {
+        List<StoredRequestId> droppedIds) {
 
     /** The value of {@code replacedBytes} in a record that does not carry the length of the replaced row. */
     public static final int UNKNOWN_LENGTH = -1;
 
     private static final int FIXED_BYTES = 2 + 8 + 16 + 2 + 1 + 4;
-    private static final int HAS_REMEMBERED_ID = 1;
+    private static final int HAS_STORED_ID = 1;
     private static final int REPLACES_LIVE = 2;
     private static final int HAS_REPLACED_BYTES = 4;
     private static final int JOINED = 8;
-    private static final int HAS_FORGOTTEN_IDS = 16;
+    private static final int HAS_DROPPED_IDS = 16;
 
     /** The most request ids that a record can drop. */
-    public static final int FORGOTTEN_MAX = 8;
+    public static final int DROPPED_IDS_MAX = 8;
 
     /** A record that does not carry the length of the replaced row, or replaces none. */
     public ReplicatedRecord(
@@ -95,11 +95,11 @@ public record ReplicatedRecord(
                 storedId,
                 replacedBytes,
                 true,
-                forgotten);
+                droppedIds);
     }
 
     /** Returns a copy that also deletes these request ids of its key. */
-    public ReplicatedRecord forgetting(List<StoredRequestId> ids) {
+    public ReplicatedRecord withDroppedIds(List<StoredRequestId> ids) {
         return new ReplicatedRecord(
                 slot, term, previous, replacesLive, key, row, storedId, replacedBytes, joined, ids);
     }
@@ -111,13 +111,13 @@ public record ReplicatedRecord(
                 + row.bytes().length
                 + (storedId == null ? 0 : storedId.bytes())
                 + (replacedBytes == UNKNOWN_LENGTH ? 0 : Integer.BYTES)
-                + bytesOfForgotten();
+                + droppedIdBytes();
     }
 
-    private int bytesOfForgotten() {
-        int bytes = forgotten.isEmpty() ? 0 : 1;
-        for (int i = 0; i < forgotten.size(); i++) {
-            bytes += forgotten.get(i).bytes();
+    private int droppedIdBytes() {
+        int bytes = droppedIds.isEmpty() ? 0 : 1;
+        for (int i = 0; i < droppedIds.size(); i++) {
+            bytes += droppedIds.get(i).bytes();
         }
         return bytes;
     }
@@ -133,11 +133,11 @@ public record ReplicatedRecord(
         p += 24;
         to[p++] = (byte) (key.length >>> 8);
         to[p++] = (byte) key.length;
-        to[p++] = (byte) ((storedId == null ? 0 : HAS_REMEMBERED_ID)
+        to[p++] = (byte) ((storedId == null ? 0 : HAS_STORED_ID)
                 | (replacesLive ? REPLACES_LIVE : 0)
                 | (replacedBytes == UNKNOWN_LENGTH ? 0 : HAS_REPLACED_BYTES)
                 | (joined ? JOINED : 0)
-                | (forgotten.isEmpty() ? 0 : HAS_FORGOTTEN_IDS));
+                | (droppedIds.isEmpty() ? 0 : HAS_DROPPED_IDS));
         Bytes.putInt(to, p, row.bytes().length);
         p += 4;
         System.arraycopy(key, 0, to, p, key.length);
@@ -152,9 +152,9 @@ public record ReplicatedRecord(
             Bytes.putInt(to, p, replacedBytes);
             p += Integer.BYTES;
         }
-        if (!forgotten.isEmpty()) {
-            to[p++] = (byte) forgotten.size();
-            for (StoredRequestId id : forgotten) {
+        if (!droppedIds.isEmpty()) {
+            to[p++] = (byte) droppedIds.size();
+            for (StoredRequestId id : droppedIds) {
                 System.arraycopy(id.encode(), 0, to, p, id.bytes());
                 p += id.bytes();
             }
@@ -199,16 +199,16 @@ public record ReplicatedRecord(
             at += FIXED_BYTES;
             byte[] key = take(keyLength);
             Row row = Row.of(take(rowLength));
-            StoredRequestId storedId = (flags & HAS_REMEMBERED_ID) == 0
+            StoredRequestId storedId = (flags & HAS_STORED_ID) == 0
                     ? null
                     : StoredRequestId.decode(take(StoredRequestId.length(block, at)));
             int replacedBytes = (flags & HAS_REPLACED_BYTES) != 0 ? takeInt() : UNKNOWN_LENGTH;
-            List<StoredRequestId> forgotten = List.of();
-            if ((flags & HAS_FORGOTTEN_IDS) != 0) {
+            List<StoredRequestId> droppedIds = List.of();
+            if ((flags & HAS_DROPPED_IDS) != 0) {
                 int count = take(1)[0];
-                forgotten = new ArrayList<>(FORGOTTEN_MAX);
+                droppedIds = new ArrayList<>(DROPPED_IDS_MAX);
                 for (int i = 0; i < count; i++) {
-                    forgotten.add(StoredRequestId.decode(take(StoredRequestId.length(block, at))));
+                    droppedIds.add(StoredRequestId.decode(take(StoredRequestId.length(block, at))));
                 }
             }
             Version previous = previousTerm == 0 && previousSequence == 0
@@ -228,7 +228,7 @@ public record ReplicatedRecord(
                     storedId,
                     replacedBytes,
                     (flags & JOINED) != 0,
-                    forgotten);
+                    droppedIds);
         }
 
         private int takeInt() {

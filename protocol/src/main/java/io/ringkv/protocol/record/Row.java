@@ -19,10 +19,10 @@ public final class Row {
     private static final int FIXED_BYTES = 18;
     private static final int CHECKSUM_BYTES = 4;
     private static final int HAS_EXPIRY = 1;
-    private static final int HAS_REQUEST = 2;
+    private static final int HAS_REQUEST_ID = 2;
     private static final byte PUT = 1;
     private static final byte TOMBSTONE = 2;
-    private static final byte NOTE = 3;
+    private static final byte NO_OP = 3;
     private static final byte FLOOR = 4;
     private static final byte PURGE = 5;
     private static final byte[] EMPTY = new byte[0];
@@ -68,7 +68,7 @@ public final class Row {
      * A no-op record: a position in the slot's log that changes no key. It carries only a request id and its result.
      */
     public static Row note(int slot, byte[] key, Version version) {
-        return build(slot, key, version, NOTE, null, NEVER, EMPTY);
+        return build(slot, key, version, NO_OP, null, NEVER, EMPTY);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class Row {
         Bytes.putLong(row, 0, version.term());
         Bytes.putLong(row, 8, version.sequence());
         row[16] = kind;
-        row[17] = (byte) ((id == null ? 0 : HAS_REQUEST) | (expiryMs == NEVER ? 0 : HAS_EXPIRY));
+        row[17] = (byte) ((id == null ? 0 : HAS_REQUEST_ID) | (expiryMs == NEVER ? 0 : HAS_EXPIRY));
         if (expiryMs != NEVER) {
             Bytes.putLong(row, FIXED_BYTES, expiryMs);
         }
@@ -176,7 +176,7 @@ public final class Row {
     }
 
     public boolean isNote() {
-        return bytes[16] == NOTE;
+        return bytes[16] == NO_OP;
     }
 
     public boolean isFloor() {
@@ -199,7 +199,7 @@ public final class Row {
     }
 
     public @Nullable RequestId requestId() {
-        if ((bytes[17] & HAS_REQUEST) == 0) {
+        if ((bytes[17] & HAS_REQUEST_ID) == 0) {
             return null;
         }
         return getRequestId(bytes, FIXED_BYTES + ((bytes[17] & HAS_EXPIRY) == 0 ? 0 : 8));
@@ -239,7 +239,7 @@ public final class Row {
         if ((bytes[17] & HAS_EXPIRY) != 0) {
             at += 8;
         }
-        if ((bytes[17] & HAS_REQUEST) != 0) {
+        if ((bytes[17] & HAS_REQUEST_ID) != 0) {
             at += RequestId.BYTES;
         }
         return at;

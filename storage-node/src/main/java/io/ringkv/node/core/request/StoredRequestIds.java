@@ -42,7 +42,7 @@ public final class StoredRequestIds {
             return List.of();
         }
         List<StoredRequestId> acknowledged = new ArrayList<>(2);
-        for (int i = Math.min(stored.size(), ReplicatedRecord.FORGOTTEN_MAX); i > 0; i--) {
+        for (int i = Math.min(stored.size(), ReplicatedRecord.DROPPED_IDS_MAX); i > 0; i--) {
             StoredRequestId id = stored.remove();
             if (isAcknowledged.test(id)) {
                 acknowledged.add(id);

@@ -30,8 +30,8 @@ public final class AppliedRecord {
         } else if (!row.isNote()) {
             applyRow(rows, slot, key, record, isPrimary);
         }
-        for (int i = 0; i < record.forgotten().size(); i++) {
-            StoredRequestId forgotten = record.forgotten().get(i);
+        for (int i = 0; i < record.droppedIds().size(); i++) {
+            StoredRequestId forgotten = record.droppedIds().get(i);
             rows.dropRemembered(slot.number(), key, forgotten.id());
             slot.sessions().removedId();
             slot.changeDigest(SlotDigest.of(key, forgotten), 0);

@@ -130,7 +130,7 @@ final class SlotLog {
         if (record.storedId() != null) {
             role.storedIds().add(key, record.storedId());
         }
-        return acknowledgedIds.isEmpty() ? record : record.forgetting(acknowledgedIds);
+        return acknowledgedIds.isEmpty() ? record : record.withDroppedIds(acknowledgedIds);
     }
 
     /** Returns the length of the replaced row for a record to carry, unless a member of format 1 could not read it. */
