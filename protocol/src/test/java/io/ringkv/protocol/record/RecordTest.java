@@ -19,18 +19,18 @@ class RecordTest {
         assertThat(new Version(2, 1)).isGreaterThan(new Version(1, 900));
         assertThat(new Version(2, 2)).isGreaterThan(new Version(2, 1)).hasToString("2.2");
         assertThat(Version.parse("17.812")).isEqualTo(new Version(17, 812));
-        for (String wrong : new String[] {
+        for (String malformed : new String[] {
             "", "1", "1.", ".1", "a.b", "1.2.3", "-1.2", "1.-2", "99999999999999999999.1"
         }) {
-            assertThat(Version.parse(wrong)).as(wrong).isNull();
+            assertThat(Version.parse(malformed)).as(malformed).isNull();
         }
     }
 
     @Test
     void request_ids_survive_a_round_trip_through_text() {
         assertThat(RequestId.parse(ID.toString())).isEqualTo(ID);
-        for (String wrong : new String[] {"", "a", "1-2", "1-x-3", "-1-2-3", "1-2-3-4"}) {
-            assertThat(RequestId.parse(wrong)).as(wrong).isNull();
+        for (String malformed : new String[] {"", "a", "1-2", "1-x-3", "-1-2-3", "1-2-3-4"}) {
+            assertThat(RequestId.parse(malformed)).as(malformed).isNull();
         }
     }
 
@@ -45,7 +45,7 @@ class RecordTest {
     }
 
     @Test
-    void a_row_is_intact_only_for_its_slot_its_key_and_every_bit() {
+    void the_checksum_detects_a_wrong_slot_a_wrong_key_and_any_flipped_bit() {
         byte[] bytes = Row.put(9, KEY, new Version(3, 4), ID, VALUE).bytes();
         assertThat(Row.of(bytes).intactFor(9, KEY)).isTrue();
         assertThat(Row.of(bytes).intactFor(10, KEY)).isFalse();
@@ -64,7 +64,7 @@ class RecordTest {
     void replicated_records_are_decoded_in_sequence() {
         StoredRequestId displaced =
                 new StoredRequestId(ID, new Version(3, 1), RequestResult.DELETED);
-        ReplicatedRecord one = new ReplicatedRecord(
+        ReplicatedRecord putRecord = new ReplicatedRecord(
                 9,
                 3,
                 new Version(3, 3),
@@ -73,7 +73,7 @@ class RecordTest {
                 Row.put(9, KEY, new Version(3, 4), ID, VALUE),
                 displaced,
                 70_000);
-        ReplicatedRecord two = new ReplicatedRecord(
+        ReplicatedRecord tombstoneRecord = new ReplicatedRecord(
                 16383,
                 3,
                 Version.NONE,
@@ -81,14 +81,14 @@ class RecordTest {
                 VALUE,
                 Row.tombstone(16383, VALUE, new Version(3, 5), null),
                 null);
-        byte[] block = new byte[one.wireBytes() + two.wireBytes()];
-        assertThat(two.encode(block, one.encode(block, 0))).isEqualTo(block.length);
+        byte[] block = new byte[putRecord.wireBytes() + tombstoneRecord.wireBytes()];
+        assertThat(tombstoneRecord.encode(block, putRecord.encode(block, 0))).isEqualTo(block.length);
         ReplicatedRecord.Reader reader = new ReplicatedRecord.Reader(block);
         ReplicatedRecord first = reader.next();
         assertThat(first.storedId()).isEqualTo(displaced);
         assertThat(first.previous()).isEqualTo(new Version(3, 3));
         assertThat(first.replacesLive()).isTrue();
-        assertThat(first.row().bytes()).isEqualTo(one.row().bytes());
+        assertThat(first.row().bytes()).isEqualTo(putRecord.row().bytes());
         assertThat(first.replacedBytes()).isEqualTo(70_000);
         ReplicatedRecord second = reader.next();
         assertThat(second.replacedBytes()).isEqualTo(ReplicatedRecord.UNKNOWN_LENGTH);
@@ -110,14 +110,14 @@ class RecordTest {
         byte[] block = new byte[record.wireBytes()];
         record.encode(block, 0);
         for (int length = 1; length < block.length; length++) {
-            byte[] cut = Arrays.copyOf(block, length);
-            assertThatThrownBy(() -> new ReplicatedRecord.Reader(cut).next())
+            byte[] truncated = Arrays.copyOf(block, length);
+            assertThatThrownBy(() -> new ReplicatedRecord.Reader(truncated).next())
                     .isInstanceOf(IllegalArgumentException.class);
         }
-        byte[] half = new byte[block.length];
-        record.joinedToNext().encode(half, 0);
+        byte[] incompleteOperation = new byte[block.length];
+        record.joinedToNext().encode(incompleteOperation, 0);
         assertThat(ReplicatedRecord.decodeAll(block)).hasSize(1);
-        assertThatThrownBy(() -> ReplicatedRecord.decodeAll(half))
+        assertThatThrownBy(() -> ReplicatedRecord.decodeAll(incompleteOperation))
                 .isInstanceOf(IllegalArgumentException.class);
         byte[] changed = block.clone();
         changed[block.length - 6] ^= 1;
@@ -126,7 +126,7 @@ class RecordTest {
     }
 
     @Test
-    void a_remembered_id_is_found_by_the_users_key_and_the_id() {
+    void a_stored_request_id_is_keyed_by_user_key_and_id() {
         byte[] rowKey = StoredRequestId.rowKey(KEY, ID);
         assertThat(StoredRequestId.userKey(rowKey)).isEqualTo(KEY);
         StoredRequestId displaced =
