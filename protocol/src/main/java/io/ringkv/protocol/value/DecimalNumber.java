@@ -44,9 +44,9 @@ public final class DecimalNumber {
     }
 
     /** Returns the sum of two valid numbers, or null if it is infinite. */
-    public static byte @Nullable [] sum(byte[] one, byte[] other) {
-        BigDecimal first = parse(one);
-        BigDecimal second = parse(other);
+    public static byte @Nullable [] sum(byte[] left, byte[] right) {
+        BigDecimal first = parse(left);
+        BigDecimal second = parse(right);
         if (first == null || second == null) {
             return null;
         }
