@@ -14,10 +14,10 @@ class DecimalNumberTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private static String sum(String one, String other) {
-        assertThat(DecimalNumber.isNumber(bytes(one))).as(one).isTrue();
-        assertThat(DecimalNumber.isNumber(bytes(other))).as(other).isTrue();
-        byte[] sum = DecimalNumber.sum(bytes(one), bytes(other));
+    private static String sum(String left, String right) {
+        assertThat(DecimalNumber.isNumber(bytes(left))).as(left).isTrue();
+        assertThat(DecimalNumber.isNumber(bytes(right))).as(right).isTrue();
+        byte[] sum = DecimalNumber.sum(bytes(left), bytes(right));
         return sum == null ? "infinite" : new String(sum, StandardCharsets.US_ASCII);
     }
 
@@ -73,8 +73,8 @@ class DecimalNumberTest {
                     -655.444, -61e-17, -655.44400000000000062
                     -410374147.5760578, 844006687.3922935, 433632539.81623570001102053
                     """)
-    void sumsHaveTheSameDigitsAsInRedis(String one, String other, String sum) {
-        assertThat(sum(one, other)).isEqualTo(sum);
+    void sumsHaveTheSameDigitsAsInRedis(String left, String right, String sum) {
+        assertThat(sum(left, right)).isEqualTo(sum);
     }
 
     @ParameterizedTest

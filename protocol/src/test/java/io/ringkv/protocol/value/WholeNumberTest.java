@@ -40,12 +40,12 @@ class WholeNumberTest {
                 "18446744073709551617",
                 "10000000000000000000"
             })
-    void refusesWhatIsNotWrittenAsAWholeNumberOf64Bits(String text) {
+    void rejectsAnythingButACanonical64BitInteger(String text) {
         assertThat(WholeNumber.isNumber(bytes(text))).isFalse();
     }
 
     @Test
-    void readsEveryNumberAsItIsWritten() {
+    void parsesBoundaryAndRandomValues() {
         for (long edge : new long[] {0, Long.MAX_VALUE, Long.MIN_VALUE}) {
             for (long number = edge - 20; number != edge + 20; number++) {
                 assertReads(number);
