@@ -175,7 +175,7 @@ class FailoverTest {
 
     private boolean allPrimariesArePreferred() throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
-            return ViewCodec.decode(wire.call("GET_VIEW").block()).shares().stream()
+            return ViewCodec.decode(wire.call("GET_VIEW").block()).assignedSlots().stream()
                     .map(View.AssignedSlots::assignment)
                     .allMatch(one -> one.primary().equals(one.voters().get(0).node()));
         }

@@ -149,7 +149,7 @@ public final class ClusterEndpoint implements Endpoint {
             json.writeNumberField("epoch", view.epoch());
             json.writeNumberField("replicas", view.replicas());
             json.writeArrayFieldStart("lists");
-            for (View.AssignedSlots assigned : view.shares()) {
+            for (View.AssignedSlots assigned : view.assignedSlots()) {
                 Assignment assignment = assigned.assignment();
                 json.writeStartObject();
                 json.writeStringField("slots", assigned.slots().toString());

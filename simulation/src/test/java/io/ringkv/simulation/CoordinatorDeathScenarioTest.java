@@ -75,12 +75,12 @@ class CoordinatorDeathScenarioTest {
         }
 
         private static boolean hasReplicaCount(View view, int count) {
-            return view.shares().stream()
+            return view.assignedSlots().stream()
                     .allMatch(share -> share.assignment().voters().size() == count);
         }
 
         private static boolean isOn(String node, View view) {
-            return view.shares().stream().anyMatch(share -> share.assignment().voter(node) != null);
+            return view.assignedSlots().stream().anyMatch(share -> share.assignment().voter(node) != null);
         }
     }
 

@@ -58,14 +58,14 @@ class MoveScenarioTest extends Scenario {
 
     /** Counts the node's slots in the coordinator's view, which may be empty right after a start. */
     private long slotsOn(SimHost node) {
-        return script.cluster().view().shares().stream()
+        return script.cluster().view().assignedSlots().stream()
                 .filter(share -> share.assignment().voter(node.name()) != null)
                 .mapToLong(share -> share.slots().size())
                 .sum();
     }
 
     private long preferredOn(SimHost node) {
-        return script.cluster().view().shares().stream()
+        return script.cluster().view().assignedSlots().stream()
                 .filter(share -> share.assignment().voters().get(0).node().equals(node.name()))
                 .mapToLong(share -> share.slots().size())
                 .sum();
@@ -133,7 +133,7 @@ class MoveScenarioTest extends Scenario {
         for (int i = 0; i < 6; i++) {
             relocate(nodes.get(i), 1, List.of("a", "a", "b", "b", "c", "c").get(i));
         }
-        for (View.AssignedSlots share : script.cluster().view().shares()) {
+        for (View.AssignedSlots share : script.cluster().view().assignedSlots()) {
             assertThat(share.assignment().voters())
                     .extracting(voter ->
                             script.cluster().view().member(voter.node()).zone())
@@ -239,7 +239,7 @@ class MoveScenarioTest extends Scenario {
         assertThat(ask(Verb.RAISE_EPOCH, "many").isError()).isTrue();
         assertThat(ask(Verb.SET_REPLICAS, "2").isOk()).isTrue();
         assertThat(ask(Verb.RAISE_EPOCH, "" + wanted).longField("epoch", 0)).isEqualTo(wanted);
-        assertThat(script.cluster().view().shares())
+        assertThat(script.cluster().view().assignedSlots())
                 .allMatch(share -> share.assignment().term() >= wanted);
         script.waitFor("two replicas per slot", () -> isBalanced() && copies() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));

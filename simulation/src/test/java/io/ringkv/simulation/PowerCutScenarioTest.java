@@ -138,7 +138,7 @@ class PowerCutScenarioTest extends Scenario {
         List<SimHost> served = List.of(primary, suspect.get(0), suspect.get(1));
         four.waitFor(
                 "the fourth node to have its share",
-                () -> cluster.view().shares().stream()
+                () -> cluster.view().assignedSlots().stream()
                         .allMatch(share -> share.assignment().next().isEmpty()
                                 && share.assignment().voters().size() == 3
                                 && cluster.core(downNode).epoch()

@@ -71,7 +71,7 @@ final class FakeServers implements Network {
                 view.replicas(),
                 view.virtualNodes(),
                 view.members(),
-                view.shares(),
+                view.assignedSlots(),
                 view.gaps(),
                 List.of(new Coordinator(coordinator, coordinator, 7)));
     }

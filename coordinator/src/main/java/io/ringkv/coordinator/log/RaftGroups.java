@@ -72,7 +72,7 @@ final class RaftGroups {
                         + ", but it is configured at "
                         + config.self().coordinator().address() + ", its log at "
                         + config.self().logAddress() + ". Start it at its previous address. To move it, "
-                        + Coordinator.MOVING);
+                        + Coordinator.RELOCATION_ADVICE);
             }
         }
     }

@@ -163,7 +163,7 @@ class CoordinatorCoreTest {
     }
 
     private boolean hasMoves() {
-        return coordinator.view().shares().stream()
+        return coordinator.view().assignedSlots().stream()
                 .anyMatch(assigned -> !assigned.assignment().next().isEmpty());
     }
 

@@ -60,9 +60,9 @@ public record Assignment(
     }
 
     /** Returns the same term with another pending replica set. */
-    public Assignment withNext(List<Disk> list) {
+    public Assignment withNext(List<Disk> replicaSet) {
         return new Assignment(
-                term, primary, primaryIncarnation, voters, list, forced, priorReplicaSets);
+                term, primary, primaryIncarnation, voters, replicaSet, forced, priorReplicaSets);
     }
 
     /** Returns the pending replicas. They get a slot transfer and every write, but are in no quorum (rule T4). */
@@ -73,9 +73,9 @@ public record Assignment(
     }
 
     /** Returns the same term, with suspect stores counted or not. */
-    public Assignment withForced(boolean accepted) {
+    public Assignment withForced(boolean newForced) {
         return new Assignment(
-                term, primary, primaryIncarnation, voters, next, accepted, priorReplicaSets);
+                term, primary, primaryIncarnation, voters, next, newForced, priorReplicaSets);
     }
 
     public @Nullable Disk voter(String node) {
@@ -96,8 +96,8 @@ public record Assignment(
         return voters.contains(disk) || next.contains(disk);
     }
 
-    private static @Nullable Disk find(List<Disk> list, String node) {
-        for (Disk voter : list) {
+    private static @Nullable Disk find(List<Disk> replicaSet, String node) {
+        for (Disk voter : replicaSet) {
             if (voter.node().equals(node)) {
                 return voter;
             }

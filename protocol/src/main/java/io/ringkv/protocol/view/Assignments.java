@@ -25,7 +25,7 @@ final class Assignments {
     private static final Assignments NONE = none();
 
     /** Each assignment once, with its slots, ordered by first slot. */
-    private final List<View.AssignedSlots> shares;
+    private final List<View.AssignedSlots> assignedSlots;
 
     /** For each slot, the index of its assignment in {@code assignedSlots}. */
     private final short[] numbers;
@@ -34,8 +34,8 @@ final class Assignments {
     private final Map<Assignment, Short> numberOf;
 
     private Assignments(
-            List<View.AssignedSlots> shares, short[] numbers, Map<Assignment, Short> numberOf) {
-        this.shares = shares;
+            List<View.AssignedSlots> assignedSlots, short[] numbers, Map<Assignment, Short> numberOf) {
+        this.assignedSlots = assignedSlots;
         this.numbers = numbers;
         this.numberOf = numberOf;
     }
@@ -43,10 +43,10 @@ final class Assignments {
     /**
      * Throws IllegalArgumentException if a slot is assigned twice.
      *
-     * @param shares in any order; slots in none of them are unassigned
+     * @param assignedSlots in any order; slots in none of them are unassigned
      */
-    static Assignments of(List<View.AssignedSlots> shares) {
-        return NONE.after(shares, SlotSet.NONE);
+    static Assignments of(List<View.AssignedSlots> assignedSlots) {
+        return NONE.after(assignedSlots, SlotSet.NONE);
     }
 
     private static Assignments none() {
@@ -65,44 +65,44 @@ final class Assignments {
         if (affected.isEmpty()) {
             return this;
         }
-        List<View.AssignedSlots> after = sharesAfter(SlotSet.of(affected), changed);
+        List<View.AssignedSlots> after = assignedSlotsAfter(SlotSet.of(affected), changed);
         Map<Assignment, Short> numberAfter = numberOf(after);
         short[] all = translated(numbers, numbersIn(numberAfter, UNASSIGNED));
         unassigned.forEach(slot -> all[slot] = UNASSIGNED);
-        for (View.AssignedSlots share : changed) {
-            short number = numberAfter.getOrDefault(share.assignment(), UNASSIGNED);
-            share.slots().forEach(slot -> all[slot] = number);
+        for (View.AssignedSlots assigned : changed) {
+            short number = numberAfter.getOrDefault(assigned.assignment(), UNASSIGNED);
+            assigned.slots().forEach(slot -> all[slot] = number);
         }
         return new Assignments(after, all, numberAfter);
     }
 
-    private static BitSet union(List<View.AssignedSlots> shares) {
+    private static BitSet union(List<View.AssignedSlots> assignedSlots) {
         BitSet union = new BitSet(SlotSet.SLOTS);
         int size = 0;
-        for (View.AssignedSlots share : shares) {
-            size += share.slots().size();
-            share.slots().addTo(union);
+        for (View.AssignedSlots assigned : assignedSlots) {
+            size += assigned.slots().size();
+            assigned.slots().addTo(union);
         }
         if (union.cardinality() != size) {
             throw new IllegalArgumentException(
-                    "slot " + firstDuplicate(shares) + " is assigned twice");
+                    "slot " + firstDuplicate(assignedSlots) + " is assigned twice");
         }
         return union;
     }
 
-    private static int firstDuplicate(List<View.AssignedSlots> shares) {
+    private static int firstDuplicate(List<View.AssignedSlots> assignedSlots) {
         BitSet before = new BitSet(SlotSet.SLOTS);
         int duplicate = -1;
-        for (int i = 0; duplicate < 0 && i < shares.size(); i++) {
-            duplicate = shares.get(i).slots().firstMatching(before::get);
-            shares.get(i).slots().addTo(before);
+        for (int i = 0; duplicate < 0 && i < assignedSlots.size(); i++) {
+            duplicate = assignedSlots.get(i).slots().firstMatching(before::get);
+            assignedSlots.get(i).slots().addTo(before);
         }
         return duplicate;
     }
 
-    private List<View.AssignedSlots> sharesAfter(
+    private List<View.AssignedSlots> assignedSlotsAfter(
             SlotSet affected, List<View.AssignedSlots> changed) {
-        boolean[] losesSlots = new boolean[shares.size()];
+        boolean[] losesSlots = new boolean[assignedSlots.size()];
         affected.forEach(slot -> {
             if (numbers[slot] != UNASSIGNED) {
                 losesSlots[numbers[slot]] = true;
@@ -110,28 +110,28 @@ final class Assignments {
         });
         Map<Assignment, View.AssignedSlots> after = new LinkedHashMap<>();
         for (int i = 0; i < losesSlots.length; i++) {
-            View.AssignedSlots share = shares.get(i);
-            after.put(share.assignment(), losesSlots[i] ? without(share, affected) : share);
+            View.AssignedSlots assigned = assignedSlots.get(i);
+            after.put(assigned.assignment(), losesSlots[i] ? without(assigned, affected) : assigned);
         }
-        changed.forEach(share -> after.merge(share.assignment(), share, Assignments::joined));
+        changed.forEach(assigned -> after.merge(assigned.assignment(), assigned, Assignments::joined));
         List<View.AssignedSlots> sorted = new ArrayList<>(after.values());
-        sorted.removeIf(share -> share.slots().isEmpty());
-        sorted.sort(Comparator.comparingInt(share -> share.slots().first()));
+        sorted.removeIf(assigned -> assigned.slots().isEmpty());
+        sorted.sort(Comparator.comparingInt(assigned -> assigned.slots().first()));
         return List.copyOf(sorted);
     }
 
-    private static View.AssignedSlots without(View.AssignedSlots share, SlotSet affected) {
-        return new View.AssignedSlots(share.assignment(), share.slots().without(affected));
+    private static View.AssignedSlots without(View.AssignedSlots assigned, SlotSet affected) {
+        return new View.AssignedSlots(assigned.assignment(), assigned.slots().without(affected));
     }
 
-    private static View.AssignedSlots joined(View.AssignedSlots one, View.AssignedSlots other) {
-        return new View.AssignedSlots(one.assignment(), one.slots().union(other.slots()));
+    private static View.AssignedSlots joined(View.AssignedSlots left, View.AssignedSlots right) {
+        return new View.AssignedSlots(left.assignment(), left.slots().union(right.slots()));
     }
 
-    private static Map<Assignment, Short> numberOf(List<View.AssignedSlots> shares) {
+    private static Map<Assignment, Short> numberOf(List<View.AssignedSlots> assignedSlots) {
         Map<Assignment, Short> numberOf = new LinkedHashMap<>();
-        for (View.AssignedSlots share : shares) {
-            numberOf.put(share.assignment(), (short) numberOf.size());
+        for (View.AssignedSlots assigned : assignedSlots) {
+            numberOf.put(assigned.assignment(), (short) numberOf.size());
         }
         return numberOf;
     }
@@ -139,12 +139,12 @@ final class Assignments {
     @Nullable
     Assignment get(int slot) {
         short number = numbers[slot];
-        return number == UNASSIGNED ? null : shares.get(number).assignment();
+        return number == UNASSIGNED ? null : assignedSlots.get(number).assignment();
     }
 
     /** Returns each assignment once, with its non-empty set of slots, ordered by first slot. */
-    List<View.AssignedSlots> shares() {
-        return shares;
+    List<View.AssignedSlots> assignedSlots() {
+        return assignedSlots;
     }
 
     /** Returns the slots whose assignment has changed or was removed. */
@@ -158,9 +158,9 @@ final class Assignments {
 
     /** Maps each assignment number of this object to the number of the same assignment in another numbering. */
     private short[] numbersIn(Map<Assignment, Short> otherNumbering, short otherwise) {
-        short[] mapping = new short[shares.size()];
+        short[] mapping = new short[assignedSlots.size()];
         for (int i = 0; i < mapping.length; i++) {
-            mapping[i] = otherNumbering.getOrDefault(shares.get(i).assignment(), otherwise);
+            mapping[i] = otherNumbering.getOrDefault(assignedSlots.get(i).assignment(), otherwise);
         }
         return mapping;
     }
@@ -174,14 +174,14 @@ final class Assignments {
     }
 
     /** Compares 64 slots per word of the result, without a branch that the processor could mispredict. */
-    private static BitSet differingSlots(short[] one, short[] other) {
-        long[] words = new long[(one.length + Long.SIZE - 1) / Long.SIZE];
+    private static BitSet differingSlots(short[] left, short[] right) {
+        long[] words = new long[(left.length + Long.SIZE - 1) / Long.SIZE];
         for (int i = 0; i < words.length; i++) {
             long word = 0;
-            int bits = Math.min(Long.SIZE, one.length - i * Long.SIZE);
+            int bits = Math.min(Long.SIZE, left.length - i * Long.SIZE);
             for (int bit = 0; bit < bits; bit++) {
                 int slot = i * Long.SIZE + bit;
-                word |= (one[slot] == other[slot] ? 0L : 1L) << bit;
+                word |= (left[slot] == right[slot] ? 0L : 1L) << bit;
             }
             words[i] = word;
         }

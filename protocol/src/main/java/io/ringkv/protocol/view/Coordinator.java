@@ -10,7 +10,7 @@ public record Coordinator(String id, String host, int port) {
      * Instructions for moving a coordinator to another address. The other coordinators keep using the address under
      * which they first saw its id.
      */
-    public static final String MOVING =
+    public static final String RELOCATION_ADVICE =
             "start a new coordinator at the new address, with a new --id and an empty --data-dir; then:"
                     + " kv coordinators add ID=HOST:PORT, and kv coordinators remove the old id";
 
@@ -20,7 +20,7 @@ public record Coordinator(String id, String host, int port) {
     }
 
     /** Whether both have the same address. */
-    public boolean isAt(Coordinator other) {
+    public boolean hasSameAddress(Coordinator other) {
         return port == other.port && KubernetesNames.isSameHost(host, other.host);
     }
 

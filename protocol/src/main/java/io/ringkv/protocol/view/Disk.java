@@ -15,8 +15,8 @@ public record Disk(String node, String dataId) {
     }
 
     /** Returns the node ids of a replica set, in order. */
-    public static List<String> nodes(List<Disk> list) {
-        return list.stream().map(Disk::node).toList();
+    public static List<String> nodes(List<Disk> replicaSet) {
+        return replicaSet.stream().map(Disk::node).toList();
     }
 
     /** Called a few times for each of very many slots, most of which refer to the same object. */

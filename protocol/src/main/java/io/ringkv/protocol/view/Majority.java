@@ -12,11 +12,11 @@ public final class Majority {
         return voters / 2 + 1;
     }
 
-    public static boolean of(List<Disk> list, Predicate<Disk> counts) {
+    public static boolean of(List<Disk> replicaSet, Predicate<Disk> counts) {
         int counted = 0;
-        for (int i = 0; i < list.size(); i++) {
-            counted += counts.test(list.get(i)) ? 1 : 0;
+        for (int i = 0; i < replicaSet.size(); i++) {
+            counted += counts.test(replicaSet.get(i)) ? 1 : 0;
         }
-        return counted >= of(list.size());
+        return counted >= of(replicaSet.size());
     }
 }

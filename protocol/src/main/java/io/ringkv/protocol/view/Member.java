@@ -72,11 +72,11 @@ public record Member(
      * Marks the disk as permanently lost, as declared by an operator. No replica set may contain the disk, and it
      * cannot rejoin.
      */
-    public Member withDiskGivenUp() {
+    public Member withLostDisk() {
         return dataId.startsWith(LOST_DISK_PREFIX) ? this : withDataId(LOST_DISK_PREFIX + dataId);
     }
 
-    public boolean hasGivenUp(String disk) {
+    public boolean hasLostDisk(String disk) {
         return dataId.equals(LOST_DISK_PREFIX + disk);
     }
 
@@ -111,7 +111,7 @@ public record Member(
                 clusterPort);
     }
 
-    public Member withSuspect(boolean nowDoubtful) {
+    public Member withSuspect(boolean newSuspect) {
         return new Member(
                 id,
                 dataId,
@@ -122,7 +122,7 @@ public record Member(
                 weight,
                 state,
                 lostEpoch,
-                nowDoubtful,
+                newSuspect,
                 clusterPort);
     }
 

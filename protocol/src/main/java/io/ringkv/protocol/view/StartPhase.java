@@ -18,9 +18,9 @@ public enum StartPhase {
         // served.
         boolean canSync =
                 view.members().stream().noneMatch(other -> other.state() == MemberState.DOWN);
-        boolean isLagging = view.shares().stream()
-                .anyMatch(share -> share.assignment().countsInRecovery(self)
-                        && share.slots().intersects(behind));
+        boolean isLagging = view.assignedSlots().stream()
+                .anyMatch(assigned -> assigned.assignment().countsInRecovery(self)
+                        && assigned.slots().intersects(behind));
         return canSync && isLagging ? SYNCING : SERVING;
     }
 }

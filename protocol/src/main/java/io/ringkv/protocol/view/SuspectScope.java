@@ -31,9 +31,9 @@ public enum SuspectScope {
      * acknowledged.
      */
     public static SuspectScope of(@Nullable String word) {
-        for (SuspectScope doubt : values()) {
-            if (doubt.word.equals(word)) {
-                return doubt;
+        for (SuspectScope scope : values()) {
+            if (scope.word.equals(word)) {
+                return scope;
             }
         }
         return NONE;

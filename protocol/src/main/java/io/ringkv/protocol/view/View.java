@@ -37,7 +37,7 @@ public final class View {
             int replicas,
             int virtualNodes,
             List<Member> members,
-            List<AssignedSlots> shares,
+            List<AssignedSlots> assignedSlots,
             EpochGaps gaps) {
         this(
                 clusterId,
@@ -46,14 +46,14 @@ public final class View {
                 replicas,
                 virtualNodes,
                 members,
-                shares,
+                assignedSlots,
                 gaps,
                 List.of());
     }
 
     /**
      * @param members sorted by id
-     * @param shares in any order, no slot in two of them; slots in none are unassigned
+     * @param assignedSlots in any order, no slot in two of them; slots in none are unassigned
      * @param gaps earlier epochs that never occurred in this view's history
      * @param coordinators sorted by id; empty in older views
      */
@@ -64,7 +64,7 @@ public final class View {
             int replicas,
             int virtualNodes,
             List<Member> members,
-            List<AssignedSlots> shares,
+            List<AssignedSlots> assignedSlots,
             EpochGaps gaps,
             List<Coordinator> coordinators) {
         this(
@@ -74,7 +74,7 @@ public final class View {
                 replicas,
                 virtualNodes,
                 members,
-                Assignments.of(shares),
+                Assignments.of(assignedSlots),
                 gaps,
                 coordinators,
                 Formats.FIRST);
@@ -203,14 +203,14 @@ public final class View {
     }
 
     /** Returns each assignment with its slots, ordered by first slot. There are far fewer assignments than slots. */
-    public List<AssignedSlots> shares() {
-        return assignments.shares();
+    public List<AssignedSlots> assignedSlots() {
+        return assignments.assignedSlots();
     }
 
     /** Returns the slots that have an assignment. */
     public SlotSet slots() {
         BitSet assigned = new BitSet(SlotSet.SLOTS);
-        shares().forEach(share -> share.slots().addTo(assigned));
+        assignedSlots().forEach(group -> group.slots().addTo(assigned));
         return SlotSet.of(assigned);
     }
 

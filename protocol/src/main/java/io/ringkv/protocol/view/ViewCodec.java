@@ -28,8 +28,8 @@ public final class ViewCodec {
         for (Member member : view.members()) {
             ViewLines.appendMember(text, member);
         }
-        view.shares()
-                .forEach(share -> ViewLines.appendSlots(text, share.assignment(), share.slots()));
+        view.assignedSlots()
+                .forEach(assigned -> ViewLines.appendSlots(text, assigned.assignment(), assigned.slots()));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -59,11 +59,11 @@ public final class ViewCodec {
 
     private static void appendChangedSlots(StringBuilder text, View view, SlotSet changed) {
         SlotSet rest = changed;
-        for (View.AssignedSlots share : view.shares()) {
-            if (share.slots().intersects(changed)) {
-                SlotSet changedInShare = share.slots().intersection(changed);
-                ViewLines.appendSlots(text, share.assignment(), changedInShare);
-                rest = rest.without(changedInShare);
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
+            if (assigned.slots().intersects(changed)) {
+                SlotSet changedSlots = assigned.slots().intersection(changed);
+                ViewLines.appendSlots(text, assigned.assignment(), changedSlots);
+                rest = rest.without(changedSlots);
             }
         }
         if (!rest.isEmpty()) {

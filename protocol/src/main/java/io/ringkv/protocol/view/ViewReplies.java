@@ -18,7 +18,7 @@ public final class ViewReplies {
     }
 
     /** A node's reply to a verb that only coordinators serve. It lists the known coordinators. */
-    public static Reply ofCoordinators(View view, Verb verb) {
+    public static Reply coordinatorOnlyError(View view, Verb verb) {
         String known = view.coordinators().stream()
                 .map(Coordinator::address)
                 .collect(Collectors.joining(" or "));
@@ -53,17 +53,17 @@ public final class ViewReplies {
             int incoming = 0;
             int outgoing = 0;
             int primaries = 0;
-            for (View.AssignedSlots share : view.shares()) {
-                Assignment assigned = share.assignment();
-                int slotCount = share.slots().size();
-                boolean isVoter = assigned.voter(node) != null;
-                boolean willBeVoter = assigned.next().isEmpty()
+            for (View.AssignedSlots group : view.assignedSlots()) {
+                Assignment assignment = group.assignment();
+                int slotCount = group.slots().size();
+                boolean isVoter = assignment.voter(node) != null;
+                boolean willBeVoter = assignment.next().isEmpty()
                         ? isVoter
-                        : Disk.nodes(assigned.next()).contains(node);
+                        : Disk.nodes(assignment.next()).contains(node);
                 slots += isVoter ? slotCount : 0;
                 incoming += willBeVoter && !isVoter ? slotCount : 0;
                 outgoing += isVoter && !willBeVoter ? slotCount : 0;
-                primaries += assigned.primary().equals(node) ? slotCount : 0;
+                primaries += assignment.primary().equals(node) ? slotCount : 0;
             }
             return new Load(slots, incoming, outgoing, primaries);
         }

@@ -22,8 +22,8 @@ public final class ViewStatus {
         boolean reaches(Member member);
 
         /** Returns those of the assigned slots in which the member's store may lack its newest writes. */
-        default SlotSet doubted(Member member, View.AssignedSlots share) {
-            return member.suspect() ? share.slots() : SlotSet.NONE;
+        default SlotSet suspectSlotsOf(Member member, View.AssignedSlots assigned) {
+            return member.suspect() ? assigned.slots() : SlotSet.NONE;
         }
 
         /** False for a running primary that, as far as is known, reaches too few of the voters. */
@@ -31,7 +31,7 @@ public final class ViewStatus {
 
         /** Returns any other problem of a node, or null. */
         @Nullable
-        String about(Member member);
+        String problemOf(Member member);
 
         /** Returns the number of slots that are not served, though their replica set has a majority and a primary. */
         int blockedSlots();
@@ -45,13 +45,13 @@ public final class ViewStatus {
         int underReplicated = 0;
         int unavailable = local.blockedSlots();
         long wanted = Math.min(view.replicas(), nodes(view));
-        for (View.AssignedSlots share : view.shares()) {
-            Assignment assignment = share.assignment();
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
+            Assignment assignment = assigned.assignment();
             int voters = assignment.voters().size();
-            underReplicated += slotsWithFewerVoters(Math.max(voters, wanted), view, share, local);
+            underReplicated += slotsWithFewerVoters(Math.max(voters, wanted), view, assigned, local);
             unavailable += hasLivePrimary(view, assignment, local)
-                    ? slotsWithFewerVoters(Majority.of(voters), view, share, local)
-                    : share.slots().size();
+                    ? slotsWithFewerVoters(Majority.of(voters), view, assigned, local)
+                    : assigned.slots().size();
         }
         List<Item> reasons = reasons(view, underReplicated, unavailable, local);
         String health = !view.formed() || unavailable > 0
@@ -90,21 +90,21 @@ public final class ViewStatus {
 
     /** Returns how many of these slots have fewer than the needed number of live voters whose store is not suspect. */
     private static int slotsWithFewerVoters(
-            long needed, View view, View.AssignedSlots share, LocalKnowledge local) {
-        List<SlotSet> doubted = new ArrayList<>();
-        for (Disk voter : share.assignment().voters()) {
+            long needed, View view, View.AssignedSlots assigned, LocalKnowledge local) {
+        List<SlotSet> suspectSlotsOf = new ArrayList<>();
+        for (Disk voter : assigned.assignment().voters()) {
             Member holder = view.holder(voter);
             if (holder != null && holder.isUp() && local.reaches(holder)) {
-                doubted.add(local.doubted(holder, share));
+                suspectSlotsOf.add(local.suspectSlotsOf(holder, assigned));
             }
         }
-        if (doubted.size() < needed) {
-            return share.slots().size();
+        if (suspectSlotsOf.size() < needed) {
+            return assigned.slots().size();
         }
-        return doubted.stream().allMatch(SlotSet::isEmpty)
+        return suspectSlotsOf.stream().allMatch(SlotSet::isEmpty)
                 ? 0
-                : share.slots()
-                        .count(slot -> doubted.stream()
+                : assigned.slots()
+                        .count(slot -> suspectSlotsOf.stream()
                                         .filter(suspectSlots -> !suspectSlots.contains(slot))
                                         .count()
                                 < needed);
@@ -145,10 +145,10 @@ public final class ViewStatus {
             if (member.state() == MemberState.REMOVED || isNew(view, member, local)) {
                 continue;
             }
-            String localProblem = local.about(member);
+            String localProblem = local.problemOf(member);
             if (!member.isUp()) {
-                String why = localProblem == null ? "" : "; " + localProblem;
-                reasons.add(node(member, "is " + member.state() + " at " + member.address() + why));
+                String reason = localProblem == null ? "" : "; " + localProblem;
+                reasons.add(node(member, "is " + member.state() + " at " + member.address() + reason));
             } else if (member.suspect()) {
                 reasons.add(node(member, SUSPECT_STORE_REASON));
             } else if (localProblem != null) {
@@ -161,9 +161,9 @@ public final class ViewStatus {
     /** Whether the member is joining without a problem, and no slot depends on it. */
     private static boolean isNew(View view, Member member, LocalKnowledge local) {
         return member.state() == MemberState.JOINING
-                && local.about(member) == null
-                && view.shares().stream()
-                        .allMatch(share -> share.assignment().voter(member.id()) == null);
+                && local.problemOf(member) == null
+                && view.assignedSlots().stream()
+                        .allMatch(assigned -> assigned.assignment().voter(member.id()) == null);
     }
 
     /** Returns notes about a state that is not a fault, but may be unintended. */
@@ -186,11 +186,11 @@ public final class ViewStatus {
                         + nodes));
     }
 
-    private static Item slots(int count, String why) {
-        return Item.of("REASON").with("slots", count).withText(why);
+    private static Item slots(int count, String reason) {
+        return Item.of("REASON").with("slots", count).withText(reason);
     }
 
-    private static Item node(Member member, String why) {
-        return Item.of("REASON").with("node", member.id()).withText(why);
+    private static Item node(Member member, String reason) {
+        return Item.of("REASON").with("node", member.id()).withText(reason);
     }
 }

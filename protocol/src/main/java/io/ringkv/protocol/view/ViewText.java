@@ -12,8 +12,8 @@ import java.util.TreeMap;
 final class ViewText {
     private final List<Coordinator> coordinators = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
-    private final List<View.AssignedSlots> shares = new ArrayList<>();
-    private final List<String> gone = new ArrayList<>();
+    private final List<View.AssignedSlots> assignedSlots = new ArrayList<>();
+    private final List<String> removedMembers = new ArrayList<>();
     private SlotSet unassigned = SlotSet.NONE;
     private EpochGaps gaps = EpochGaps.NONE;
     private String[] cluster = {};
@@ -47,10 +47,10 @@ final class ViewText {
             case "coordinator" ->
                 coordinators.add(ViewLines.coordinator(ViewLines.fields(line, 4)));
             case "member" -> members.add(ViewLines.member(ViewLines.fields(line, 11)));
-            case "gone" -> gone.add(ViewLines.fields(line, 2)[1]);
+            case "gone" -> removedMembers.add(ViewLines.fields(line, 2)[1]);
             case "slots" -> {
                 String[] fields = ViewLines.fields(line, 8);
-                shares.add(new View.AssignedSlots(
+                assignedSlots.add(new View.AssignedSlots(
                         ViewLines.assignment(fields), SlotSet.parse(fields[1])));
             }
             case "unassigned" -> unassigned = SlotSet.parse(ViewLines.fields(line, 2)[1]);
@@ -63,7 +63,7 @@ final class ViewText {
             throw new IllegalArgumentException(
                     "a change of the view of epoch " + baseEpoch + ", where a full view is needed");
         }
-        return view(members, Assignments.of(shares));
+        return view(members, Assignments.of(assignedSlots));
     }
 
     View applyTo(View before) {
@@ -73,14 +73,14 @@ final class ViewText {
             throw new IllegalArgumentException(
                     "not a change of the view of epoch " + before.epoch());
         }
-        return view(membersAfter(before), before.assignments().after(shares, unassigned));
+        return view(membersAfter(before), before.assignments().after(assignedSlots, unassigned));
     }
 
     private List<Member> membersAfter(View before) {
         Map<String, Member> known = new TreeMap<>();
         before.members().forEach(member -> known.put(member.id(), member));
         members.forEach(member -> known.put(member.id(), member));
-        gone.forEach(known::remove);
+        removedMembers.forEach(known::remove);
         return List.copyOf(known.values());
     }
 

@@ -86,7 +86,7 @@ class ViewChangeTest {
                 1,
                 100,
                 view.members(),
-                view.shares(),
+                view.assignedSlots(),
                 EpochGaps.NONE,
                 coordinators);
     }
@@ -95,7 +95,7 @@ class ViewChangeTest {
     void slots_that_get_an_existing_assignment_share_its_object() {
         View view = view("c", 8, BEFORE.members(), Map.of(ON_N1, "0-12", ON_N2, "13-19"));
         View applied = applied(BEFORE, view);
-        assertThat(applied.shares()).hasSize(2);
+        assertThat(applied.assignedSlots()).hasSize(2);
         assertThat(applied.assignment(12)).isSameAs(BEFORE.assignment(0));
     }
 
@@ -115,7 +115,7 @@ class ViewChangeTest {
                 new View.AssignedSlots(ON_N1, SlotSet.parse("0-3")),
                 new View.AssignedSlots(on("n1", 1), SlotSet.parse("7-9")));
         View view = new View("c", "", 8, 1, 100, BEFORE.members(), shares, EpochGaps.NONE);
-        assertThat(view.shares())
+        assertThat(view.assignedSlots())
                 .containsExactly(new View.AssignedSlots(ON_N1, SlotSet.parse("0-3,7-9")));
         assertThat(view.changedSince(BEFORE)).isEqualTo(SlotSet.parse("4-6,10-19"));
     }

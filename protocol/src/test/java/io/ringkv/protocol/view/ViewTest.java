@@ -24,7 +24,7 @@ class ViewTest {
     @Test
     void shares_are_in_the_order_of_their_first_slots() {
         View view = view(share(2, "7-9"), share(1, "0,20"));
-        assertThat(view.shares()).containsExactly(share(1, "0,20"), share(2, "7-9"));
+        assertThat(view.assignedSlots()).containsExactly(share(1, "0,20"), share(2, "7-9"));
         assertThat(view.assignment(20)).isEqualTo(term(1));
         assertThat(view.assignment(8)).isEqualTo(term(2));
         assertThat(view.assignment(10)).isNull();

@@ -89,7 +89,7 @@ record ClusterNodes(long epoch, List<Node> all) {
 
     private static Map<String, BitSet> slots(View view, Map<String, Member> listed, String self) {
         Map<String, BitSet> slots = new TreeMap<>();
-        for (View.AssignedSlots share : view.shares()) {
+        for (View.AssignedSlots share : view.assignedSlots()) {
             String primary = share.assignment().primary();
             String server = listed.containsKey(primary) ? primary : self;
             SlotSet known = share.slots().intersection(SlotSet.HASH_SLOTS);

@@ -98,7 +98,7 @@ public final class Invariants {
     public void viewChanged(View now) {
         SlotSet changed = now.changedSince(view);
         view = now;
-        for (View.AssignedSlots share : now.shares()) {
+        for (View.AssignedSlots share : now.assignedSlots()) {
             SlotSet changedSlots = share.slots().intersection(changed);
             if (!changedSlots.isEmpty()) {
                 View.AssignedSlots changedShare =

@@ -34,7 +34,7 @@ public final class Replicas {
             return lastUnequal;
         }
         lastUnequal = cluster.coordinators().slots().without(view.slots()).first();
-        for (View.AssignedSlots share : view.shares()) {
+        for (View.AssignedSlots share : view.assignedSlots()) {
             if (lastUnequal < 0) {
                 lastUnequal = share.slots().firstMatching(unequal(share.assignment()));
             }

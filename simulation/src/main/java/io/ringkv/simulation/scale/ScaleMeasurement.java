@@ -36,7 +36,7 @@ public record ScaleMeasurement(
         cluster.seconds(10);
         cluster.subscribe(1);
         int viewBytes = ViewCodec.encode(cluster.view()).length;
-        int ranges = cluster.view().shares().size();
+        int ranges = cluster.view().assignedSlots().size();
         int heartbeatBytes = cluster.heartbeatBytes();
         long startedAt = System.nanoTime();
         for (int i = 0; i < ROUNDS; i++) {

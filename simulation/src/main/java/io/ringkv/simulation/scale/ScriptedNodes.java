@@ -132,7 +132,7 @@ final class ScriptedNodes implements Network {
     /** Lets every primary report that it is active in its slots. */
     void reportActive() {
         Map<String, SlotTerms> byPrimary = new LinkedHashMap<>();
-        for (View.AssignedSlots share : view().shares()) {
+        for (View.AssignedSlots share : view().assignedSlots()) {
             SlotTerms terms =
                     byPrimary.computeIfAbsent(share.assignment().primary(), id -> new SlotTerms());
             share.slots().forEach(slot -> terms.add(slot, share.assignment().term()));

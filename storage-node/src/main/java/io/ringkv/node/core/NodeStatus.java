@@ -56,7 +56,7 @@ final class NodeStatus implements ViewStatus.LocalKnowledge {
     }
 
     @Override
-    public @Nullable String about(Member member) {
+    public @Nullable String problemOf(Member member) {
         return !member.isUp() || reaches(member)
                 ? null
                 : "does not answer " + config.id() + " at " + member.address();

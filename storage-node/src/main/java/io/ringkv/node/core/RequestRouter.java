@@ -93,7 +93,7 @@ final class RequestRouter {
             case STATUS -> parts.status.status();
             case LIST_NODES -> ViewReplies.nodes(parts.views.view());
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(parts.views.view(), request.slot());
-            default -> ViewReplies.ofCoordinators(parts.views.view(), request.verb());
+            default -> ViewReplies.coordinatorOnlyError(parts.views.view(), request.verb());
         };
     }
 

@@ -25,7 +25,7 @@ final class SoleReplicas {
         View view = saved.isEmpty() ? View.none() : ViewCodec.decode(saved.get().bytes());
         List<Disk> onlyHere = List.of(new Disk(directory.nodeId(), directory.dataId()));
         BitSet slots = new BitSet(SlotSet.SLOTS);
-        for (View.AssignedSlots share : view.shares()) {
+        for (View.AssignedSlots share : view.assignedSlots()) {
             if (share.assignment().voters().equals(onlyHere)) {
                 share.slots().addTo(slots);
             }

@@ -21,7 +21,7 @@ class ClusterClientTest {
         List<Member> members = plain.members().stream()
                 .map(member -> member.withClusterPort(clusterPort))
                 .toList();
-        return new View("c", "", epoch, 3, 100, members, plain.shares(), EpochGaps.NONE);
+        return new View("c", "", epoch, 3, 100, members, plain.assignedSlots(), EpochGaps.NONE);
     }
 
     /** Returns a node whose term has had time to propagate to all nodes. */

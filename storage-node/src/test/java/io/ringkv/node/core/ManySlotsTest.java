@@ -22,7 +22,7 @@ class ManySlotsTest {
     private static View everySlot() {
         View one = view(5, 5, "n1", "n1");
         SlotSet all = SlotSet.parse("0-" + (SlotSet.SLOTS - 1));
-        View.AssignedSlots share = new View.AssignedSlots(one.shares().get(0).assignment(), all);
+        View.AssignedSlots share = new View.AssignedSlots(one.assignedSlots().get(0).assignment(), all);
         return new View("c", "", 5, 3, 100, one.members(), List.of(share), EpochGaps.NONE);
     }
 

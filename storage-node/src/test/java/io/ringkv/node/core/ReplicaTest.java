@@ -263,7 +263,7 @@ class ReplicaTest {
                         TestViews.member("n1"),
                         TestViews.member("n2", MemberState.UP, 6),
                         TestViews.member("n3")),
-                after.shares(),
+                after.assignedSlots(),
                 EpochGaps.NONE));
         assertThat(confirmation("n2", 5).isError()).isTrue();
         assertThat(confirmation("n2", 7).isOk()).isTrue();

@@ -72,7 +72,7 @@ public final class TestViews {
 
     private static View.AssignedSlots share(View source, int slot) {
         return new View.AssignedSlots(
-                source.shares().get(0).assignment(), SlotSet.parse("" + slot));
+                source.assignedSlots().get(0).assignment(), SlotSet.parse("" + slot));
     }
 
     private static View view(

@@ -44,7 +44,7 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
             }
         }
         stalledPolls = count < before ? 0 : stalledPolls + 1;
-        movesPending = view.shares().stream()
+        movesPending = view.assignedSlots().stream()
                 .anyMatch(assigned -> !assigned.assignment().next().isEmpty());
         return this;
     }
@@ -70,7 +70,7 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
     }
 
     private static long assignedSlots(View view, Disk disk) {
-        return view.shares().stream()
+        return view.assignedSlots().stream()
                 .filter(assigned -> assigned.assignment().isVoterOrLearner(disk))
                 .mapToLong(assigned -> assigned.slots().size())
                 .sum();

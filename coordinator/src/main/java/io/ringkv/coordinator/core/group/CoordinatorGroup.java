@@ -142,7 +142,7 @@ public final class CoordinatorGroup {
         }
 
         @Override
-        public @Nullable String about(Member member) {
+        public @Nullable String problemOf(Member member) {
             return null;
         }
 

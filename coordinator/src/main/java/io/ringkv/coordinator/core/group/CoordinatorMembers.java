@@ -151,21 +151,21 @@ public final class CoordinatorMembers {
         }
         Coordinator added = member(request).coordinator();
         List<Coordinator> members = log.group().members();
-        if (members.stream().anyMatch(one -> one.id().equals(added.id()) && one.isAt(added))) {
+        if (members.stream().anyMatch(one -> one.id().equals(added.id()) && one.hasSameAddress(added))) {
             return Reply.ok().with("coordinators", members.size());
         }
         for (Coordinator one : members) {
-            if (one.id().equals(added.id()) || one.isAt(added)) {
+            if (one.id().equals(added.id()) || one.hasSameAddress(added)) {
                 return refused(one + " is a coordinator already; remove it first, or give the new"
                         + " one an id and an address of its own");
             }
         }
         Coordinator before = lastAddresses.get(added.id());
-        return before == null || before.isAt(added)
+        return before == null || before.hasSameAddress(added)
                 ? null
                 : refused(added.id() + " was a coordinator at " + before.address()
                         + ", where the others would"
-                        + " look for it; nothing was changed. To move it, " + Coordinator.MOVING);
+                        + " look for it; nothing was changed. To move it, " + Coordinator.RELOCATION_ADVICE);
     }
 
     private @Nullable Reply checkRemoval(String id) {

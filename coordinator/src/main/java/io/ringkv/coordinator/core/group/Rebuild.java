@@ -99,7 +99,7 @@ public final class Rebuild {
                         newest.replicas(),
                         newest.virtualNodes(),
                         newest.members(),
-                        newest.shares(),
+                        newest.assignedSlots(),
                         EpochGaps.NONE)
                 .withFormat(newest.format());
     }
@@ -138,7 +138,7 @@ public final class Rebuild {
 
     private SlotSet withoutMajority(View newest) {
         BitSet slots = new BitSet(SlotSet.SLOTS);
-        for (View.AssignedSlots assigned : newest.shares()) {
+        for (View.AssignedSlots assigned : newest.assignedSlots()) {
             List<Disk> voters = assigned.assignment().voters();
             if (!Majority.of(voters, voter -> views.containsKey(voter.node()))) {
                 assigned.slots().addTo(slots);

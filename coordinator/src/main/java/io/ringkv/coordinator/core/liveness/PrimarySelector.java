@@ -84,7 +84,7 @@ public final class PrimarySelector {
             BiPredicate<Assignment, String> eligible,
             boolean forced) {
         Map<String, BitSet> bySuccessor = new TreeMap<>();
-        for (View.AssignedSlots assigned : view.shares()) {
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
             SlotSet affected = affectedSlots.apply(assigned);
             if (!affected.isEmpty()) {
                 Assignment assignment = assigned.assignment();

@@ -81,7 +81,7 @@ public final class ForcedRemoval {
                         view, nodeStates, target, slot -> survivorsWithout(lostDisk, slot))
                 .of(ready(lostDisk));
         List<MetadataRecord> records = new ArrayList<>();
-        records.add(new MetadataRecord.MemberRegistered(member.withDiskGivenUp()));
+        records.add(new MetadataRecord.MemberRegistered(member.withLostDisk()));
         records.addAll(removal.records());
         if (!replacements.isEmpty()) {
             records.add(new LossAccepted(replacements));

@@ -27,7 +27,7 @@ public final class RaiseEpochHandler {
             return Decision.refused("an epoch is a number of up to 14 digits, not " + wanted);
         }
         if (!view.formed()
-                || view.shares().stream()
+                || view.assignedSlots().stream()
                         .anyMatch(
                                 assigned -> PrimarySelector.lacksPrimary(view, assigned.assignment()))) {
             return Decision.replyOnly(
@@ -36,7 +36,7 @@ public final class RaiseEpochHandler {
                             "some slots have no primary; nothing was changed. Try again once kv status says HEALTHY"));
         }
         Map<String, SlotSet> byPrimary = new TreeMap<>();
-        for (View.AssignedSlots assigned : view.shares()) {
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
             byPrimary.merge(assigned.assignment().primary(), assigned.slots(), SlotSet::union);
         }
         List<NewPrimary> newPrimaries = new ArrayList<>();

@@ -150,7 +150,7 @@ public final class LeaderMaintenance {
         List<MetadataRecord> records = membership.failOverPartitioned();
         if (!records.isEmpty()) {
             View view = metadata.view();
-            view.shares().stream()
+            view.assignedSlots().stream()
                     .map(View.AssignedSlots::assignment)
                     .filter(assignment -> nodeStates.lacksMajority(view, assignment))
                     .map(Assignment::primary)
@@ -198,7 +198,7 @@ public final class LeaderMaintenance {
         if (nodesCheckedEpoch != view.epoch()) {
             nodesCheckedEpoch = view.epoch();
             Set<String> holders = new TreeSet<>();
-            for (View.AssignedSlots assigned : view.shares()) {
+            for (View.AssignedSlots assigned : view.assignedSlots()) {
                 assigned.assignment().voters().stream().map(Disk::node).forEach(holders::add);
             }
             hasNodeWithoutSlots = view.members().stream()

@@ -87,7 +87,7 @@ public final class Membership {
      * copy of the original.
      */
     private static boolean isStillCounted(View view, Disk disk) {
-        return view.shares().stream().anyMatch(assigned -> assigned.assignment().countsInRecovery(disk));
+        return view.assignedSlots().stream().anyMatch(assigned -> assigned.assignment().countsInRecovery(disk));
     }
 
     /**
@@ -134,7 +134,7 @@ public final class Membership {
                             + " start it with an empty data directory to have it join again");
         }
         String dataId = request.option(Option.DATA_ID);
-        if (known != null && dataId != null && known.hasGivenUp(dataId)) {
+        if (known != null && dataId != null && known.hasLostDisk(dataId)) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
                     id

@@ -157,7 +157,7 @@ public final class Metadata implements MetadataRecord.Handler {
         View rebuiltView = record.decoded();
         long newEpoch = Math.max(epoch, rebuiltView.epoch());
         loadFrom(rebuiltView);
-        for (View.AssignedSlots assigned : rebuiltView.shares()) {
+        for (View.AssignedSlots assigned : rebuiltView.assignedSlots()) {
             SlotHistory history = SlotHistory.impliedBy(assigned.assignment());
             slots.put(assigned.slots(), new SlotState(assigned.assignment(), history));
         }
@@ -345,7 +345,7 @@ public final class Metadata implements MetadataRecord.Handler {
         loss = snapshot.loss();
         target = snapshot.target();
         users = snapshot.users();
-        for (View.AssignedSlots assigned : view.shares()) {
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
             slots.put(assigned.slots(), new SlotState(assigned.assignment(), SlotHistory.NONE));
         }
         snapshot.histories()

@@ -64,7 +64,7 @@ public record Target(
     static Target of(View view) {
         List<Member> holders = view.members().stream()
                 .filter(member -> member.state() != MemberState.DRAINING)
-                .filter(member -> view.shares().stream()
+                .filter(member -> view.assignedSlots().stream()
                         .anyMatch(assigned -> assigned.assignment().voter(member.id()) != null))
                 .toList();
         Map<String, Target.Leaving> leaving = new LinkedHashMap<>();

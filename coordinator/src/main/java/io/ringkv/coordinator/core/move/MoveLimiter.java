@@ -79,7 +79,7 @@ public final class MoveLimiter {
     private static SlotSet next(
             SlotSet waiting, int limit, View view, Map<String, Integer> movingByPrimary) {
         Map<String, BitSet> slotsByPrimary = new TreeMap<>();
-        view.shares()
+        view.assignedSlots()
                 .forEach(assigned -> assigned.slots()
                         .addTo(slotsByPrimary.computeIfAbsent(
                                 assigned.assignment().primary(), node -> new BitSet(SlotSet.SLOTS))));
@@ -114,7 +114,7 @@ public final class MoveLimiter {
     private static Map<String, Integer> countMoving(
             View view, boolean withTransfer, Predicate<String> isHealthy) {
         Map<String, Integer> byPrimary = new TreeMap<>();
-        view.shares().stream()
+        view.assignedSlots().stream()
                 .filter(assigned -> !assigned.assignment().next().isEmpty()
                         && assigned.assignment().learners().isEmpty() != withTransfer
                         && !PrimarySelector.lacksPrimary(view, assigned.assignment())
@@ -128,7 +128,7 @@ public final class MoveLimiter {
 
     private static boolean hasNewNode(View view, PlacedSlots placed) {
         Map<String, Integer> currentSlots = new LinkedHashMap<>();
-        for (View.AssignedSlots assigned : view.shares()) {
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
             assigned.assignment().voters().stream()
                     .filter(view::isUp)
                     .forEach(voter ->

@@ -73,7 +73,7 @@ public final class Moves {
         BitSet withTransfer = new BitSet(SlotSet.SLOTS);
         BitSet others = new BitSet(SlotSet.SLOTS);
         Map<SetWithPrimary, BitSet> cancelled = new LinkedHashMap<>();
-        for (View.AssignedSlots assignedSlots : metadata.view().shares()) {
+        for (View.AssignedSlots assignedSlots : metadata.view().assignedSlots()) {
             Assignment current = assignedSlots.assignment();
             Map<List<Disk>, SlotSet> wantedSets = slotsNeedingOtherSet(assignedSlots);
             SetWithPrimary unchangedSet = wantedSets.isEmpty() || current.next().isEmpty()
@@ -306,7 +306,7 @@ public final class Moves {
     public SlotSet remaining() {
         BitSet remaining = new BitSet(SlotSet.SLOTS);
         View view = metadata.view();
-        for (View.AssignedSlots assignedSlots : view.shares()) {
+        for (View.AssignedSlots assignedSlots : view.assignedSlots()) {
             List<Disk> voters = assignedSlots.assignment().voters();
             boolean replaced = voters.stream().anyMatch(voter -> isReplaced(view, voter));
             placed().of(assignedSlots.slots(), Disk.nodes(voters)).forEach((ids, slots) -> {

@@ -269,7 +269,7 @@ public final class RingMembership {
             return Decision.refused(replicas + " replicas need as many nodes, and " + up
                     + " are UP; start more nodes first" + manualMovesHint());
         }
-        boolean shrinks = metadata.view().shares().stream()
+        boolean shrinks = metadata.view().assignedSlots().stream()
                 .anyMatch(assigned -> assigned.assignment().voters().size() > replicas);
         Target newTarget = shrinks && !config.manualMoves() ? withoutDownNodes(target) : target;
         return new Decision(set(newTarget.withReplicas(replicas)), Reply.ok());

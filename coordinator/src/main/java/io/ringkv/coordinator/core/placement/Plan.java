@@ -36,7 +36,7 @@ public final class Plan {
     public Plan(View view, PlacedSlots placed, long bytesPerSecond, long[] slotBytes) {
         this.bytesPerSecond = bytesPerSecond;
         view.members().forEach(member -> countsOf(member.id()));
-        for (View.AssignedSlots share : view.shares()) {
+        for (View.AssignedSlots share : view.assignedSlots()) {
             Assignment current = share.assignment();
             placed.of(share.slots(), Disk.nodes(current.voters())).forEach((planned, group) -> {
                 int newReplicas = add(view, current, planned, group.size());

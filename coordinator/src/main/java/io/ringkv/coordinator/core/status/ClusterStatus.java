@@ -90,7 +90,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     }
 
     @Override
-    public SlotSet doubted(Member member, View.AssignedSlots assigned) {
+    public SlotSet suspectSlotsOf(Member member, View.AssignedSlots assigned) {
         return nodeStates.suspectSlots(member, assigned);
     }
 
@@ -105,7 +105,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
     }
 
     @Override
-    public @Nullable String about(Member member) {
+    public @Nullable String problemOf(Member member) {
         NodeStates.Node node = nodeStates.of(member.id());
         if (node.notAdmittedReason != null) {
             return node.notAdmittedReason;

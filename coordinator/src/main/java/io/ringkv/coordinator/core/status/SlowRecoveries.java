@@ -38,7 +38,7 @@ public final class SlowRecoveries {
             since.keySet()
                     .removeIf(node -> slots.getOrDefault(node, 0) < before.getOrDefault(node, 0));
             slots.keySet().forEach(node -> since.putIfAbsent(node, now));
-            moving = metadata.view().shares().stream()
+            moving = metadata.view().assignedSlots().stream()
                     .anyMatch(assigned -> !assigned.assignment().next().isEmpty());
         }
         if (moving) {

@@ -129,7 +129,7 @@ class RebuildTest {
                 view.replicas(),
                 view.virtualNodes(),
                 view.members(),
-                view.shares(),
+                view.assignedSlots(),
                 gaps);
     }
 

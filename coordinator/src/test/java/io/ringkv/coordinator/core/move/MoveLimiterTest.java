@@ -31,7 +31,7 @@ class MoveLimiterTest {
     }
 
     private void promoteAll() {
-        for (View.AssignedSlots assigned : cluster.view().shares()) {
+        for (View.AssignedSlots assigned : cluster.view().assignedSlots()) {
             Assignment assignment = assigned.assignment();
             if (!assignment.next().isEmpty()) {
                 var entry = new SlotTerms.Entry(assignment.term(), assigned.slots());

@@ -90,7 +90,7 @@ final class ChangeFeed {
         }
         epoch = view.epoch();
         Map<String, BitSet> slotsByPrimary = new TreeMap<>();
-        for (View.AssignedSlots share : view.shares()) {
+        for (View.AssignedSlots share : view.assignedSlots()) {
             SlotSet slots = share.slots().intersection(scope.slots());
             if (!slots.isEmpty()) {
                 slots.addTo(slotsByPrimary.computeIfAbsent(

@@ -88,7 +88,7 @@ public final class MovedSlotCleanup {
 
     private SlotTerms remaining() {
         SlotTerms remaining = new SlotTerms();
-        for (View.AssignedSlots share : views.view().shares()) {
+        for (View.AssignedSlots share : views.view().assignedSlots()) {
             Assignment assignment = share.assignment();
             if (!assignment.isVoterOrLearner(self)) {
                 share.slots().forEach(number -> {

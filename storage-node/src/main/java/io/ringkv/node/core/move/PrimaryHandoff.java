@@ -166,7 +166,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
      */
     private boolean preferredIsBack() {
         View view = views.view();
-        for (View.AssignedSlots share : view.shares()) {
+        for (View.AssignedSlots share : view.assignedSlots()) {
             Assignment assignment = share.assignment();
             String preferred = assignment.voters().get(0).node();
             boolean prefersOtherNode =

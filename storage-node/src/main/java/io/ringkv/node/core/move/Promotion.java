@@ -88,7 +88,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
 
     /** Whether any slot of this primary has a pending replica set. Usually none has. */
     private boolean hasPendingReplicaSet() {
-        return views.view().shares().stream()
+        return views.view().assignedSlots().stream()
                 .map(View.AssignedSlots::assignment)
                 .anyMatch(assignment ->
                         !assignment.next().isEmpty() && assignment.primary().equals(config.id()));

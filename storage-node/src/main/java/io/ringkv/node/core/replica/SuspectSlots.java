@@ -82,7 +82,7 @@ public final class SuspectSlots implements DurableView.Listener, StatsSource {
         if (allCleared || !views.accepting()) {
             return;
         }
-        for (View.AssignedSlots share : views.view().shares()) {
+        for (View.AssignedSlots share : views.view().assignedSlots()) {
             Assignment assignment = share.assignment();
             if (assignment.forced() && assignment.countsInRecovery(self)) {
                 share.slots().forEach(number -> slots.get(number).acceptSuspect());
@@ -116,7 +116,7 @@ public final class SuspectSlots implements DurableView.Listener, StatsSource {
             return 0;
         }
         return views.accepting()
-                ? views.view().shares().stream()
+                ? views.view().assignedSlots().stream()
                         .filter(share -> share.assignment().countsInRecovery(self))
                         .mapToInt(share -> suspect(share.slots()))
                         .sum()

@@ -96,7 +96,7 @@ public final class MultiSlotReadBarrier {
      */
     private boolean servesAll() {
         int assigned = 0;
-        for (View.AssignedSlots share : views.view().shares()) {
+        for (View.AssignedSlots share : views.view().assignedSlots()) {
             assigned +=
                     share.assignment().primary().equals(self) ? share.slots().size() : 0;
         }

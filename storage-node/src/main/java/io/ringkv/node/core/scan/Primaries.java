@@ -55,7 +55,7 @@ public final class Primaries {
         if (epoch != view.epoch()) {
             epoch = view.epoch();
             Set<String> ids = new TreeSet<>();
-            view.shares().forEach(share -> ids.add(share.assignment().primary()));
+            view.assignedSlots().forEach(share -> ids.add(share.assignment().primary()));
             all = List.copyOf(ids);
         }
         return all;
@@ -65,7 +65,7 @@ public final class Primaries {
     public List<String> of(SlotSet slots) {
         Set<String> ids = new TreeSet<>();
         if (views.accepting()) {
-            views.view().shares().stream()
+            views.view().assignedSlots().stream()
                     .filter(share -> share.slots().intersects(slots))
                     .forEach(share -> ids.add(share.assignment().primary()));
         }

@@ -27,7 +27,7 @@ public final class LaggingSlots {
         checkedView = view;
         changed.removeFrom(lagging);
         changed.forEach(number -> held.set(number, slots.get(number).syncedTerm() > 0));
-        for (View.AssignedSlots share : view.shares()) {
+        for (View.AssignedSlots share : view.assignedSlots()) {
             if (share.assignment().isVoterOrLearner(self) && share.slots().intersects(changed)) {
                 long term = share.assignment().term();
                 share.slots()

@@ -86,7 +86,7 @@ class DurableViewTest {
                 view.replicas(),
                 view.virtualNodes(),
                 view.members(),
-                view.shares(),
+                view.assignedSlots(),
                 EpochGaps.NONE.with(from, to));
     }
 

@@ -128,7 +128,7 @@ class CoordinatorLinkTest {
     private static View formed() {
         View one = TestViews.view(7, 1, "n1", "n1");
         View.AssignedSlots all =
-                new View.AssignedSlots(one.shares().get(0).assignment(), SlotSet.parse("0-16383"));
+                new View.AssignedSlots(one.assignedSlots().get(0).assignment(), SlotSet.parse("0-16383"));
         return new View("c", "", 7, 3, 100, one.members(), List.of(all), EpochGaps.NONE);
     }
 

@@ -98,7 +98,7 @@ class PulseTest {
                 known.replicas(),
                 known.virtualNodes(),
                 known.members(),
-                known.shares(),
+                known.assignedSlots(),
                 known.gaps(),
                 List.of(new Coordinator("c7", "c7", 5000)));
         for (int second = 1; second <= 3; second++) {

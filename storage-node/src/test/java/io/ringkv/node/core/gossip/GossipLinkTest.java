@@ -94,7 +94,7 @@ class GossipLinkTest {
         Request fetch = node.newestTo("n3", Verb.GET_VIEW);
         View view = TestViews.view(18, 18, "n3", "n3");
         View other =
-                new View("other", "", 18, 3, 100, view.members(), view.shares(), EpochGaps.NONE);
+                new View("other", "", 18, 3, 100, view.members(), view.assignedSlots(), EpochGaps.NONE);
         node.replies("n3", fetch, ViewReplies.view(other, 17));
         assertThat(node.core.epoch()).isEqualTo(17);
     }

@@ -173,7 +173,7 @@ class PrimaryHandoffTest {
     private static final SlotSet MANY = SlotSet.parse(SLOT + "-" + (SLOT + 399));
 
     private static Assignment assignment(long term, String primary) {
-        return view(term, term, primary, "n2").shares().get(0).assignment();
+        return view(term, term, primary, "n2").assignedSlots().get(0).assignment();
     }
 
     private static View many(long epoch, View.AssignedSlots... shares) {
@@ -186,7 +186,7 @@ class PrimaryHandoffTest {
     }
 
     private static ScriptedNode primaryPreferring(String preferred, SlotSet slots) {
-        Assignment assignment = view(5, 5, "n1", preferred).shares().get(0).assignment();
+        Assignment assignment = view(5, 5, "n1", preferred).assignedSlots().get(0).assignment();
         ScriptedNode node = ScriptedNode.in(many(5, new View.AssignedSlots(assignment, slots)));
         List<SlotReport> nothing = new ArrayList<>();
         slots.forEach(slot -> nothing.add(new SlotReport(slot, 0, 0, false, false, 0)));

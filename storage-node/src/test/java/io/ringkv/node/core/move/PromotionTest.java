@@ -38,7 +38,7 @@ class PromotionTest {
 
     private static View moving(List<Disk> now, List<Disk> next) {
         View view = view(5, 5, "n1", now, List.of());
-        View.AssignedSlots share = view.shares().get(0);
+        View.AssignedSlots share = view.assignedSlots().get(0);
         return new View(
                 "c",
                 "",

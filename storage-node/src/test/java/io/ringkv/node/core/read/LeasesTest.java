@@ -157,7 +157,7 @@ class LeasesTest {
                 next.replicas(),
                 next.virtualNodes(),
                 List.of(member("n1"), member("n2", MemberState.UP, 6), member("n3")),
-                next.shares(),
+                next.assignedSlots(),
                 next.gaps()));
     }
 
