@@ -21,9 +21,9 @@ class MajorityTest {
     void itIsCountedByDisksNotByNodes() {
         Disk first = new Disk("n1", "a");
         Disk second = new Disk("n2", "b");
-        List<Disk> list = List.of(first, second, new Disk("n3", "c"));
-        assertThat(Majority.of(list, Set.of(first, second)::contains)).isTrue();
-        assertThat(Majority.of(list, Set.of(first, new Disk("n2", "x"))::contains))
+        List<Disk> replicaSet = List.of(first, second, new Disk("n3", "c"));
+        assertThat(Majority.of(replicaSet, Set.of(first, second)::contains)).isTrue();
+        assertThat(Majority.of(replicaSet, Set.of(first, new Disk("n2", "x"))::contains))
                 .isFalse();
     }
 }

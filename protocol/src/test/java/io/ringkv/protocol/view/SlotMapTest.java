@@ -35,7 +35,7 @@ class SlotMapTest {
     }
 
     @Test
-    void a_value_that_no_slot_has_any_more_is_gone() {
+    void a_value_without_slots_is_removed() {
         map.put(slots("0-9"), "a");
         map.put(slots("0-9"), "b");
         map.put(slots("-"), "c");

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 class SlotSizesTest {
     @Test
-    void itNamesEverySlotThatIsNotEmpty() {
+    void theEncodingListsEveryNonEmptySlot() {
         long[] bySlot = new long[SlotSet.SLOTS];
         bySlot[0] = 7;
         bySlot[SlotSet.SLOTS - 1] = 1L << 40;
@@ -25,7 +25,7 @@ class SlotSizesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1 2", "16399 2\n", "-1 2\n", "7\n", "1 x\n", "\n"})
-    void anythingElseIsRefused(String block) {
+    void aMalformedBlockIsRejected(String block) {
         assertThatThrownBy(() -> SlotSizes.decode(block.getBytes(StandardCharsets.US_ASCII)))
                 .isInstanceOf(IllegalArgumentException.class);
     }

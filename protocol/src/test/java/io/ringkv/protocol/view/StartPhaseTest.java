@@ -18,9 +18,9 @@ class StartPhaseTest {
                 new Member("n1", "d1", 1, "n1", 7, "", 1, self, 0, false),
                 new Member("n2", "d2", 1, "n2", 7, "", 1, other, 0, false));
         List<Disk> voters = List.of(SELF, new Disk("n2", "d2"));
-        View.AssignedSlots share = new View.AssignedSlots(
+        View.AssignedSlots assigned = new View.AssignedSlots(
                 new Assignment(5, "n2", 1, voters, List.of(), false, List.of()), OWN);
-        View view = new View("k1", "", 5, 2, 100, members, List.of(share), EpochGaps.NONE);
+        View view = new View("k1", "", 5, 2, 100, members, List.of(assigned), EpochGaps.NONE);
         return StartPhase.of(view, SELF, incarnation, behind);
     }
 

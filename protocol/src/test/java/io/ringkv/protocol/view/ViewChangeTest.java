@@ -28,10 +28,10 @@ class ViewChangeTest {
 
     private static View view(
             String cluster, long epoch, List<Member> members, Map<Assignment, String> slots) {
-        List<View.AssignedSlots> shares = new ArrayList<>();
+        List<View.AssignedSlots> assignedSlots = new ArrayList<>();
         slots.forEach((assignment, ownSlots) ->
-                shares.add(new View.AssignedSlots(assignment, SlotSet.parse(ownSlots))));
-        return new View(cluster, "", epoch, 1, 100, members, shares, EpochGaps.NONE);
+                assignedSlots.add(new View.AssignedSlots(assignment, SlotSet.parse(ownSlots))));
+        return new View(cluster, "", epoch, 1, 100, members, assignedSlots, EpochGaps.NONE);
     }
 
     private static final View BEFORE = view(
@@ -110,11 +110,11 @@ class ViewChangeTest {
     }
 
     @Test
-    void shares_with_equal_assignments_are_merged() {
-        List<View.AssignedSlots> shares = List.of(
+    void slot_sets_with_equal_assignments_are_merged() {
+        List<View.AssignedSlots> assignedSlots = List.of(
                 new View.AssignedSlots(ON_N1, SlotSet.parse("0-3")),
                 new View.AssignedSlots(on("n1", 1), SlotSet.parse("7-9")));
-        View view = new View("c", "", 8, 1, 100, BEFORE.members(), shares, EpochGaps.NONE);
+        View view = new View("c", "", 8, 1, 100, BEFORE.members(), assignedSlots, EpochGaps.NONE);
         assertThat(view.assignedSlots())
                 .containsExactly(new View.AssignedSlots(ON_N1, SlotSet.parse("0-3,7-9")));
         assertThat(view.changedSince(BEFORE)).isEqualTo(SlotSet.parse("4-6,10-19"));

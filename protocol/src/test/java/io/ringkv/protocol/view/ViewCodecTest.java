@@ -32,7 +32,7 @@ public class ViewCodecTest {
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             (slot % 2 == 0 ? evenSlots : oddSlots).set(slot);
         }
-        List<View.AssignedSlots> shares = List.of(
+        List<View.AssignedSlots> assignedSlots = List.of(
                 new View.AssignedSlots(odd, SlotSet.of(oddSlots)),
                 new View.AssignedSlots(even, SlotSet.of(evenSlots)));
         Member n1 = new Member("n1", "d1", 42, "127.0.0.1", 5001, "a", 2, MemberState.UP, 3, false);
@@ -44,7 +44,7 @@ public class ViewCodecTest {
                 3,
                 100,
                 List.of(n1, n2),
-                shares,
+                assignedSlots,
                 new EpochGaps(List.of(new EpochGaps.Gap(3, 5), new EpochGaps.Gap(7, 7))),
                 List.of(new Coordinator("c1", "10.0.0.1", 5000), new Coordinator("c2", "::1", 6)));
     }
@@ -72,7 +72,7 @@ public class ViewCodecTest {
     }
 
     @Test
-    void the_port_for_cluster_clients_is_a_last_word_that_older_views_lack() {
+    void the_cluster_port_is_an_optional_last_field() {
         View view = view();
         Member n1 = view.members().get(0).withClusterPort(15001);
         View with = new View(

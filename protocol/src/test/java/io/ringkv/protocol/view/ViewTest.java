@@ -13,18 +13,18 @@ class ViewTest {
                 term, "n1", 1, List.of(new Disk("n1", "d1")), List.of(), false, List.of());
     }
 
-    private static View.AssignedSlots share(long term, String slots) {
+    private static View.AssignedSlots assigned(long term, String slots) {
         return new View.AssignedSlots(term(term), SlotSet.parse(slots));
     }
 
-    private static View view(View.AssignedSlots... shares) {
-        return new View("c", "", 1, 1, 100, List.of(), List.of(shares), EpochGaps.NONE);
+    private static View view(View.AssignedSlots... assignedSlots) {
+        return new View("c", "", 1, 1, 100, List.of(), List.of(assignedSlots), EpochGaps.NONE);
     }
 
     @Test
-    void shares_are_in_the_order_of_their_first_slots() {
-        View view = view(share(2, "7-9"), share(1, "0,20"));
-        assertThat(view.assignedSlots()).containsExactly(share(1, "0,20"), share(2, "7-9"));
+    void assignments_are_ordered_by_their_first_slot() {
+        View view = view(assigned(2, "7-9"), assigned(1, "0,20"));
+        assertThat(view.assignedSlots()).containsExactly(assigned(1, "0,20"), assigned(2, "7-9"));
         assertThat(view.assignment(20)).isEqualTo(term(1));
         assertThat(view.assignment(8)).isEqualTo(term(2));
         assertThat(view.assignment(10)).isNull();
@@ -33,15 +33,15 @@ class ViewTest {
 
     @Test
     void a_slot_cannot_be_assigned_twice() {
-        assertThatThrownBy(() -> view(share(1, "0-5"), share(2, "5-9")))
+        assertThatThrownBy(() -> view(assigned(1, "0-5"), assigned(2, "5-9")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("slot 5");
     }
 
     @Test
-    void changes_are_reported_per_slot_regardless_of_shares() {
-        View before = view(share(1, "0-9"), share(2, "10-19"), share(3, "30"));
-        View after = view(share(2, "5-14"), share(1, "0-4,15-19"), share(4, "40"));
+    void changes_are_reported_per_slot_regardless_of_grouping() {
+        View before = view(assigned(1, "0-9"), assigned(2, "10-19"), assigned(3, "30"));
+        View after = view(assigned(2, "5-14"), assigned(1, "0-4,15-19"), assigned(4, "40"));
         assertThat(after.changedSince(before)).isEqualTo(SlotSet.parse("5-9,15-19,30,40"));
         assertThat(before.changedSince(after)).isEqualTo(after.changedSince(before));
         assertThat(after.changedSince(after).isEmpty()).isTrue();
