@@ -52,23 +52,23 @@ class ClusterModeTest {
         return replies(codec, node, lines);
     }
 
-    private String replies(RespCodec by, Function<Request, Reply> node, String... lines) {
+    private String replies(RespCodec target, Function<Request, Reply> node, String... lines) {
         for (String line : lines) {
             in.writeCharSequence(line + "\r\n", StandardCharsets.ISO_8859_1);
         }
-        for (Inbound next = by.next(in); next != null; next = by.next(in)) {
+        for (Inbound next = target.next(in); next != null; next = target.next(in)) {
             if (next instanceof Request request) {
                 requests.add(request);
-                by.write(node.apply(request), out);
+                target.write(node.apply(request), out);
             } else if (next instanceof Refusal refusal && refusal.reply() != null) {
-                by.write(refusal.reply(), out);
+                target.write(refusal.reply(), out);
             }
         }
         return out.readCharSequence(out.readableBytes(), StandardCharsets.ISO_8859_1)
                 .toString();
     }
 
-    private static View.AssignedSlots share(String primary, String slots) {
+    private static View.AssignedSlots assigned(String primary, String slots) {
         List<Disk> voters = List.of(new Disk("n1", "d"), new Disk("n2", "d"), new Disk("n3", "d"));
         return new View.AssignedSlots(
                 new Assignment(3, primary, 1, voters, List.of(), false, List.of()),
@@ -80,7 +80,7 @@ class ClusterModeTest {
     }
 
     /** Returns a view of three nodes, of which n3 runs a version without a cluster port. */
-    private static View view(MemberState ofN2) {
+    private static View view(MemberState n2State) {
         return new View(
                 "c",
                 "",
@@ -89,9 +89,9 @@ class ClusterModeTest {
                 100,
                 List.of(
                         member("n1", 5001, MemberState.UP).withClusterPort(15001),
-                        member("n2", 5002, ofN2).withClusterPort(15002),
+                        member("n2", 5002, n2State).withClusterPort(15002),
                         member("n3", 5003, MemberState.UP)),
-                List.of(share("n1", "0-5,7"), share("n2", "6,100-16383"), share("n3", "8-99")),
+                List.of(assigned("n1", "0-5,7"), assigned("n2", "6,100-16383"), assigned("n3", "8-99")),
                 EpochGaps.NONE);
     }
 
@@ -163,10 +163,10 @@ class ClusterModeTest {
                 .contains(
                         "cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_slots_ok:16384\r\n")
                 .contains("cluster_slots_fail:0\r\ncluster_known_nodes:2\r\ncluster_size:2\r\n");
-        Function<Request, Reply> without = request -> n1(view(MemberState.DOWN), request);
-        assertThat(replies(without, "CLUSTER INFO"))
+        Function<Request, Reply> n2Down = request -> n1(view(MemberState.DOWN), request);
+        assertThat(replies(n2Down, "CLUSTER INFO"))
                 .contains("cluster_state:fail\r\n", "cluster_slots_ok:99\r\n");
-        assertThat(replies(without, "CLUSTER NODES")).contains(" master,fail - 0 0 9 disconnected");
+        assertThat(replies(n2Down, "CLUSTER NODES")).contains(" master,fail - 0 0 9 disconnected");
     }
 
     @ParameterizedTest
@@ -179,7 +179,7 @@ class ClusterModeTest {
                 3,
                 100,
                 view(state).members(),
-                List.of(share("n1", "0-16383")),
+                List.of(assigned("n1", "0-16383")),
                 EpochGaps.NONE);
         assertThat(replies(request -> n1(view, request), "CLUSTER NODES")).doesNotContain(N2);
         assertThat(replies(request -> n1(view, request), "CLUSTER INFO"))
@@ -187,7 +187,7 @@ class ClusterModeTest {
     }
 
     @Test
-    void aNodeThatHasNotJoinedAndACoordinatorSaySo() {
+    void aCoordinatorAndANodeThatHasNotJoinedReplyWithErrors() {
         Function<Request, Reply> alone = request -> n1(View.none(), request);
         assertThat(replies(alone, "CLUSTER SLOTS", "CLUSTER MYID"))
                 .isEqualTo("-CLUSTERDOWN this node has not joined its cluster yet\r\n$40\r\n" + N1
@@ -217,8 +217,8 @@ class ClusterModeTest {
                     READWRITE                      => +OK
                     ASKING                         => +OK
                     """)
-    void itRepliesLikeARedisClusterNode(String command, String answer) {
-        assertThat(replies(ClusterModeTest::n1, command)).isEqualTo(answer + "\r\n");
+    void itRepliesLikeARedisClusterNode(String command, String expected) {
+        assertThat(replies(ClusterModeTest::n1, command)).isEqualTo(expected + "\r\n");
         assertThat(requests).isEmpty();
     }
 
@@ -257,16 +257,16 @@ class ClusterModeTest {
 
     @Test
     void theMainPortAllowsCrossSlotKeysAndReportsTheClusterPorts() {
-        RespCodec usual = new RespCodec(
+        RespCodec mainPortCodec = new RespCodec(
                 new ClientState(8, "127.0.0.1:6", false),
                 Login.ofServer(),
                 Limits.DEFAULT,
                 size -> true,
                 () -> 0);
-        assertThat(replies(usual, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
+        assertThat(replies(mainPortCodec, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
                 .isEqualTo(slots("*0"));
         requests.clear();
-        assertThat(replies(usual, request -> Reply.notFound(), "MGET a b"))
+        assertThat(replies(mainPortCodec, request -> Reply.notFound(), "MGET a b"))
                 .isEqualTo("*2\r\n$-1\r\n$-1\r\n");
         assertThat(requests).extracting(Request::toString).containsExactly("GET a", "GET b");
     }

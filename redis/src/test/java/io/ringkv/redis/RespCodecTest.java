@@ -228,7 +228,7 @@ class RespCodecTest {
     }
 
     @Test
-    void aScriptWithoutKeysRunsWhereItsTransactionDoes() {
+    void aScriptWithoutKeysRunsInTheSlotOfItsTransaction() {
         assertThat(send("MULTI", "EVAL 'return 1' 0", "GET {t}a", "EVAL_RO 'return 2' 0", "EXEC"))
                 .containsExactly("BATCH {t}a");
     }
@@ -280,7 +280,7 @@ class RespCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"MSET a 1 b 2", "DEL a b", "UNLINK a b", "FLUSHALL"})
-    void aWriteIsRefusedOnlyIfAllItsPartsWere(String command) {
+    void aSplitWriteHasAnUnknownOutcomeUnlessAllItsPartsWereRefused(String command) {
         Reply refusal = Reply.error(ErrorCode.UNAVAILABLE, "nothing was applied");
         for (Reply second : List.of(Reply.ok(), Reply.error(ErrorCode.TIMEOUT, "too late"))) {
             Iterator<Reply> replies = List.of(refusal, second).iterator();
@@ -366,7 +366,7 @@ class RespCodecTest {
     }
 
     @Test
-    void anyCommandWithAnyArgumentsIsAnsweredAndHoldsNothingAfterwards() {
+    void randomCommandsAllGetAReplyAndLeakNoMemory() {
         List<String> words = List.of(
                 "k",
                 "{a}1",

@@ -99,7 +99,7 @@ class TextCodecTest {
     }
 
     @Test
-    void a_verb_keeps_its_meaning_and_call_reaches_the_command_of_its_name() {
+    void a_verb_shadows_the_redis_command_of_the_same_name_unless_call_is_used() {
         type("EXISTS a", "CALL EXISTS a", "TOUCH a");
         assertThat(received)
                 .extracting(Request::toString)
@@ -186,7 +186,7 @@ class TextCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"INCR a", "DELETE_ALL", "SET --db=1 a 1"})
-    void what_would_run_outside_the_transaction_fails_it(String line) {
+    void a_line_that_cannot_be_queued_aborts_the_transaction(String line) {
         List<String> replies = type("MULTI", line, "EXEC");
         assertThat(replies.get(1)).startsWith("ERR FATAL COMMAND_FAILED");
         assertThat(replies.get(2)).contains("EXECABORT");
