@@ -39,10 +39,10 @@ public final class TextCodec implements ClientCodec {
      * @param options the {@code CALL} request without its command
      * @param raw whether the client wants the reply in RESP
      */
-    private record TypedCommand(@Nullable String tag, Request options, boolean raw) {}
+    private record SessionCommand(@Nullable String tag, Request options, boolean raw) {}
 
     /** Marks a request that is not part of a Redis command. */
-    private static final TypedCommand PLAIN = new TypedCommand(null, Request.of(Verb.PING), false);
+    private static final SessionCommand PLAIN = new SessionCommand(null, Request.of(Verb.PING), false);
 
     private final ClientState client;
     private final Login login;
@@ -50,15 +50,15 @@ public final class TextCodec implements ClientCodec {
     private final LongPredicate mayHold;
     private final WallClock clock;
     private final RequestDecoder decoder;
-    private final TypedTransactions transactions = new TypedTransactions();
+    private final TextTransactionGuard transactions = new TextTransactionGuard();
 
     /**
      * For each untagged request in flight, the command that it belongs to. Their replies keep this order, whereas
      * tagged ones may overtake.
      */
-    private final Deque<TypedCommand> owners = new ArrayDeque<>();
+    private final Deque<SessionCommand> owners = new ArrayDeque<>();
 
-    private TypedCommand current = PLAIN;
+    private SessionCommand current = PLAIN;
 
     /** Created by the first Redis command. */
     private @Nullable Session session;
@@ -103,13 +103,13 @@ public final class TextCodec implements ClientCodec {
                 return found;
             }
         }
-        Inbound ofCommand = session == null ? null : session.poll();
-        if (ofCommand != null) {
+        Inbound fromSession = session == null ? null : session.poll();
+        if (fromSession != null) {
             owners.add(current);
         }
-        return ofCommand instanceof Request request
-                ? TypedTransactions.inheritOptions(current.options, request)
-                : ofCommand;
+        return fromSession instanceof Request request
+                ? TextTransactionGuard.inheritOptions(current.options, request)
+                : fromSession;
     }
 
     private static boolean isUntagged(Inbound found) {
@@ -169,7 +169,7 @@ public final class TextCodec implements ClientCodec {
         }
         CallRequests.requireValueLengths(words, limits);
         transactions.checkCommand(command, call, inTransaction, client.database());
-        current = new TypedCommand(call.tag(), Request.of(Verb.CALL).withOptionsOf(call), raw);
+        current = new SessionCommand(call.tag(), Request.of(Verb.CALL).withOptionsOf(call), raw);
         run(
                 words,
                 database,
@@ -203,7 +203,7 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public void write(Reply reply, ByteBuf out) {
-        TypedCommand owner = reply.tag() == null ? owners.poll() : null;
+        SessionCommand owner = reply.tag() == null ? owners.poll() : null;
         if (owner == null || owner.options.verb() != Verb.CALL || session == null) {
             client.recordAcks(reply);
             ReplyEncoder.encode(reply, out);

@@ -16,7 +16,7 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.CallRequests;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.TextReplies;
-import io.ringkv.redis.TypedTransactions;
+import io.ringkv.redis.TextTransactionGuard;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.ClientState;
@@ -34,7 +34,7 @@ import java.util.List;
  */
 final class RedisLines {
     private final Cluster cluster;
-    private final TypedTransactions checks = new TypedTransactions();
+    private final TextTransactionGuard checks = new TextTransactionGuard();
 
     /** Created by the first command about a transaction. */
     private @Nullable Session session;
@@ -106,7 +106,7 @@ final class RedisLines {
         for (Inbound next = current.poll(); next != null; next = current.poll()) {
             current.write(
                     next instanceof Request request
-                            ? cluster.send(TypedTransactions.inheritOptions(line, request))
+                            ? cluster.send(TextTransactionGuard.inheritOptions(line, request))
                             : Reply.ok(),
                     resp);
         }

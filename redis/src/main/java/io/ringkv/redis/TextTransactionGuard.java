@@ -14,7 +14,7 @@ import java.util.List;
  * Rejects text protocol requests that would silently run outside a transaction, and the options that a command would
  * ignore.
  */
-public final class TypedTransactions {
+public final class TextTransactionGuard {
     private static final String WATCH_VERB =
             "ERR the verb WATCH does not guard a transaction; DISCARD this one, and write CALL WATCH key";
     private static final String OTHER_DATABASE =
