@@ -81,7 +81,7 @@ public final class CallRequests {
         }
         requireValueLengths(words, limits);
         args.validateKeys(limits);
-        args.requireOneOperation(limits);
+        args.requireWithinOperationLimits(limits);
         return call.resolved(args);
     }
 

@@ -101,7 +101,7 @@ public final class Args implements Invocation {
     }
 
     /** Checks that the command is small enough to be executed atomically. */
-    public void requireOneOperation(Limits limits) throws RespException {
+    public void requireWithinOperationLimits(Limits limits) throws RespException {
         if (keys.size() > Limits.OPERATION_KEYS_MAX) {
             throw new RespException("ERR one command may name at most " + Limits.OPERATION_KEYS_MAX
                     + " keys of a slot; nothing was applied. Split it");
@@ -137,9 +137,9 @@ public final class Args implements Invocation {
         }
         boolean alsoReads = hasReadOption();
         for (KeySpec spec : command.keySpecs()) {
-            List<byte[]> ofSpec = new ArrayList<>();
-            spec.addKeys(words, ofSpec);
-            for (byte[] key : ofSpec) {
+            List<byte[]> specKeys = new ArrayList<>();
+            spec.addKeys(words, specKeys);
+            for (byte[] key : specKeys) {
                 if (!user.mayUse(
                         key, alsoReads || spec.access().reads(), spec.access().writes())) {
                     return new Denial(command.acl(), key);

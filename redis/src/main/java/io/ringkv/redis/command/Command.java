@@ -47,9 +47,9 @@ public final class Command {
 
     private List<String> categories() {
         List<String> categories = new ArrayList<>();
-        String ofGroup = group.category();
-        if (ofGroup != null) {
-            categories.add(ofGroup);
+        String groupCategory = group.category();
+        if (groupCategory != null) {
+            categories.add(groupCategory);
         }
         // What a read-only script reads is authorized command by command.
         if (has(Flag.READONLY) && group != CommandGroup.SCRIPTING) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Executes commands, whether they come alone, in a transaction or from a script. It reuses a buffer, so each thread needs its own. */
 public final class CommandExecutor {
     /** A buffer that has grown beyond this size is dropped after its reply. */
-    private static final int BUFFER_BYTES_KEPT = 64 << 10;
+    private static final int BUFFER_BYTES_RETAINED = 64 << 10;
 
     private final RespWriter writer = new RespWriter();
     private final Limits limits;
@@ -42,7 +42,7 @@ public final class CommandExecutor {
 
     private byte[] takeReply() {
         byte[] reply = ByteBufUtil.getBytes(buffer);
-        buffer = buffer.capacity() > BUFFER_BYTES_KEPT ? Unpooled.buffer() : buffer.clear();
+        buffer = buffer.capacity() > BUFFER_BYTES_RETAINED ? Unpooled.buffer() : buffer.clear();
         writer.to(buffer, false);
         return reply;
     }

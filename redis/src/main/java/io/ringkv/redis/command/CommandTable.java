@@ -116,19 +116,19 @@ public final class CommandTable {
         Command container = topLevel(words.get(0));
         if (container != null) {
             return new RespException(
-                    "ERR unknown subcommand '" + cut(words.get(1), QUOTED_CHARS_MAX) + "'. Try "
+                    "ERR unknown subcommand '" + truncate(words.get(1), QUOTED_CHARS_MAX) + "'. Try "
                             + container.title() + " HELP.");
         }
         StringBuilder arguments = new StringBuilder();
         for (int i = 1; i < words.size() && arguments.length() < QUOTED_CHARS_MAX; i++) {
-            String quoted = cut(words.get(i), QUOTED_CHARS_MAX - arguments.length());
+            String quoted = truncate(words.get(i), QUOTED_CHARS_MAX - arguments.length());
             arguments.append('\'').append(quoted).append("' ");
         }
-        return new RespException("ERR unknown command '" + cut(words.get(0), QUOTED_CHARS_MAX)
+        return new RespException("ERR unknown command '" + truncate(words.get(0), QUOTED_CHARS_MAX)
                 + "', with args beginning with: " + arguments);
     }
 
-    private static String cut(byte[] word, int length) {
+    private static String truncate(byte[] word, int length) {
         return new String(word, 0, Math.min(word.length, length), StandardCharsets.UTF_8);
     }
 }

@@ -24,13 +24,13 @@ public record ScriptExecutor(
     /** Returns the reply in RESP. */
     public byte[] call(List<byte[]> words, boolean resp3) {
         try {
-            return executor.execute(allowed(words), keys, resp3);
+            return executor.execute(validate(words), keys, resp3);
         } catch (RespException e) {
             return executor.error(e.error());
         }
     }
 
-    private Args allowed(List<byte[]> words) throws RespException {
+    private Args validate(List<byte[]> words) throws RespException {
         if (words.stream().anyMatch(word -> word.length > keys.valueBytesMax())) {
             throw RespException.valueTooLong();
         }

@@ -54,7 +54,7 @@ final class DataCommands {
     }
 
     private static Request call(Args args, Session session) throws RespException {
-        args.requireOneOperation(session.limits());
+        args.requireWithinOperationLimits(session.limits());
         Request call = Request.call(args);
         return session.client().resp3() ? call.withOptionsOf(RESP3_OPTIONS) : call;
     }
