@@ -89,12 +89,12 @@ record ClusterNodes(long epoch, List<Node> all) {
 
     private static Map<String, BitSet> slots(View view, Map<String, Member> listed, String self) {
         Map<String, BitSet> slots = new TreeMap<>();
-        for (View.AssignedSlots share : view.assignedSlots()) {
-            String primary = share.assignment().primary();
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
+            String primary = assigned.assignment().primary();
             String server = listed.containsKey(primary) ? primary : self;
-            SlotSet known = share.slots().intersection(SlotSet.HASH_SLOTS);
-            if (!known.isEmpty()) {
-                known.addTo(slots.computeIfAbsent(server, node -> new BitSet(Slots.COUNT)));
+            SlotSet hashSlots = assigned.slots().intersection(SlotSet.HASH_SLOTS);
+            if (!hashSlots.isEmpty()) {
+                hashSlots.addTo(slots.computeIfAbsent(server, node -> new BitSet(Slots.COUNT)));
             }
         }
         return slots;

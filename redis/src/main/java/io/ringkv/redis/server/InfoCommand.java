@@ -116,10 +116,10 @@ final class InfoCommand {
         for (int database = 0; database < Slots.DATABASES; database++) {
             long keys = count.longField(database == 0 ? "keys" : "db" + database, 0);
             if (keys > 0) {
-                String of = database == 0 ? "" : "db" + database + "-";
+                String fieldPrefix = database == 0 ? "" : "db" + database + "-";
                 text.append(lines("db" + database + ":keys=" + keys + ",expires="
-                        + count.longField(of + "expires", 0) + ",avg_ttl="
-                        + count.longField(of + "avg-ttl-ms", 0)));
+                        + count.longField(fieldPrefix + "expires", 0) + ",avg_ttl="
+                        + count.longField(fieldPrefix + "avg-ttl-ms", 0)));
             }
         }
         return text.toString();
