@@ -114,7 +114,7 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public boolean isPaused() {
-        return session.waits();
+        return session.mustWait();
     }
 
     @Override

@@ -218,7 +218,7 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public boolean isPaused() {
-        return delayed != null && login.waitsForUsers() || session != null && session.waits();
+        return delayed != null && login.waitsForUsers() || session != null && session.mustWait();
     }
 
     @Override

@@ -119,7 +119,7 @@ final class Exec implements ReplyHandler {
     @Override
     public boolean accept(Reply reply, RespWriter out) {
         if (!beforeBatch.isEmpty()) {
-            keep(beforeBatch.remove(), reply);
+            storeReply(beforeBatch.remove(), reply);
         } else if (batchPending) {
             batchPending = false;
             if (reply.isError()) {
@@ -136,7 +136,7 @@ final class Exec implements ReplyHandler {
             }
             select(afterBatch).forEach(sender);
         } else if (!afterBatch.isEmpty()) {
-            keep(afterBatch.remove(), reply);
+            storeReply(afterBatch.remove(), reply);
         }
         if (!beforeBatch.isEmpty() || batchPending || !afterBatch.isEmpty()) {
             return false;
@@ -145,7 +145,7 @@ final class Exec implements ReplyHandler {
         return true;
     }
 
-    private void keep(int index, Reply reply) {
+    private void storeReply(int index, Reply reply) {
         replyBytes += reply.blockBytes();
         replies[index] = replyBytes > Limits.OPERATION_BYTES_MAX ? TOO_LONG : reply;
     }

@@ -284,9 +284,9 @@ public final class Session {
     /**
      * Whether the next command must wait: for the replies that a transaction needs, for memory, or for the user list.
      */
-    public boolean waits() {
+    public boolean mustWait() {
         return outbox.isEmpty()
-                && (transaction.waits()
+                && (transaction.blocksNextCommand()
                         || login.waitsForUsers()
                         || pending.heldBytes() > PENDING_BYTES_MAX);
     }

@@ -40,7 +40,7 @@ public final class Transaction {
     }
 
     /** Whether no further command may be read, because {@code WATCH} has no reply yet or {@code EXEC} has more to send. */
-    boolean waits() {
+    boolean blocksNextCommand() {
         return blockingCommands > 0;
     }
 
