@@ -22,7 +22,7 @@ public final class CommandReader {
     private static final int ARGUMENTS_MAX = 1 << 20;
     private static final int LINE_BYTES_MAX = 64 << 10;
     /** Enough for the header of an argument. */
-    private static final int LINE_BYTES_KEPT = 32;
+    private static final int LINE_BYTES_RETAINED = 32;
     /** The memory that an argument takes beside its bytes. */
     private static final int ARGUMENT_BYTES = 24;
 
@@ -33,7 +33,7 @@ public final class CommandReader {
     private final CompleteCommandReader fastPath;
     private final Limits limits;
     /** The last line. The array is reused. */
-    private byte[] line = new byte[LINE_BYTES_KEPT];
+    private byte[] line = new byte[LINE_BYTES_RETAINED];
 
     private List<byte[]> arguments = new ArrayList<>(4);
     private int expected;
@@ -141,8 +141,8 @@ public final class CommandReader {
         arguments = new ArrayList<>(4);
         expected = 0;
         held = 0;
-        if (line.length > LINE_BYTES_KEPT) {
-            line = new byte[LINE_BYTES_KEPT];
+        if (line.length > LINE_BYTES_RETAINED) {
+            line = new byte[LINE_BYTES_RETAINED];
         }
         return command;
     }
