@@ -100,13 +100,13 @@ class CommandReaderTest {
     /** Reads the text at once, byte by byte and in random fragments; all three must give the same result. */
     private static List<Object> read(String text) {
         byte[] bytes = bytes(text);
-        List<Object> whole = read(bytes, () -> bytes.length);
-        assertThat(read(bytes, () -> 1)).as("byte by byte: %s", text).isEqualTo(whole);
+        List<Object> unfragmented = read(bytes, () -> bytes.length);
+        assertThat(read(bytes, () -> 1)).as("byte by byte: %s", text).isEqualTo(unfragmented);
         SplittableRandom random = new SplittableRandom(text.hashCode());
         assertThat(read(bytes, () -> 1 + random.nextInt(20)))
                 .as("in random fragments: %s", text)
-                .isEqualTo(whole);
-        return whole;
+                .isEqualTo(unfragmented);
+        return unfragmented;
     }
 
     @ParameterizedTest
@@ -194,7 +194,7 @@ class CommandReaderTest {
     }
 
     @Test
-    void doesNotReadALineForEver() {
+    void rejectsAnOverlongLine() {
         String zeros = "0".repeat(70_000);
         assertThat(read("x" + zeros)).containsExactly("too big inline request");
         assertThat(read("*1" + zeros)).containsExactly("too big mbulk count string");
@@ -212,10 +212,10 @@ class CommandReaderTest {
     void allocatesNoMemoryForBytesThatAreOnlyAnnounced() throws RespProtocolException {
         Limits limits = Limits.DEFAULT.withValueBytesMax(1 << 30);
         ByteBuf in = Unpooled.copiedBuffer(bytes("*1048576\r\n$1073741824\r\nfirst bytes"));
-        announced(in, limits);
+        readPartialCommand(in, limits);
 
         long before = THREADS.getCurrentThreadAllocatedBytes();
-        CommandReader reader = announced(in, limits);
+        CommandReader reader = readPartialCommand(in, limits);
         long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
 
         assertThat(in.isReadable()).isFalse();
@@ -223,7 +223,7 @@ class CommandReaderTest {
         assertThat(reader.heldBytes()).isBetween(1L, 64L << 10);
     }
 
-    private static CommandReader announced(ByteBuf in, Limits limits) throws RespProtocolException {
+    private static CommandReader readPartialCommand(ByteBuf in, Limits limits) throws RespProtocolException {
         in.readerIndex(0);
         CommandReader reader = new CommandReader(limits, size -> true);
         if (reader.next(in) != null) {
