@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * A line of {@code scripts.txt}: a script; after " <- " its keys and arguments as EVAL takes them; and after " => " the
  * replies in RESP2 and RESP3. The RESP3 reply is omitted if it is the same.
  */
-record ScriptCase(String script, List<String> words, String version2, String version3) {
+record ScriptCase(String script, List<String> words, String resp2Reply, String resp3Reply) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-f]{2}|.)");
 
     static List<ScriptCase> all() {
@@ -33,9 +33,9 @@ record ScriptCase(String script, List<String> words, String version2, String ver
         List<String> words = Arrays.stream((call.length == 2 ? call[1] : "0").split(" "))
                 .map(ScriptCase::unescaped)
                 .toList();
-        String version2 = unescaped(parts[1]);
-        String version3 = parts.length > 2 ? unescaped(parts[2]) : version2;
-        return new ScriptCase(unescaped(call[0]), words, version2, version3);
+        String resp2Reply = unescaped(parts[1]);
+        String resp3Reply = parts.length > 2 ? unescaped(parts[2]) : resp2Reply;
+        return new ScriptCase(unescaped(call[0]), words, resp2Reply, resp3Reply);
     }
 
     private static String unescaped(String text) {
@@ -54,7 +54,7 @@ record ScriptCase(String script, List<String> words, String version2, String ver
     }
 
     String expected(boolean resp3) {
-        return resp3 ? version3 : version2;
+        return resp3 ? resp3Reply : resp2Reply;
     }
 
     /** Returns the engine's reply, with an empty database. */

@@ -55,7 +55,7 @@ class ScriptEngineTest {
     }
 
     @Test
-    void a_script_may_compile_once_and_run_often() {
+    void a_compiled_script_can_run_repeatedly() {
         Script script =
                 engine.compile(ScriptCase.bytes("local n=(ARGV[1] or 0)+1 return n"), () -> false);
         for (int i = 0; i < 3; i++) {

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  */
 class ScriptFuzzTest {
     private static final int ROUNDS = 6_000;
-    private static final List<String> PIECES = List.of(
+    private static final List<String> TOKENS = List.of(
             "",
             "-1",
             "0",
@@ -43,7 +43,7 @@ class ScriptFuzzTest {
 
     @Test
     @Timeout(120)
-    void a_changed_script_runs_or_is_refused() {
+    void a_mutated_script_runs_or_is_rejected() {
         List<ScriptCase> rows = ScriptCase.all();
         ScriptEngine engine = new ScriptEngine(1 << 20);
         SplittableRandom random = new SplittableRandom(1);
@@ -53,7 +53,7 @@ class ScriptFuzzTest {
                     new StringBuilder(rows.get(random.nextInt(rows.size())).script());
             int from = random.nextInt(source.length() + 1);
             source.replace(
-                    from, from + random.nextInt(3), PIECES.get(random.nextInt(PIECES.size())));
+                    from, from + random.nextInt(3), TOKENS.get(random.nextInt(TOKENS.size())));
             int[] checks = {0};
             BooleanSupplier stop = () -> ++checks[0] > 10;
             try {

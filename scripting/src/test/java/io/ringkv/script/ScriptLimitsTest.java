@@ -161,7 +161,7 @@ class ScriptLimitsTest {
     }
 
     @Test
-    void deep_recursion_takes_none_of_the_callers_stack() throws InterruptedException {
+    void deep_recursion_does_not_overflow_the_java_stack() throws InterruptedException {
         String[] scripts = {
             "local function f() return 1+f() end f()",
             "local function f() return pcall(f) end return f()",

@@ -18,12 +18,12 @@ class ScriptRepliesTest {
         ScriptEngine engine = new ScriptEngine(BYTES_MAX);
         List<ScriptCase> rows = ScriptCase.all();
         assertThat(rows).hasSizeGreaterThan(150);
-        SoftAssertions all = new SoftAssertions();
+        SoftAssertions softly = new SoftAssertions();
         for (ScriptCase row : rows) {
-            all.assertThat(row.reply(engine, resp3))
+            softly.assertThat(row.reply(engine, resp3))
                     .as(row.script())
                     .isEqualTo(row.expected(resp3));
         }
-        all.assertAll();
+        softly.assertAll();
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
  * replies from it and from the engine.
  */
 @Tag("machine")
-class RedisItselfTest {
+class RealRedisComparisonTest {
     private static final int SCRIPTS = 5_000;
     private static final List<String> NO_KEYS = List.of("0");
 
@@ -39,17 +39,17 @@ class RedisItselfTest {
 
     @Test
     void the_table_matches_the_replies_of_redis() throws IOException {
-        SoftAssertions all = new SoftAssertions();
+        SoftAssertions softly = new SoftAssertions();
         for (int version : new int[] {2, 3}) {
             redis.send(List.of("HELLO", Integer.toString(version)));
             for (ScriptCase row : ScriptCase.all()) {
-                all.assertThat(redis.eval(row.script(), row.words()))
+                softly.assertThat(redis.eval(row.script(), row.words()))
                         .as(row.script())
                         .isEqualTo(row.expected(version == 3));
             }
         }
         redis.send(List.of("HELLO", "2"));
-        all.assertAll();
+        softly.assertAll();
     }
 
     @ParameterizedTest
@@ -62,7 +62,7 @@ class RedisItselfTest {
             String script = scripts.next();
             String reply = ScriptCase.reply(engine, script, NO_KEYS, false);
             String expected = redis.eval(script, NO_KEYS);
-            if (!withoutSign(reply).equals(withoutSign(expected))) {
+            if (!withoutNanSign(reply).equals(withoutNanSign(expected))) {
                 different.add(script + "\n" + reply + "instead of " + expected);
             }
         }
@@ -70,7 +70,7 @@ class RedisItselfTest {
     }
 
     /** Java does not distinguish NaNs by their sign. */
-    private static String withoutSign(String reply) {
+    private static String withoutNanSign(String reply) {
         return reply.contains("nan")
                 ? reply.replace("-nan", "nan").replaceAll("\\$\\d+", "")
                 : reply;
