@@ -45,7 +45,7 @@ final class RedisLibrary {
                 .add("status_reply", RedisLibrary::statusReply)
                 .add("sha1hex", RedisLibrary::digest)
                 .add("log", this::log)
-                .add("setresp", this::setVersion)
+                .add("setresp", this::setResp)
                 .add("set_repl", RedisLibrary::setReplication)
                 .add("replicate_commands", call -> Call.result(true))
                 .add("breakpoint", call -> Call.result(false))
@@ -154,7 +154,7 @@ final class RedisLibrary {
         return Call.nothing();
     }
 
-    private Object[] setVersion(Call call) {
+    private Object[] setResp(Call call) {
         if (call.count() != 1) {
             return failed(call, "redis.setresp() requires one argument.", true);
         }
