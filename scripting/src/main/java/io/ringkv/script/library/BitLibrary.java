@@ -9,7 +9,7 @@ import java.util.function.IntBinaryOperator;
 
 /** The {@code bit} library: 32-bit operations. */
 public final class BitLibrary {
-    private static final double TO_BITS = 0x1.8p52;
+    private static final double ROUNDING_CONSTANT = 0x1.8p52;
     private static final int DIGITS = 8;
 
     private BitLibrary() {}
@@ -32,7 +32,7 @@ public final class BitLibrary {
 
     /** Returns the low 32 bits of a number. Adding a large constant rounds it as LuaBitOp does. */
     private static int bits(Call call, int index) {
-        return (int) Double.doubleToRawLongBits(call.number(index) + TO_BITS);
+        return (int) Double.doubleToRawLongBits(call.number(index) + ROUNDING_CONSTANT);
     }
 
     private static Object[] fold(Call call, IntBinaryOperator operator) {

@@ -22,7 +22,7 @@ final class CallLibrary {
                     throw BaseLibrary.raisedError(call);
                 })
                 .add("pcall", CallLibrary::callProtected)
-                .add("xpcall", CallLibrary::callHandled)
+                .add("xpcall", CallLibrary::callWithHandler)
                 .add(
                         "loadstring",
                         call -> compile(
@@ -51,15 +51,15 @@ final class CallLibrary {
         return error.value();
     }
 
-    private static Object[] callHandled(Call call) {
+    private static Object[] callWithHandler(Call call) {
         call.any(2);
-        return call.machine().callProtected(error -> handled(call, error), true, call.get(1));
+        return call.machine().callProtected(error -> runErrorHandler(call, error), true, call.get(1));
     }
 
-    private static Object[] handled(Call call, LuaError error) {
+    private static Object[] runErrorHandler(Call call, LuaError error) {
         return call.machine()
                 .callProtected(
-                        again -> Call.result(false, Text.of("error in error handling")),
+                        handlerError -> Call.result(false, Text.of("error in error handling")),
                         false,
                         call.get(2),
                         error.value());

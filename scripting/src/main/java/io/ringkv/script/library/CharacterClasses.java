@@ -76,7 +76,7 @@ final class CharacterClasses {
 
     private static boolean inClass(int c, int letter) {
         boolean capital = letter >= 'A' && letter <= 'Z';
-        boolean is = switch (capital ? letter + 'a' - 'A' : letter) {
+        boolean matched = switch (capital ? letter + 'a' - 'A' : letter) {
             case 'a' -> isLetter(c);
             case 'c' -> c < ' ' || c == 0x7f;
             case 'd' -> isDigit(c);
@@ -89,7 +89,7 @@ final class CharacterClasses {
             case 'z' -> c == 0;
             default -> (c == letter) != capital;
         };
-        return is != capital;
+        return matched != capital;
     }
 
     private static boolean isLetter(int c) {

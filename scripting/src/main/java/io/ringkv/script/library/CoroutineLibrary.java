@@ -30,12 +30,12 @@ public final class CoroutineLibrary {
     }
 
     private static Coroutine create(Call call) {
-        Coroutine made = call.machine().coroutine(call.get(1));
-        if (made == null) {
+        Coroutine created = call.machine().coroutine(call.get(1));
+        if (created == null) {
             throw call.argumentError(1, "Lua function expected");
         }
         call.memory().charge(COROUTINE_BYTES);
-        return made;
+        return created;
     }
 
     private static Coroutine coroutine(Call call) {
@@ -74,7 +74,7 @@ public final class CoroutineLibrary {
     private static Object[] wrap(Call call) {
         Coroutine coroutine = create(call);
         return Call.result(
-                new Native(call.memory(), each -> resumeWrapped(each, coroutine), coroutine));
+                new Native(call.memory(), resumeCall -> resumeWrapped(resumeCall, coroutine), coroutine));
     }
 
     /** Resumes a wrapped coroutine. An error propagates to the resumer, prefixed with the resumer's source position. */

@@ -118,7 +118,7 @@ final class Format {
     private void addSigned(long value) {
         String digits = Long.toString(value);
         boolean negative = value < 0;
-        addInteger(negative ? digits.substring(1) : digits, negative ? "-" : plus());
+        addInteger(negative ? digits.substring(1) : digits, negative ? "-" : positiveSign());
     }
 
     private void addOctal(String digits) {
@@ -140,7 +140,7 @@ final class Format {
         addSignedText(sign, zeros + shown, precision < 0);
     }
 
-    private String plus() {
+    private String positiveSign() {
         return flags.contains("+") ? "+" : flags.contains(" ") ? " " : "";
     }
 
@@ -161,7 +161,7 @@ final class Format {
             text = text.substring(0, end) + "." + text.substring(end);
         }
         boolean negative = text.startsWith("-");
-        addSignedText(negative ? "-" : plus(), negative ? text.substring(1) : text, finite);
+        addSignedText(negative ? "-" : positiveSign(), negative ? text.substring(1) : text, finite);
     }
 
     private void addSignedText(String sign, String text, boolean zeros) {

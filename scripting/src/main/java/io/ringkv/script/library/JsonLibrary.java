@@ -12,11 +12,11 @@ public final class JsonLibrary {
     public static Table make(Library library, JsonOptions options) {
         options.addTo(library);
         return library.add("encode", call -> {
-                    check(call);
+                    requireOneArgument(call);
                     return Call.result(JsonEncoder.encode(call, options));
                 })
                 .add("decode", call -> {
-                    check(call);
+                    requireOneArgument(call);
                     return Call.result(new JsonDecoder(call, options).decode());
                 })
                 .set("null", Nil.NULL_POINTER)
@@ -25,7 +25,7 @@ public final class JsonLibrary {
                 .table();
     }
 
-    private static void check(Call call) {
+    private static void requireOneArgument(Call call) {
         if (call.count() != 1) {
             throw call.argumentError(1, "expected 1 argument");
         }

@@ -37,47 +37,47 @@ public final class JsonOptions {
 
     void addTo(Library library) {
         library.add("encode_sparse_array", call -> {
-                    check(call, 3);
+                    checkArgumentCount(call, 3);
                     convertsSparse = choice(call, SWITCH, convertsSparse ? 1 : 0) == 1;
                     sparseRatio = integer(call, 2, sparseRatio, 0, Integer.MAX_VALUE);
                     sparseSafe = integer(call, 3, sparseSafe, 0, Integer.MAX_VALUE);
                     return Call.result(convertsSparse, (double) sparseRatio, (double) sparseSafe);
                 })
                 .add("encode_max_depth", call -> {
-                    check(call, 1);
+                    checkArgumentCount(call, 1);
                     encodeDepthMax = integer(call, 1, encodeDepthMax, 1, Integer.MAX_VALUE);
                     return Call.result((double) encodeDepthMax);
                 })
                 .add("decode_max_depth", call -> {
-                    check(call, 1);
+                    checkArgumentCount(call, 1);
                     decodeDepthMax = integer(call, 1, decodeDepthMax, 1, Integer.MAX_VALUE);
                     return Call.result((double) decodeDepthMax);
                 })
                 .add("encode_number_precision", call -> {
-                    check(call, 1);
+                    checkArgumentCount(call, 1);
                     precision = integer(call, 1, precision, 1, PRECISION);
                     return Call.result((double) precision);
                 })
                 .add("encode_keep_buffer", call -> {
-                    check(call, 1);
+                    checkArgumentCount(call, 1);
                     keepsBuffer = choice(call, SWITCH, keepsBuffer ? 1 : 0) == 1;
                     return Call.result(keepsBuffer);
                 })
                 .add("encode_invalid_numbers", call -> {
-                    check(call, 1);
+                    checkArgumentCount(call, 1);
                     invalidNumbers = choice(call, INVALID_NUMBERS, invalidNumbers);
                     return Call.result(
                             invalidNumbers == 2 ? Text.of("null") : (Object) (invalidNumbers == 1));
                 })
                 .add("decode_invalid_numbers", call -> {
-                    check(call, 1);
+                    checkArgumentCount(call, 1);
                     decodesInvalidNumbers =
                             choice(call, SWITCH, decodesInvalidNumbers ? 1 : 0) == 1;
                     return Call.result(decodesInvalidNumbers);
                 });
     }
 
-    private static void check(Call call, int countMax) {
+    private static void checkArgumentCount(Call call, int countMax) {
         if (call.count() > countMax) {
             throw call.argumentError(countMax + 1, "found too many arguments");
         }

@@ -7,7 +7,7 @@ import java.util.function.DoubleBinaryOperator;
 
 /** The {@code math} library. Its results are the same on every machine. */
 public final class MathLibrary {
-    private static final double PER_DEGREE = Math.PI / 180;
+    private static final double RADIANS_PER_DEGREE = Math.PI / 180;
     private static final int LARGE_POWER = 2_000;
 
     private MathLibrary() {}
@@ -17,15 +17,15 @@ public final class MathLibrary {
                 .addNumeric("acos", StrictMath::acos)
                 .addNumeric("asin", StrictMath::asin)
                 .addNumeric("atan", StrictMath::atan)
-                .add("atan2", call -> of(call, StrictMath::atan2))
+                .add("atan2", call -> applyBinary(call, StrictMath::atan2))
                 .addNumeric("ceil", Math::ceil)
                 .addNumeric("cos", StrictMath::cos)
                 .addNumeric("cosh", StrictMath::cosh)
-                .addNumeric("deg", radians -> radians / PER_DEGREE)
+                .addNumeric("deg", radians -> radians / RADIANS_PER_DEGREE)
                 .addNumeric("exp", StrictMath::exp)
                 .addNumeric("floor", Math::floor)
-                .add("fmod", call -> of(call, (a, b) -> a % b))
-                .add("mod", call -> of(call, (a, b) -> a % b))
+                .add("fmod", call -> applyBinary(call, (a, b) -> a % b))
+                .add("mod", call -> applyBinary(call, (a, b) -> a % b))
                 .add("frexp", MathLibrary::frexp)
                 .add("ldexp", MathLibrary::ldexp)
                 .addNumeric("log", StrictMath::log)
@@ -33,8 +33,8 @@ public final class MathLibrary {
                 .add("max", call -> extremum(call, (a, b) -> b > a ? b : a))
                 .add("min", call -> extremum(call, (a, b) -> b < a ? b : a))
                 .add("modf", MathLibrary::modf)
-                .add("pow", call -> of(call, StrictMath::pow))
-                .addNumeric("rad", degrees -> degrees * PER_DEGREE)
+                .add("pow", call -> applyBinary(call, StrictMath::pow))
+                .addNumeric("rad", degrees -> degrees * RADIANS_PER_DEGREE)
                 .add("random", random::next)
                 .add("randomseed", random::seed)
                 .addNumeric("sin", StrictMath::sin)
@@ -47,7 +47,7 @@ public final class MathLibrary {
                 .table();
     }
 
-    private static Object[] of(Call call, DoubleBinaryOperator function) {
+    private static Object[] applyBinary(Call call, DoubleBinaryOperator function) {
         return Call.result(function.applyAsDouble(call.number(1), call.number(2)));
     }
 

@@ -87,14 +87,14 @@ final class MessagePackDecoder {
         };
     }
 
-    private void need(long count) {
+    private void requireBytes(long count) {
         if (count > text.length() - at) {
             throw call.error("Missing bytes in input.");
         }
     }
 
     private long number(int bytes) {
-        need(bytes);
+        requireBytes(bytes);
         long value = 0;
         for (int i = 0; i < bytes; i++) {
             value = value << 8 | text.at(at++);
@@ -103,7 +103,7 @@ final class MessagePackDecoder {
     }
 
     private Object string(long length) {
-        need(length);
+        requireBytes(length);
         call.memory().chargeText(length);
         int start = at;
         at += (int) length;

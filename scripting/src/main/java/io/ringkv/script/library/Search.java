@@ -79,8 +79,8 @@ final class Search {
         call.memory().chargeText(0);
         return Call.result(new Native(
                 call.memory(),
-                each -> {
-                    Pattern matcher = new Pattern(each, text, pattern);
+                iteratorCall -> {
+                    Pattern matcher = new Pattern(iteratorCall, text, pattern);
                     for (int i = next[0]; i <= text.length(); i++) {
                         int end = matcher.matchPlain(i);
                         if (end >= 0) {

@@ -96,16 +96,16 @@ final class Sort {
         return table.get((double) index);
     }
 
-    private void swap(int one, int other) {
-        Object value = get(one);
-        table.set(one, get(other));
-        table.set(other, value);
+    private void swap(int left, int right) {
+        Object value = get(left);
+        table.set(left, get(right));
+        table.set(right, value);
     }
 
-    private boolean less(Object one, Object other) {
+    private boolean less(Object left, Object right) {
         call.machine().work(1);
         return comparator == NIL
-                ? call.machine().operations().less(one, other)
-                : Values.isTrue(Values.first(call.machine().call(comparator, one, other)));
+                ? call.machine().operations().less(left, right)
+                : Values.isTrue(Values.first(call.machine().call(comparator, left, right)));
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.IntUnaryOperator;
 /** The {@code string} library. The functions with patterns are in {@link Search} and {@link Substitution}. */
 public final class StringLibrary {
     private static final int RESULTS_MAX = 8_000;
-    private static final int CASE = 'a' - 'A';
+    private static final int CASE_OFFSET = 'a' - 'A';
 
     private StringLibrary() {}
 
@@ -28,18 +28,18 @@ public final class StringLibrary {
                 .add("gmatch", Search::all)
                 .add("gsub", Substitution::substitute)
                 .add("len", call -> Call.result((double) call.text(1).length()))
-                .add("lower", call -> mapped(call, c -> c >= 'A' && c <= 'Z' ? c + CASE : c))
+                .add("lower", call -> mapped(call, c -> c >= 'A' && c <= 'Z' ? c + CASE_OFFSET : c))
                 .add("match", call -> Search.find(call, false))
                 .add("rep", StringLibrary::repeat)
                 .add("reverse", StringLibrary::reverse)
                 .add("sub", StringLibrary::substring)
-                .add("upper", call -> mapped(call, c -> c >= 'a' && c <= 'z' ? c - CASE : c))
+                .add("upper", call -> mapped(call, c -> c >= 'a' && c <= 'z' ? c - CASE_OFFSET : c))
                 .table();
     }
 
     /** Resolves a negative position relative to the end. */
-    static int position(int written, int length) {
-        return Math.max(0, written < 0 ? written + length + 1 : written);
+    static int position(int index, int length) {
+        return Math.max(0, index < 0 ? index + length + 1 : index);
     }
 
     private static Object[] substring(Call call) {

@@ -49,11 +49,11 @@ final class StructFormat {
     }
 
     private int integerSize() {
-        int written = number(4);
-        if (written > SIZE_MAX) {
-            throw call.error("integral size " + written + " is larger than limit of " + SIZE_MAX);
+        int requested = number(4);
+        if (requested > SIZE_MAX) {
+            throw call.error("integral size " + requested + " is larger than limit of " + SIZE_MAX);
         }
-        return written;
+        return requested;
     }
 
     private int current() {

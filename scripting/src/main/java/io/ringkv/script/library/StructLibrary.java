@@ -78,7 +78,7 @@ public final class StructLibrary {
         while (format.next()) {
             offset += format.padding(offset);
             int size = format.size();
-            check(call, size, offset, data);
+            requireData(call, size, offset, data);
             if (values.size() > RESULTS_MAX) {
                 throw call.error("stack overflow (too many results)");
             }
@@ -94,8 +94,8 @@ public final class StructLibrary {
                 case 'd' -> values.add(Double.longBitsToDouble(format.unsigned(data, start, size)));
                 case 'c' -> {
                     if (size == 0) {
-                        size = lengthBefore(call, values);
-                        check(call, size, offset, data);
+                        size = popLength(call, values);
+                        requireData(call, size, offset, data);
                     }
                     values.add(part(call, data, start, size));
                 }
@@ -118,13 +118,13 @@ public final class StructLibrary {
         return values.toArray();
     }
 
-    private static void check(Call call, int size, long offset, Text data) {
+    private static void requireData(Call call, int size, long offset, Text data) {
         if (size < 0 || size > data.length() || offset > data.length() - size) {
             throw call.argumentError(2, "data string too short");
         }
     }
 
-    private static int lengthBefore(Call call, List<Object> values) {
+    private static int popLength(Call call, List<Object> values) {
         Object last = values.isEmpty() ? NIL : values.remove(values.size() - 1);
         Double length = Numbers.of(last);
         if (length == null) {

@@ -15,7 +15,7 @@ public final class TableLibrary {
     public static Table make(Library library) {
         return library.add("concat", TableLibrary::concat)
                 .add("foreach", TableLibrary::forEach)
-                .add("foreachi", TableLibrary::forEachOfList)
+                .add("foreachi", TableLibrary::forEachIndexed)
                 .add("getn", call -> Call.result((double) call.table(1).length()))
                 .add("insert", TableLibrary::insert)
                 .add("maxn", TableLibrary::largestIndex)
@@ -65,7 +65,7 @@ public final class TableLibrary {
         return Call.nothing();
     }
 
-    private static Object[] forEachOfList(Call call) {
+    private static Object[] forEachIndexed(Call call) {
         Table table = call.table(1);
         int length = table.length();
         Object function = call.function(2);
