@@ -27,7 +27,7 @@ final class Globals {
         Library globals = new Library(memory);
         Table strings = StringLibrary.make(new Library(memory));
         Table textMetatable = new Library(memory).set("__index", strings).table();
-        machine.operations().setTextMetatable(textMetatable);
+        machine.operations().setStringMetatable(textMetatable);
         BaseLibrary.addTo(globals);
         globals.set("string", strings)
                 .set("table", TableLibrary.make(new Library(memory)))

@@ -20,9 +20,9 @@ public final class Bytes {
         return length;
     }
 
-    public Bytes add(int each) {
+    public Bytes add(int value) {
         reserve(1);
-        bytes[length++] = (byte) each;
+        bytes[length++] = (byte) value;
         return this;
     }
 

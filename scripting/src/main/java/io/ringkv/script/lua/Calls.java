@@ -18,7 +18,7 @@ final class Calls {
         int b = Lua.GETARG_B(instruction);
         boolean loop = Lua.GET_OPCODE(instruction) == Lua.OP_TFORCALL;
         Object called = frame.registers[a];
-        Object[] arguments = frame.take(a + 1, loop ? a + 3 : b == 0 ? frame.top : a + b);
+        Object[] arguments = frame.copyRegisters(a + 1, loop ? a + 3 : b == 0 ? frame.top : a + b);
         machine.work(Machine.CALL_STEPS + arguments.length);
         if (!(called instanceof Function)) {
             arguments = Values.prepend(called, arguments);
@@ -27,14 +27,14 @@ final class Calls {
         if (called instanceof Closure function) {
             return machine.enter(function, arguments, false);
         }
-        machine.workOn(arguments);
+        machine.chargeStringWork(arguments);
         deliver(frame, machine.callLibrary((Native) called, arguments, true));
         return frame;
     }
 
     /** Stores results in the registers that the frame's pending call instruction names. */
     void deliver(Frame frame, Object[] results) {
-        int instruction = frame.code.instructions[frame.next - 1];
+        int instruction = frame.code.instructions[frame.pc - 1];
         int a = Lua.GETARG_A(instruction);
         int c = Lua.GETARG_C(instruction);
         if (Lua.GET_OPCODE(instruction) == Lua.OP_TFORCALL) {
@@ -49,9 +49,9 @@ final class Calls {
     /** Executes a tail call: the callee's frame replaces the caller's. */
     Frame tailCall(Frame frame, int a, int b) {
         if (!(frame.registers[a] instanceof Closure function)) {
-            return call(frame, frame.code.instructions[frame.next - 1] & ~Lua.MASK_C);
+            return call(frame, frame.code.instructions[frame.pc - 1] & ~Lua.MASK_C);
         }
-        Object[] arguments = frame.take(a + 1, b == 0 ? frame.top : a + b);
+        Object[] arguments = frame.copyRegisters(a + 1, b == 0 ? frame.top : a + b);
         machine.work(Machine.CALL_STEPS + arguments.length);
         leave(frame);
         Frame next = machine.enter(function, arguments, frame.calledByLibrary);

@@ -7,8 +7,8 @@ final class Closure extends Function {
     /** The last marking pass of {@link Memory} that visited this function. */
     int markedInPass;
 
-    Closure(int number, Code code, Upvalue[] upvalues) {
-        super(number);
+    Closure(int id, Code code, Upvalue[] upvalues) {
+        super(id);
         this.code = code;
         this.upvalues = upvalues;
     }

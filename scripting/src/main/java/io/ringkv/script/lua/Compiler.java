@@ -17,7 +17,7 @@ final class Compiler {
             Pattern.compile("no visible label 'break' for <goto> at line (\\d+)");
     private static final int NAME_MAX = 60;
     private static final int ERROR_NAME_MAX = 80;
-    private static final int NAME_FRAME = 17;
+    private static final int NAME_OVERHEAD = 17;
 
     static {
         // LuaJ folds constant powers with the most recently created math library; use StrictMath
@@ -81,9 +81,9 @@ final class Compiler {
             boolean assigned = near.equals("=") || near.equals(",");
             what = assigned ? "unexpected symbol" : "'=' expected";
         }
-        boolean named = !what.startsWith("chunk has") && !what.contains(" has more than ");
+        boolean namesToken = !what.startsWith("chunk has") && !what.contains(" has more than ");
         return new LuaError(
-                name + ":" + parts.group(1) + ": " + what + (named ? " near '" + near + "'" : ""));
+                name + ":" + parts.group(1) + ": " + what + (namesToken ? " near '" + near + "'" : ""));
     }
 
     private static String shortName(String chunk, int lengthMax) {
@@ -91,7 +91,7 @@ final class Compiler {
             return chunk.substring(1);
         }
         String line = chunk.split("[\n\r]", 2)[0];
-        int length = Math.min(line.length(), lengthMax - NAME_FRAME);
+        int length = Math.min(line.length(), lengthMax - NAME_OVERHEAD);
         return "[string \"" + line.substring(0, length) + (length < chunk.length() ? "..." : "")
                 + "\"]";
     }

@@ -25,7 +25,7 @@ public final class Coroutine {
     Frame suspendedFrame;
 
     /** The nesting depth of library calls when it was resumed. */
-    int nested;
+    int nestingDepth;
 
     /** The last marking pass of {@link Memory} that visited this coroutine. */
     int markedInPass;

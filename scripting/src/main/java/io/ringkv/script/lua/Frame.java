@@ -18,7 +18,7 @@ final class Frame {
     final int depth;
 
     Object[] registers;
-    int next;
+    int pc;
     /** The end of a variable-length list of values in the registers. */
     int top;
     /** The number of frames that tail calls have replaced with this one. */
@@ -42,7 +42,7 @@ final class Frame {
     }
 
     int line() {
-        return code.lines[Math.max(0, next - 1)];
+        return code.lines[Math.max(0, pc - 1)];
     }
 
     Object constantOrRegister(int operand) {
@@ -70,7 +70,7 @@ final class Frame {
         }
     }
 
-    Object[] take(int first, int end) {
+    Object[] copyRegisters(int first, int end) {
         return end <= first ? NONE : Arrays.copyOfRange(registers, first, end);
     }
 
@@ -80,25 +80,25 @@ final class Frame {
                 return each;
             }
         }
-        Upvalue made = new Upvalue(this, register, openUpvalues);
-        openUpvalues = made;
-        return made;
+        Upvalue created = new Upvalue(this, register, openUpvalues);
+        openUpvalues = created;
+        return created;
     }
 
     /** Closes the upvalues of all registers from {@code first} upwards. */
     void close(int first) {
-        Upvalue kept = null;
+        Upvalue stillOpen = null;
         Upvalue each = openUpvalues;
         while (each != null) {
             Upvalue rest = each.next;
             if (each.register() >= first) {
                 each.close();
             } else {
-                each.next = kept;
-                kept = each;
+                each.next = stillOpen;
+                stillOpen = each;
             }
             each = rest;
         }
-        openUpvalues = kept;
+        openUpvalues = stillOpen;
     }
 }

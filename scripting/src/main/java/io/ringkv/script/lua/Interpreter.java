@@ -23,16 +23,16 @@ final class Interpreter {
     }
 
     /** Resumes a frame that is suspended in a call, with the results of that call. */
-    Object[] resume(Frame stopped, Object[] results) {
-        calls.deliver(stopped, results);
-        return run(stopped);
+    Object[] resume(Frame suspended, Object[] results) {
+        calls.deliver(suspended, results);
+        return run(suspended);
     }
 
     /** Runs a frame and its callees until it returns. */
     Object[] run(Frame start) {
         Frame frame = start;
         while (true) {
-            int instruction = frame.code.instructions[frame.next++];
+            int instruction = frame.code.instructions[frame.pc++];
             Object[] r = frame.registers;
             int a = (instruction >> 6) & 0xff;
             int b = instruction >>> 23;
@@ -77,7 +77,7 @@ final class Interpreter {
                 case Lua.OP_CALL, Lua.OP_TFORCALL -> frame = calls.call(frame, instruction);
                 case Lua.OP_TAILCALL -> frame = calls.tailCall(frame, a, b);
                 case Lua.OP_RETURN -> {
-                    Object[] results = frame.take(a, b == 0 ? frame.top : a + b - 1);
+                    Object[] results = frame.copyRegisters(a, b == 0 ? frame.top : a + b - 1);
                     calls.leave(frame);
                     if (frame.calledByLibrary || frame.caller == null) {
                         return results;
@@ -99,7 +99,7 @@ final class Interpreter {
         switch (Lua.GET_OPCODE(instruction)) {
             case Lua.OP_LOADBOOL -> {
                 r[a] = b != 0;
-                frame.next += c == 0 ? 0 : 1;
+                frame.pc += c == 0 ? 0 : 1;
             }
             case Lua.OP_LOADNIL -> Arrays.fill(r, a, a + b + 1, NIL);
             case Lua.OP_SETTABUP ->
@@ -108,7 +108,7 @@ final class Interpreter {
                         frame.constantOrRegister(b),
                         frame.constantOrRegister(c));
             case Lua.OP_SETUPVAL -> frame.function.upvalues[b].set(r[a]);
-            case Lua.OP_NEWTABLE -> r[a] = new Table(machine.memory(), size(b), size(c));
+            case Lua.OP_NEWTABLE -> r[a] = new Table(machine.memory(), decodeTableSize(b), decodeTableSize(c));
             case Lua.OP_SELF -> {
                 Object self = r[b];
                 r[a + 1] = self;
@@ -117,19 +117,19 @@ final class Interpreter {
             case Lua.OP_UNM -> r[a] = operations.arithmetic(Arithmetic.NEGATE, r[b], r[b]);
             case Lua.OP_NOT -> r[a] = !Values.isTrue(r[b]);
             case Lua.OP_LEN -> r[a] = operations.length(r[b]);
-            case Lua.OP_CONCAT -> r[a] = operations.concat(frame.take(b, c + 1));
+            case Lua.OP_CONCAT -> r[a] = operations.concat(frame.copyRegisters(b, c + 1));
             case Lua.OP_TESTSET -> {
                 if (Values.isTrue(r[b]) == (c != 0)) {
                     r[a] = r[b];
                 } else {
-                    frame.next++;
+                    frame.pc++;
                 }
             }
             case Lua.OP_FORPREP -> {
                 r[a] = loopNumber(r[a], "initial value") - loopNumber(r[a + 2], "step");
                 r[a + 1] = loopNumber(r[a + 1], "limit");
                 r[a + 2] = loopNumber(r[a + 2], "step");
-                frame.next += Lua.GETARG_sBx(instruction);
+                frame.pc += Lua.GETARG_sBx(instruction);
             }
             case Lua.OP_TFORLOOP -> {
                 if (r[a + 1] != NIL) {
@@ -174,15 +174,15 @@ final class Interpreter {
 
     private static void skipUnless(Frame frame, boolean expected, boolean found) {
         if (found != expected) {
-            frame.next++;
+            frame.pc++;
         }
     }
 
-    private void jump(Frame frame, int closed, int instruction) {
+    private void jump(Frame frame, int closeFrom, int instruction) {
         int distance = (instruction >>> 14) - Lua.MAXARG_sBx;
-        frame.next += distance;
-        if (closed > 0) {
-            frame.close(closed - 1);
+        frame.pc += distance;
+        if (closeFrom > 0) {
+            frame.close(closeFrom - 1);
         }
         if (distance < 0) {
             machine.work(-distance);
@@ -210,7 +210,7 @@ final class Interpreter {
     }
 
     private void setList(Frame frame, int a, int b, int c) {
-        int block = c == 0 ? frame.code.instructions[frame.next++] : c;
+        int block = c == 0 ? frame.code.instructions[frame.pc++] : c;
         int count = b == 0 ? frame.top - a - 1 : b;
         int before = (block - 1) * Lua.LFIELDS_PER_FLUSH;
         Table table = (Table) frame.registers[a];
@@ -221,19 +221,19 @@ final class Interpreter {
     }
 
     private Closure closure(Frame frame, Code code) {
-        Upvaldesc[] described = code.upvalues;
-        machine.memory().charge(Memory.size(described.length));
-        Upvalue[] upvalues = new Upvalue[described.length];
+        Upvaldesc[] descriptors = code.upvalues;
+        machine.memory().charge(Memory.size(descriptors.length));
+        Upvalue[] upvalues = new Upvalue[descriptors.length];
         for (int i = 0; i < upvalues.length; i++) {
-            upvalues[i] = described[i].instack
-                    ? frame.upvalue(described[i].idx)
-                    : frame.function.upvalues[described[i].idx];
+            upvalues[i] = descriptors[i].instack
+                    ? frame.upvalue(descriptors[i].idx)
+                    : frame.function.upvalues[descriptors[i].idx];
         }
         return new Closure(machine.memory().nextId(), code, upvalues);
     }
 
     /** Decodes a table's initial size from Lua's "floating point byte": three mantissa bits and an exponent. */
-    private static int size(int encoded) {
+    private static int decodeTableSize(int encoded) {
         int exponent = encoded >> 3;
         return exponent == 0 ? encoded : ((encoded & 7) + 8) << (exponent - 1);
     }

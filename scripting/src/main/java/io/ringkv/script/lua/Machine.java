@@ -21,9 +21,9 @@ public final class Machine {
     private final Memory memory;
     private final Operations operations;
     private final Interpreter interpreter;
-    private BooleanSupplier stop = () -> false;
+    private BooleanSupplier shouldAbort = () -> false;
     private int stepsUntilCheck = STEPS_PER_CHECK;
-    private int nested;
+    private int nestingDepth;
     private @Nullable Frame frame;
     private @Nullable Coroutine running;
 
@@ -56,26 +56,26 @@ public final class Machine {
 
     /** Resets the machine for one compilation or run, with the given abort check. */
     public void begin(BooleanSupplier abortCheck) {
-        stop = abortCheck;
+        shouldAbort = abortCheck;
         stepsUntilCheck = STEPS_PER_CHECK;
-        nested = 0;
+        nestingDepth = 0;
         running = null;
         setFrame(null);
     }
 
     /** Releases the references held since {@link #begin}. */
     public void release() {
-        stop = () -> false;
+        shouldAbort = () -> false;
         setFrame(null);
     }
 
     /** Calls any callable value from Java code. */
     public Object[] call(Object called, Object... arguments) {
-        if (nested >= NESTED_MAX) {
+        if (nestingDepth >= NESTED_MAX) {
             throw error("C stack overflow");
         }
         work(CALL_STEPS + arguments.length);
-        nested++;
+        nestingDepth++;
         boolean library = memory.inLibrary();
         long libraryBytes = memory.libraryBytes();
         try {
@@ -89,7 +89,7 @@ public final class Machine {
             return call(operations.callable(called), Values.prepend(called, arguments));
         } finally {
             memory.enter(library, libraryBytes);
-            nested--;
+            nestingDepth--;
         }
     }
 
@@ -123,7 +123,7 @@ public final class Machine {
      * Starts or resumes a suspended coroutine. Returns what it yields or returns, and throws the error that kills it.
      */
     public Object[] resume(Coroutine next, Object[] arguments) {
-        if (nested >= NESTED_MAX) {
+        if (nestingDepth >= NESTED_MAX) {
             throw error("C stack overflow");
         }
         Coroutine resumer = running;
@@ -133,8 +133,8 @@ public final class Machine {
         if (resumer != null) {
             resumer.state = Coroutine.State.NORMAL;
         }
-        nested++;
-        next.nested = nested;
+        nestingDepth++;
+        next.nestingDepth = nestingDepth;
         next.state = Coroutine.State.RUNNING;
         running = next;
         memory.enter(false, libraryBytes);
@@ -152,7 +152,7 @@ public final class Machine {
             next.state = Coroutine.State.DEAD;
             throw e;
         } finally {
-            nested--;
+            nestingDepth--;
             running = resumer;
             if (resumer != null) {
                 resumer.state = Coroutine.State.RUNNING;
@@ -164,17 +164,17 @@ public final class Machine {
     }
 
     private Object[] runCoroutine(Coroutine next, Object[] arguments) {
-        Frame stopped = next.suspendedFrame;
+        Frame suspended = next.suspendedFrame;
         next.suspendedFrame = null;
-        setFrame(stopped);
-        return stopped == null
+        setFrame(suspended);
+        return suspended == null
                 ? interpreter.run(enter(next.function, arguments, true))
-                : interpreter.resume(stopped, arguments);
+                : interpreter.resume(suspended, arguments);
     }
 
     /** Returns the exception to throw in order to yield these values, or an error if yielding is not possible here. */
     public RuntimeException yieldException(Object[] values) {
-        return running == null || nested != running.nested
+        return running == null || nestingDepth != running.nestingDepth
                 ? new LuaError("attempt to yield across metamethod/C-call boundary")
                 : new Yield(values);
     }
@@ -198,18 +198,18 @@ public final class Machine {
         }
     }
 
-    Frame enter(Closure function, Object[] arguments, boolean entry) {
+    Frame enter(Closure function, Object[] arguments, boolean calledByLibrary) {
         if (frame != null && frame.depth >= DEPTH_MAX) {
             throw error("stack overflow");
         }
-        Frame made = new Frame(function, arguments, frame, entry);
-        setFrame(made);
-        memory.charge(Memory.size(made));
-        return made;
+        Frame newFrame = new Frame(function, arguments, frame, calledByLibrary);
+        setFrame(newFrame);
+        memory.charge(Memory.size(newFrame));
+        return newFrame;
     }
 
     /** Charges the work of a library function, in proportion to the length of its string arguments. */
-    void workOn(Object[] arguments) {
+    void chargeStringWork(Object[] arguments) {
         long bytes = 0;
         for (Object argument : arguments) {
             bytes += argument instanceof Text text ? text.length() : 0;
@@ -218,7 +218,7 @@ public final class Machine {
     }
 
     /** Charges the work of comparing two strings. */
-    void workOn(Text one, Text other) {
+    void chargeStringWork(Text one, Text other) {
         work(Math.min(one.length(), other.length()) / (4 * BYTES_PER_STEP));
     }
 
@@ -233,12 +233,12 @@ public final class Machine {
     }
 
     /** Charges steps of work. Polls the abort check periodically, and throws {@link Stop} if it is set. */
-    public void work(long done) {
-        long left = done;
+    public void work(long steps) {
+        long left = steps;
         while (left >= stepsUntilCheck) {
             left -= stepsUntilCheck;
             stepsUntilCheck = STEPS_PER_CHECK;
-            if (stop.getAsBoolean()) {
+            if (shouldAbort.getAsBoolean()) {
                 throw new Stop();
             }
         }

@@ -28,7 +28,7 @@ public final class Memory {
     private int markPass;
     private @Nullable Frame frame;
     /** The frames that wait for a coroutine, the innermost last. */
-    private final List<@Nullable Frame> waiting = new ArrayList<>();
+    private final List<@Nullable Frame> resumerFrames = new ArrayList<>();
 
     private @Nullable Table globals;
 
@@ -53,16 +53,16 @@ public final class Memory {
         libraryBytes = 0;
         inLibrary = false;
         frame = null;
-        waiting.clear();
+        resumerFrames.clear();
     }
 
     /** Registers the frame that resumes a coroutine as a root, until {@link #removeRoot}. */
     void addRoot(@Nullable Frame resumer) {
-        waiting.add(resumer);
+        resumerFrames.add(resumer);
     }
 
     void removeRoot() {
-        waiting.remove(waiting.size() - 1);
+        resumerFrames.remove(resumerFrames.size() - 1);
     }
 
     void setFrame(@Nullable Frame running) {
@@ -74,8 +74,8 @@ public final class Memory {
         return FRAME_BYTES + upvalues * FRAME_BYTES;
     }
 
-    static long size(Frame made) {
-        return FRAME_BYTES + (made.registers.length + made.varargs.length) * REFERENCE_BYTES;
+    static long size(Frame allocated) {
+        return FRAME_BYTES + (allocated.registers.length + allocated.varargs.length) * REFERENCE_BYTES;
     }
 
     long libraryBytes() {
@@ -89,9 +89,9 @@ public final class Memory {
     /**
      * Sets whether a library function is running, and the bytes that running library functions have allocated so far.
      */
-    void enter(boolean library, long made) {
+    void enter(boolean library, long allocated) {
         inLibrary = library;
-        libraryBytes = made;
+        libraryBytes = allocated;
     }
 
     /** Charges bytes that are about to be allocated. */
@@ -110,11 +110,11 @@ public final class Memory {
     }
 
     private void count(long added) {
-        long held = libraryBytes + (inLibrary ? 0 : added) + reachable();
-        if (held > bytesMax - bytesMax / 4) {
+        long liveBytes = libraryBytes + (inLibrary ? 0 : added) + reachable();
+        if (liveBytes > bytesMax - bytesMax / 4) {
             throw new LuaError("not enough memory");
         }
-        totalBytes = held;
+        totalBytes = liveBytes;
     }
 
     private long reachable() {
@@ -124,7 +124,7 @@ public final class Memory {
             markStack.add(globals);
         }
         found += countFrames(frame);
-        for (Frame resumer : waiting) {
+        for (Frame resumer : resumerFrames) {
             found += countFrames(resumer);
         }
         while (!markStack.isEmpty()) {

@@ -34,7 +34,7 @@ final class Names {
 
     /** Returns the name of the function that a frame is currently calling. */
     static Name called(Frame frame) {
-        int at = frame.next - 1;
+        int at = frame.pc - 1;
         int instruction = frame.code.instructions[at];
         int operation = Lua.GET_OPCODE(instruction);
         return operation == OP_CALL || operation == OP_TAILCALL || operation == OP_TFORCALL
@@ -45,7 +45,7 @@ final class Names {
     /** Returns the name of an operand of the current instruction. */
     static Name operand(Frame frame, Object value) {
         Code code = frame.code;
-        int at = frame.next - 1;
+        int at = frame.pc - 1;
         int instruction = code.instructions[at];
         int operation = Lua.GET_OPCODE(instruction);
         int a = Lua.GETARG_A(instruction);
@@ -74,8 +74,8 @@ final class Names {
         if (b <= 0xff && frame.registers[b] == value) {
             return ofRegister(code, at, b);
         }
-        boolean two = Lua.getCMode(operation) == Lua.OpArgK;
-        return two && c <= 0xff && frame.registers[c] == value
+        boolean hasSecondOperand = Lua.getCMode(operation) == Lua.OpArgK;
+        return hasSecondOperand && c <= 0xff && frame.registers[c] == value
                 ? ofRegister(code, at, c)
                 : Name.NONE;
     }
@@ -85,15 +85,15 @@ final class Names {
         if (!local.isEmpty()) {
             return new Name("local", local);
         }
-        int setter = setter(code, at, register);
-        if (setter < 0) {
+        int lastWriteIndex = lastWriteIndex(code, at, register);
+        if (lastWriteIndex < 0) {
             return Name.NONE;
         }
-        int instruction = code.instructions[setter];
+        int instruction = code.instructions[lastWriteIndex];
         int b = Lua.GETARG_B(instruction);
         int c = Lua.GETARG_C(instruction);
         return switch (Lua.GET_OPCODE(instruction)) {
-            case OP_MOVE -> b < Lua.GETARG_A(instruction) ? ofRegister(code, setter, b) : Name.NONE;
+            case OP_MOVE -> b < Lua.GETARG_A(instruction) ? ofRegister(code, lastWriteIndex, b) : Name.NONE;
             case OP_GETTABUP ->
                 new Name(
                         code.upvalueName(b).equals(ENVIRONMENT) ? "global" : "field",
@@ -112,7 +112,7 @@ final class Names {
     }
 
     /** Returns the last instruction before {@code end} that certainly set a register, or -1. */
-    private static int setter(Code code, int end, int register) {
+    private static int lastWriteIndex(Code code, int end, int register) {
         int found = -1;
         int jumpTarget = 0;
         for (int i = 0; i < end; i++) {

@@ -18,7 +18,7 @@ public final class Numbers {
             Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d++)?+");
     private static final Pattern HEXADECIMAL = Pattern.compile(
             "[-+]?+0[xX](?:\\p{XDigit}++(?:\\.\\p{XDigit}*+)?+|\\.\\p{XDigit}++)([pP][-+]?+\\d++)?+");
-    private static final Pattern OTHER = Pattern.compile("(?i)([-+]?)(inf(?:inity)?|nan)");
+    private static final Pattern INF_OR_NAN = Pattern.compile("(?i)([-+]?)(inf(?:inity)?|nan)");
 
     private Numbers() {}
 
@@ -48,7 +48,7 @@ public final class Numbers {
         int exponent = rounded.signum() == 0 ? 0 : rounded.precision() - rounded.scale() - 1;
         boolean fixed = exponent >= -4 && exponent < digits;
         String text = fixed ? fixed(value, digits - 1 - exponent) : scientific(value, digits - 1);
-        return padded ? text : withoutZeros(text);
+        return padded ? text : withoutTrailingZeros(text);
     }
 
     /** As "%.{precision}f". */
@@ -102,7 +102,7 @@ public final class Numbers {
         return value < 0 || (value == 0 && 1 / value < 0) ? "-" : "";
     }
 
-    private static String withoutZeros(String text) {
+    private static String withoutTrailingZeros(String text) {
         int end = text.indexOf('e') < 0 ? text.length() : text.indexOf('e');
         int last = end;
         if (text.lastIndexOf('.', end) >= 0) {
@@ -117,14 +117,14 @@ public final class Numbers {
     }
 
     /** In C a string ends at a zero byte. */
-    private static String upToZero(String text) {
+    private static String upToNul(String text) {
         int end = text.indexOf('\0');
         return end < 0 ? text : text.substring(0, end);
     }
 
     /** Parses a number, ignoring surrounding white space; null if the text is not a number. */
     public static @Nullable Double parse(String text) {
-        String trimmed = upToZero(text).strip();
+        String trimmed = upToNul(text).strip();
         if (DECIMAL.matcher(trimmed).matches()) {
             return Double.valueOf(trimmed);
         }
@@ -132,7 +132,7 @@ public final class Numbers {
         if (hexadecimal.matches()) {
             return Double.valueOf(hexadecimal.group(1) == null ? trimmed + "p0" : trimmed);
         }
-        Matcher other = OTHER.matcher(trimmed);
+        Matcher other = INF_OR_NAN.matcher(trimmed);
         if (!other.matches()) {
             return null;
         }
@@ -149,7 +149,7 @@ public final class Numbers {
 
     /** As strtoul: digits of any base up to 36, in 64 bits. */
     public static @Nullable Double parse(String text, int base) {
-        String digits = upToZero(text).strip();
+        String digits = upToNul(text).strip();
         boolean negative = digits.startsWith("-");
         if (negative || digits.startsWith("+")) {
             digits = digits.substring(1);

@@ -18,21 +18,21 @@ public final class Operations {
     private static final Text LESS_OR_EQUAL = Text.of("__le");
 
     private final Machine machine;
-    private @Nullable Table textMetatable;
+    private @Nullable Table stringMetatable;
 
     Operations(Machine machine) {
         this.machine = machine;
     }
 
-    public void setTextMetatable(Table metatable) {
-        textMetatable = metatable;
+    public void setStringMetatable(Table metatable) {
+        stringMetatable = metatable;
     }
 
     public @Nullable Table metatable(Object value) {
         if (value instanceof Table table) {
             return table.metatable();
         }
-        return value instanceof Text ? textMetatable : null;
+        return value instanceof Text ? stringMetatable : null;
     }
 
     private Object handler(Object value, Text event) {
@@ -189,7 +189,7 @@ public final class Operations {
 
     public boolean equal(Object left, Object right) {
         if (left instanceof Text one && right instanceof Text other) {
-            machine.workOn(one, other);
+            machine.chargeStringWork(one, other);
         }
         if (Values.rawEqual(left, right)) {
             return true;
@@ -208,7 +208,7 @@ public final class Operations {
             return one < other;
         }
         if (left instanceof Text one && right instanceof Text other) {
-            machine.workOn(one, other);
+            machine.chargeStringWork(one, other);
             return one.compareTo(other) < 0;
         }
         Object handler = sameHandler(left, right, LESS);
@@ -223,7 +223,7 @@ public final class Operations {
             return one <= other;
         }
         if (left instanceof Text one && right instanceof Text other) {
-            machine.workOn(one, other);
+            machine.chargeStringWork(one, other);
             return one.compareTo(other) <= 0;
         }
         Object handler = sameHandler(left, right, LESS_OR_EQUAL);

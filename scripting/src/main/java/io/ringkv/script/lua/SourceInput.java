@@ -9,7 +9,7 @@ final class SourceInput extends InputStream {
     private final byte[] source;
     private final BitSet hidden;
     private final LongConsumer work;
-    private int reads;
+    private int offset;
 
     SourceInput(byte[] source, BitSet hidden, LongConsumer work) {
         this.source = source;
@@ -20,24 +20,24 @@ final class SourceInput extends InputStream {
     @Override
     public int read() {
         work.accept(1);
-        if (hidden.get(reads)) {
-            reads++;
+        if (hidden.get(offset)) {
+            offset++;
         }
-        int position = reads++;
+        int position = offset++;
         return position < source.length ? source[position] & 0xff : -1;
     }
 
     @Override
     public int read(byte[] into, int start, int count) {
-        int each = count == 0 ? 0 : read();
-        if (count > 0 && each >= 0) {
-            into[start] = (byte) each;
+        int nextByte = count == 0 ? 0 : read();
+        if (count > 0 && nextByte >= 0) {
+            into[start] = (byte) nextByte;
         }
-        return each < 0 ? -1 : Math.min(count, 1);
+        return nextByte < 0 ? -1 : Math.min(count, 1);
     }
 
     /** Returns the end of the last token read; the compiler looks one byte ahead. */
     int tokenEnd() {
-        return reads - 1;
+        return offset - 1;
     }
 }

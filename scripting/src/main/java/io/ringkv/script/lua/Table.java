@@ -45,16 +45,16 @@ public final class Table {
         return metatable;
     }
 
-    public void setMetatable(@Nullable Table changed) {
-        metatable = changed;
+    public void setMetatable(@Nullable Table newValue) {
+        metatable = newValue;
     }
 
     public boolean isReadOnly() {
         return readOnly;
     }
 
-    public void setReadOnly(boolean changed) {
-        readOnly = changed;
+    public void setReadOnly(boolean newValue) {
+        readOnly = newValue;
     }
 
     public Object get(Object key) {
@@ -121,10 +121,10 @@ public final class Table {
             }
             return present;
         }
-        return nodes.isEmpty() ? end : lengthInNodes(end);
+        return nodes.isEmpty() ? end : lengthInHashPart(end);
     }
 
-    private int lengthInNodes(int from) {
+    private int lengthInHashPart(int from) {
         long present = from;
         long absent = from + 1L;
         while (get((double) absent) != NIL) {

@@ -61,7 +61,7 @@ final class Tokens {
     String afterBreak(int ofLine) {
         at = 0;
         line = 1;
-        boolean isNext = false;
+        boolean followsBreak = false;
         while (at < source.length) {
             skipSpace();
             int start = at;
@@ -69,10 +69,10 @@ final class Tokens {
             if (at < source.length) {
                 token();
             }
-            if (isNext) {
+            if (followsBreak) {
                 return at == start ? END : text(start, at);
             }
-            isNext = startLine == ofLine && text(start, at).equals("break");
+            followsBreak = startLine == ofLine && text(start, at).equals("break");
         }
         return END;
     }
@@ -121,7 +121,7 @@ final class Tokens {
                 advance();
             } else if (current() == '-' && peek() == '-') {
                 at += 2;
-                if (current() != '[' || !longText("unfinished long comment")) {
+                if (current() != '[' || !skipLongBracket("unfinished long comment")) {
                     while (at < source.length && current() != '\n' && current() != '\r') {
                         at++;
                     }
@@ -142,7 +142,7 @@ final class Tokens {
             number(start);
         } else if (first == '"' || first == '\'') {
             string(start, first);
-        } else if (first == '[' && longText("unfinished long string")) {
+        } else if (first == '[' && skipLongBracket("unfinished long string")) {
             return;
         } else if (first == '[' && current() == '=') {
             at++;
@@ -208,16 +208,16 @@ final class Tokens {
         if (code > 0xff) {
             error("escape sequence too large", text(start, at - digits - 1));
         } else if (digits == 0) {
-            boolean twoBytes = current() == '\r' && peek() == '\n';
+            boolean isCrLf = current() == '\r' && peek() == '\n';
             advance();
-            if (twoBytes) {
+            if (isCrLf) {
                 advance();
             }
         }
     }
 
     /** Skips a long-bracket string or comment; false if there is no long bracket here. */
-    private boolean longText(String unfinished) {
+    private boolean skipLongBracket(String unfinishedMessage) {
         int start = at;
         at++;
         while (current() == '=') {
@@ -230,7 +230,7 @@ final class Tokens {
         String close = "]" + "=".repeat(at - start - 1) + "]";
         while (!closes(close)) {
             if (at >= source.length) {
-                error(unfinished, END);
+                error(unfinishedMessage, END);
                 return true;
             }
             advance();

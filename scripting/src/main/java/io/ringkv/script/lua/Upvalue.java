@@ -34,12 +34,12 @@ final class Upvalue {
         return open == null ? value : open.registers[register];
     }
 
-    void set(Object changed) {
+    void set(Object newValue) {
         Frame open = frame;
         if (open == null) {
-            value = changed;
+            value = newValue;
         } else {
-            open.registers[register] = changed;
+            open.registers[register] = newValue;
         }
     }
 
