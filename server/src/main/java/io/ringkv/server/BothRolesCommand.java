@@ -124,8 +124,8 @@ public final class BothRolesCommand implements ServerCommand {
             }
             return given;
         }
-        boolean portIsGood = problems.isEmpty() || processPort != 0;
-        if (portIsGood && (processPort == 0 || processPort + Port.COORDINATOR_OFFSET > Port.MAX)) {
+        boolean portIsValid = problems.isEmpty() || processPort != 0;
+        if (portIsValid && (processPort == 0 || processPort + Port.COORDINATOR_OFFSET > Port.MAX)) {
             problems.add("--coordinator-port is missing: with --port=" + processPort
                     + " there is no port " + Port.COORDINATOR_OFFSET + " above it; give one");
         }
