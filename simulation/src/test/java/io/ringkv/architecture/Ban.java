@@ -16,26 +16,26 @@ import java.util.function.Predicate;
  * of a type. It finds every use in a class: fields, parameters, supertypes, calls, method references and caught
  * exceptions.
  */
-record Ban(String what, Predicate<Use> matches, String instead) {
+record Ban(String what, Predicate<Use> matches, String alternative) {
 
     /** A use of another class: its fully qualified name, and the member that was called or read, if any. */
     record Use(String type, String member, int parameters, String where) {}
 
     private static final String NO_MEMBER = "";
 
-    static Ban inPackage(String name, String instead) {
-        return new Ban(name + ".*", use -> use.type().startsWith(name + "."), instead);
+    static Ban inPackage(String name, String alternative) {
+        return new Ban(name + ".*", use -> use.type().startsWith(name + "."), alternative);
     }
 
-    static Ban type(String name, String instead) {
-        return new Ban(name, use -> use.type().equals(name), instead);
+    static Ban type(String name, String alternative) {
+        return new Ban(name, use -> use.type().equals(name), alternative);
     }
 
-    static Ban members(String type, List<String> members, String instead) {
+    static Ban members(String type, List<String> members, String alternative) {
         return new Ban(
                 type + "." + String.join("|", members),
                 use -> use.type().equals(type) && members.contains(use.member()),
-                instead);
+                alternative);
     }
 
     /**
@@ -43,7 +43,7 @@ record Ban(String what, Predicate<Use> matches, String instead) {
      * ones choose nondeterministically.
      */
     static Ban shortOverloads(
-            String type, List<String> members, int parametersMax, String instead) {
+            String type, List<String> members, int parametersMax, String alternative) {
         return new Ban(
                 String.format(
                         Locale.ROOT,
@@ -54,11 +54,11 @@ record Ban(String what, Predicate<Use> matches, String instead) {
                 use -> use.type().equals(type)
                         && members.contains(use.member())
                         && use.parameters() <= parametersMax,
-                instead);
+                alternative);
     }
 
     String message(Use use) {
-        return use.where() + ": " + what + " is banned here; use instead: " + instead;
+        return use.where() + ": " + what + " is banned here; use instead: " + alternative;
     }
 
     static List<Use> usesOf(JavaClass origin) {

@@ -28,7 +28,7 @@ class CoreBansTest {
     void a_class_that_breaks_a_ban_is_reported_with_what_to_use_instead(Ban ban) {
         assertThat(REPORT)
                 .anyMatch(line ->
-                        line.contains(ban.what() + " is banned") && line.endsWith(ban.instead()));
+                        line.contains(ban.what() + " is banned") && line.endsWith(ban.alternative()));
     }
 
     @Test
@@ -40,9 +40,9 @@ class CoreBansTest {
         return CoreBans.BANS;
     }
 
-    private static List<String> report(Class<?> broken) {
+    private static List<String> report(Class<?> checkedClass) {
         EvaluationResult result =
-                CoreBans.RULE.evaluate(new ClassFileImporter().importClasses(broken));
+                CoreBans.RULE.evaluate(new ClassFileImporter().importClasses(checkedClass));
         return result.getFailureReport().getDetails();
     }
 }

@@ -27,7 +27,7 @@ class DocumentsTest {
     private static final Pattern DEFINED = Pattern.compile("(?m)^\\| ([A-Z][A-Z0-9_]*) \\|");
 
     @Test
-    void every_link_leads_somewhere() throws IOException {
+    void no_link_is_broken() throws IOException {
         List<String> dead = new ArrayList<>();
         for (Path page : files(PROJECT, ".md")) {
             Matcher link = LINK.matcher(Files.readString(page));
@@ -49,8 +49,8 @@ class DocumentsTest {
                 found(DEFINED, Files.readString(PROJECT.resolve("docs").resolve("RULES.md")));
         Set<String> cited = new TreeSet<>();
         for (Path source : files(PROJECT, ".java")) {
-            for (String some : found(CITED, Files.readString(source).replaceAll("\n +\\* ", " "))) {
-                Matcher rule = RULE.matcher(some);
+            for (String citation : found(CITED, Files.readString(source).replaceAll("\n +\\* ", " "))) {
+                Matcher rule = RULE.matcher(citation);
                 while (rule.find()) {
                     cited.add(rule.group());
                 }
@@ -67,9 +67,9 @@ class DocumentsTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static List<Path> files(Path folder, String ending) throws IOException {
+    private static List<Path> files(Path folder, String suffix) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(ending))
+            return files.filter(file -> file.toString().endsWith(suffix))
                     .filter(file -> !PROJECT.relativize(file).toString().matches("(.*/)?target/.*"))
                     .toList();
         }
