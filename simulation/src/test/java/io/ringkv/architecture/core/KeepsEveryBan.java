@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 public final class KeepsEveryBan {
 
     private final SplittableRandom seeded = new SplittableRandom(42);
-    private final Map<String, String> inOrderOfArrival = new LinkedHashMap<>();
+    private final Map<String, String> insertionOrdered = new LinkedHashMap<>();
 
     private Map<String, List<String>> grouped(List<String> names) {
         return names.stream()
