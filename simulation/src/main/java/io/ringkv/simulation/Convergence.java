@@ -92,7 +92,7 @@ final class Convergence {
     }
 
     /** Throws {@link ReplicaMismatch} if replicas differ. Replicas that are still catching up are ignored. */
-    void requireEqualInSync() {
+    void requireInSyncReplicasEqual() {
         int slot = cluster.replicas().differingSlot();
         if (slot >= 0) {
             throw new ReplicaMismatch("slot " + slot + "; " + diagnosis());

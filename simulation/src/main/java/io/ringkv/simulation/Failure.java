@@ -93,9 +93,9 @@ record Failure(Simulation.Outcome run, Simulation.Outcome minimal) {
                                     .map(Fault::toString)
                                     .collect(Collectors.joining(",")));
         }
-        Rule leftOut = settings.rules().disabled();
-        if (leftOut != null) {
-            words.addAll(List.of("--hunt", leftOut.name()));
+        Rule disabledRule = settings.rules().disabled();
+        if (disabledRule != null) {
+            words.addAll(List.of("--hunt", disabledRule.name()));
         }
         return words;
     }

@@ -87,7 +87,7 @@ final class InferredOperations {
             return;
         }
         Set<String> values = new HashSet<>();
-        stored.of(key).forEach(one -> values.add(one.value()));
+        stored.of(key).forEach(storedValue -> values.add(storedValue.value()));
         Map<String, String> previousValues = new TreeMap<>();
         for (String value : values) {
             String before = addition.before(value);

@@ -58,13 +58,13 @@ final class ScaleOptions {
                             : (int) OptionNumber.parse("--nodes", nodes, 4, SCALE_NODES_MAX)));
             return;
         }
-        long number = seed == null ? 1 : OptionNumber.parse("--seed", seed, 0, Long.MAX_VALUE);
+        long seedValue = seed == null ? 1 : OptionNumber.parse("--seed", seed, 0, Long.MAX_VALUE);
         int size = nodes == null ? 1000 : (int) OptionNumber.parse("--nodes", nodes, 2, NODES_MAX);
         long time = OptionNumber.parse("--seconds", Long.toString(seconds), 1, SECONDS_MAX);
         int[] losses =
                 loss == null ? LOSSES : new int[] {(int) OptionNumber.parse("--loss", loss, 0, 50)};
         for (int percent : losses) {
-            out.println(GossipMeasurement.measure(number, size, percent, time));
+            out.println(GossipMeasurement.measure(seedValue, size, percent, time));
         }
     }
 }

@@ -20,7 +20,7 @@ final class Shrinker {
 
     /** Makes a few dozen runs, each of which drops one setting that the failure may not need. */
     SimSettings shrink(SimSettings failing) {
-        SimSettings minimal = withoutFaults(failing);
+        SimSettings minimal = withoutUnneededFaults(failing);
         for (long seconds = minimal.seconds() / 2; seconds >= 5; seconds /= 2) {
             SimSettings shorter = minimal.seconds(seconds);
             if (!fails.test(shorter)) {
@@ -35,10 +35,10 @@ final class Shrinker {
             }
             minimal = fewer;
         }
-        return withoutFaults(minimal);
+        return withoutUnneededFaults(minimal);
     }
 
-    private SimSettings withoutFaults(SimSettings failing) {
+    private SimSettings withoutUnneededFaults(SimSettings failing) {
         Set<Fault> needed = EnumSet.noneOf(Fault.class);
         needed.addAll(failing.faults().meanNanos().keySet());
         for (Fault fault : List.copyOf(new ArrayList<>(needed))) {

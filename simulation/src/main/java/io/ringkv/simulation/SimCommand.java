@@ -190,8 +190,8 @@ public final class SimCommand implements Callable<Integer> {
         }
         Rules rules = hunt == null ? Rules.ALL : Rules.without(rule(hunt));
         if (seed != null) {
-            long one = OptionNumber.parse("--seed", seed, 0, Long.MAX_VALUE);
-            return new Plan(one, one, rules);
+            long singleSeed = OptionNumber.parse("--seed", seed, 0, Long.MAX_VALUE);
+            return new Plan(singleSeed, singleSeed, rules);
         }
         String range = seeds == null ? "1..500" : seeds;
         int dots = range.indexOf("..");

@@ -246,7 +246,7 @@ public final class Simulation {
         long until = world.now() + limit;
         while (!condition.getAsBoolean()) {
             if (world.now() >= until) {
-                convergence.requireEqualInSync();
+                convergence.requireInSyncReplicasEqual();
                 throw new IllegalStateException("waited too long for " + subject + "; "
                         + convergence.diagnosis() + workload.describeWaiting());
             }

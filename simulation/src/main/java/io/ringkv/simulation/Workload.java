@@ -46,7 +46,7 @@ final class Workload {
     private final SimExpirer expirer;
     private final List<SimTransferClient> transferClients = new ArrayList<>();
     private final SimLocker locker;
-    private final @Nullable SimCounterPair pair;
+    private final @Nullable SimCounterPair counterPair;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
 
@@ -102,14 +102,14 @@ final class Workload {
         SimHost counterHost = new SimHost(world, "pair", 1, settings.cluster().driftPpm());
         RequestSender counterSender =
                 new RandomNodeSender(counterHost, network, cluster, 0, world.stream("pair"));
-        pair = evicts
+        counterPair = evicts
                 ? null
                 : new SimCounterPair(
                         world, counterSender, cluster.coordinators().slots());
         counterHost.boot(counterSender);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
-                world, network.of(backupHost), cluster.nodes(), keys, pair, operations);
+                world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
         backupHost.boot(backup);
         int database = world.stream("databases").nextInt(2);
         SimHost subscriberHost =
@@ -161,8 +161,8 @@ final class Workload {
         expirer.expireUntil(end);
         transferClients.forEach(transferClient -> transferClient.runUntil(end));
         locker.lockUntil(end);
-        if (pair != null) {
-            pair.countUntil(end);
+        if (counterPair != null) {
+            counterPair.countUntil(end);
         }
         backup.saveUntil(end);
     }
@@ -191,7 +191,7 @@ final class Workload {
                 && scanner.idle()
                 && expirer.idle()
                 && locker.idle()
-                && (pair == null || pair.idle())
+                && (counterPair == null || counterPair.idle())
                 && transferClients.stream().allMatch(SimTransferClient::idle);
     }
 
