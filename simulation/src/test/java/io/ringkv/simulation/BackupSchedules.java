@@ -26,19 +26,19 @@ final class BackupSchedules {
      * One primary has taken its snapshot, and the request reaches another primary much later. Meanwhile a client writes
      * to the first, and then to the second.
      */
-    static void aPrimaryTakesItsSnapshotLate(RuleFixture stage) {
-        Script script = stage.script;
-        String late = script.keyOf(stage.third);
+    static void aPrimaryTakesItsSnapshotLate(RuleFixture fixture) {
+        Script script = fixture.script;
+        String lateKey = script.keyOf(fixture.third);
         for (int i = 0; i < TRIES; i++) {
             Supplier<@Nullable Reply> pendingBackup = script.begin(
-                    stage.primary,
+                    fixture.primary,
                     Request.builder(Verb.BACKUP).argument("BEGIN").build());
             script.seconds(i * 0.0001);
-            script.cut(stage.primary, stage.third);
+            script.cut(fixture.primary, fixture.third);
             script.seconds(0.005);
             String value = "value" + i;
-            stage.put(stage.primary, value);
-            Supplier<@Nullable Reply> second = script.begin(stage.third, put(late, value));
+            fixture.put(fixture.primary, value);
+            Supplier<@Nullable Reply> second = script.begin(fixture.third, put(lateKey, value));
             script.seconds(0.1);
             script.heal();
             script.waitFor(
@@ -46,7 +46,7 @@ final class BackupSchedules {
             Reply backup = pendingBackup.get();
             if (backup != null && !backup.isError()) {
                 Map<String, String> values = read(script, backup);
-                if (value.equals(values.get(late)) && !value.equals(values.get(RuleFixture.KEY))) {
+                if (value.equals(values.get(lateKey)) && !value.equals(values.get(RuleFixture.KEY))) {
                     script.violated("a backup has the second write without the first: " + values);
                 }
             }
@@ -62,9 +62,9 @@ final class BackupSchedules {
 
     private static Map<String, String> read(Script script, Reply backup) {
         Map<String, String> values = new TreeMap<>();
-        for (Item named : backup.items()) {
+        for (Item nodeItem : backup.items()) {
             SimHost node = script.cluster().nodes().stream()
-                    .filter(host -> host.name().equals(named.word(1)))
+                    .filter(host -> host.name().equals(nodeItem.word(1)))
                     .findFirst()
                     .orElseThrow();
             Reply page = Reply.ok();
@@ -77,8 +77,8 @@ final class BackupSchedules {
                                 .argument(String.valueOf(backup.field("backup")))
                                 .build());
                 byte[] block = page.block();
-                for (ListedKey one : ListedKeys.decode(block == null ? new byte[0] : block)) {
-                    values.put(text(one.key()), text(one.value()));
+                for (ListedKey listedKey : ListedKeys.decode(block == null ? new byte[0] : block)) {
+                    values.put(text(listedKey.key()), text(listedKey.value()));
                 }
             }
         }

@@ -45,9 +45,9 @@ class CoordinatorDeathScenarioTest {
     enum Change {
         A_NODE_JOINS(
                 cluster -> cluster.startNode(cluster.addNode(), StoreHealth.EMPTY),
-                view -> isOn("n5", view)),
-        A_NODE_IS_DRAINED(operatorRequest(Verb.DRAIN, "n1"), view -> !isOn("n1", view)),
-        A_NODE_IS_REMOVED(operatorRequest(Verb.REMOVE_NODE, "n1"), view -> !isOn("n1", view)),
+                view -> holdsSlots("n5", view)),
+        A_NODE_IS_DRAINED(operatorRequest(Verb.DRAIN, "n1"), view -> !holdsSlots("n1", view)),
+        A_NODE_IS_REMOVED(operatorRequest(Verb.REMOVE_NODE, "n1"), view -> !holdsSlots("n1", view)),
         A_DISK_IS_REPLACED(
                 cluster -> {
                     SimHost node = cluster.nodes().get(0);
@@ -55,7 +55,7 @@ class CoordinatorDeathScenarioTest {
                     cluster.disks().wipe(node);
                     cluster.startNode(node, StoreHealth.EMPTY);
                 },
-                view -> isOn("n1", view)),
+                view -> holdsSlots("n1", view)),
         REPLICAS_ARE_INCREASED(
                 operatorRequest(Verb.SET_REPLICAS, "4"), view -> hasReplicaCount(view, 4)),
         REPLICAS_ARE_DECREASED(
@@ -76,11 +76,11 @@ class CoordinatorDeathScenarioTest {
 
         private static boolean hasReplicaCount(View view, int count) {
             return view.assignedSlots().stream()
-                    .allMatch(share -> share.assignment().voters().size() == count);
+                    .allMatch(assigned -> assigned.assignment().voters().size() == count);
         }
 
-        private static boolean isOn(String node, View view) {
-            return view.assignedSlots().stream().anyMatch(share -> share.assignment().voter(node) != null);
+        private static boolean holdsSlots(String node, View view) {
+            return view.assignedSlots().stream().anyMatch(assigned -> assigned.assignment().voter(node) != null);
         }
     }
 
@@ -88,18 +88,18 @@ class CoordinatorDeathScenarioTest {
     @EnumSource
     @Tag("slow")
     void a_change_completes_after_a_coordinator_crash_at_any_of_its_entries(Change change) {
-        int entries = make(change, 0, false);
+        int entries = runChange(change, 0, false);
         assertThat(entries).isGreaterThan(10);
-        for (int last = 1; last <= entries; last++) {
-            assertThat(make(change, last, false)).isGreaterThanOrEqualTo(last);
-            assertThat(make(change, last, true)).isGreaterThanOrEqualTo(last);
+        for (int crashAfterEntry = 1; crashAfterEntry <= entries; crashAfterEntry++) {
+            assertThat(runChange(change, crashAfterEntry, false)).isGreaterThanOrEqualTo(crashAfterEntry);
+            assertThat(runChange(change, crashAfterEntry, true)).isGreaterThanOrEqualTo(crashAfterEntry);
         }
     }
 
     @ParameterizedTest
     @EnumSource
     void a_change_completes_after_a_coordinator_crash_in_its_middle(Change change) {
-        assertThat(make(change, 7, change.ordinal() % 2 == 0)).isGreaterThan(7);
+        assertThat(runChange(change, 7, change.ordinal() % 2 == 0)).isGreaterThan(7);
     }
 
     /**
@@ -108,7 +108,7 @@ class CoordinatorDeathScenarioTest {
      * @param crashAfterEntry the number of the entry after which the coordinator crashes; 0 for no crash
      * @param seesCommit whether the coordinator still learns that this entry is committed, and notifies others
      */
-    private static int make(Change change, int last, boolean seesCommit) {
+    private static int runChange(Change change, int crashAfterEntry, boolean seesCommit) {
         Script script = new Script(FOUR_NODES);
         SimCluster cluster = script.cluster();
         SimCoordinators coordinators = cluster.coordinators();
@@ -127,9 +127,9 @@ class CoordinatorDeathScenarioTest {
             world.after(100 * MS, coordinators::start);
         };
         log.whenCommitted(size -> {
-            if (size == before + last && seesCommit) {
+            if (size == before + crashAfterEntry && seesCommit) {
                 world.after(MS, crash);
-            } else if (size == before + last) {
+            } else if (size == before + crashAfterEntry) {
                 crash.run();
             }
         });
@@ -137,7 +137,7 @@ class CoordinatorDeathScenarioTest {
         Convergence convergence = new Convergence(FOUR_NODES, cluster);
         BooleanSupplier converged =
                 () -> change.isComplete.test(cluster.view()) && convergence.reached();
-        String what = change + " with a coordinator crash after entry " + last;
+        String what = change + " with a coordinator crash after entry " + crashAfterEntry;
         script.waitFor(what, converged);
         // The last entries are only cleanup, and the coordinator may crash after these as well.
         script.seconds(1);

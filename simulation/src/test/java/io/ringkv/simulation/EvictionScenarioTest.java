@@ -33,7 +33,7 @@ class EvictionScenarioTest {
     /** With its key and its version, each value takes about 140 bytes, so a third of them fit. */
     private static final int KEYS = 450;
 
-    private static final String FILLING = "x".repeat(100);
+    private static final String PADDING = "x".repeat(100);
 
     private Script script = script(Eviction.ALLKEYS_LRU);
 
@@ -48,7 +48,7 @@ class EvictionScenarioTest {
     }
 
     @AfterEach
-    void nothingIsBroken() {
+    void noInvariantIsBroken() {
         assertThat(script.broken()).isEmpty();
     }
 
@@ -66,7 +66,7 @@ class EvictionScenarioTest {
 
     private void fill(String round) {
         for (int i = 0; i < KEYS; i++) {
-            assertThat(put("key" + i, round + FILLING, "").isOk()).isTrue();
+            assertThat(put("key" + i, round + PADDING, "").isOk()).isTrue();
         }
     }
 
@@ -90,7 +90,7 @@ class EvictionScenarioTest {
         long remaining = 0;
         for (int i = 0; i < KEYS; i++) {
             String value = value("key" + i);
-            assertThat(value).isIn(null, round + FILLING);
+            assertThat(value).isIn(null, round + PADDING);
             remaining += value == null ? 0 : 1;
         }
         return remaining;
@@ -122,10 +122,10 @@ class EvictionScenarioTest {
 
     @Test
     void a_key_that_is_read_often_stays() {
-        put("often", FILLING, "");
+        put("often", PADDING, "");
         for (int i = 0; i < KEYS; i++) {
-            put("key" + i, FILLING, "");
-            assertThat(value("often")).as("after " + i).isEqualTo(FILLING);
+            put("key" + i, PADDING, "");
+            assertThat(value("often")).as("after " + i).isEqualTo(PADDING);
         }
     }
 
@@ -158,7 +158,7 @@ class EvictionScenarioTest {
         List<Request> parts = IntStream.range(0, 100)
                 .mapToObj(i -> Request.builder(verb).argument(tag + i))
                 .map(part -> verb == Verb.PUT
-                        ? part.value(FILLING.getBytes(StandardCharsets.UTF_8)).build()
+                        ? part.value(PADDING.getBytes(StandardCharsets.UTF_8)).build()
                         : part.build())
                 .toList();
         return Request.builder(Verb.BATCH).parts(parts).build();
@@ -176,10 +176,10 @@ class EvictionScenarioTest {
     void without_eviction_puts_are_refused_until_something_is_deleted() {
         script = script(Eviction.NOEVICTION);
         int stored = 0;
-        Reply last = put("key0", FILLING, "");
+        Reply last = put("key0", PADDING, "");
         while (last.isOk() && stored < KEYS) {
             stored++;
-            last = put("key" + stored, FILLING, "");
+            last = put("key" + stored, PADDING, "");
         }
         assertThat(last.isError(ErrorCode.DISK_FULL)).isTrue();
         assertThat(stored).isBetween(KEYS / 5, KEYS / 2);
@@ -187,26 +187,26 @@ class EvictionScenarioTest {
             Request delete = Request.builder(Verb.DELETE).argument("key" + i).build();
             assertThat(script.call(nodes().get(0), delete).isOk()).isTrue();
         }
-        script.waitFor("a put to succeed again", () -> put("again", FILLING, "").isOk());
+        script.waitFor("a put to succeed again", () -> put("again", PADDING, "").isOk());
     }
 
     @Test
     void volatile_ttl_evicts_only_expiring_keys_and_the_soonest_first() {
         script = script(Eviction.VOLATILE_TTL);
-        put("later", FILLING, "2h");
-        put("lasting", FILLING, "");
+        put("later", PADDING, "2h");
+        put("lasting", PADDING, "");
         for (int i = 0; i < KEYS; i++) {
-            assertThat(put("key" + i, FILLING, "1h").isOk()).isTrue();
+            assertThat(put("key" + i, PADDING, "1h").isOk()).isTrue();
         }
-        assertThat(value("later")).isEqualTo(FILLING);
-        assertThat(value("lasting")).isEqualTo(FILLING);
+        assertThat(value("later")).isEqualTo(PADDING);
+        assertThat(value("lasting")).isEqualTo(PADDING);
     }
 
     @Test
     void volatile_lru_without_expiring_keys_rejects_puts_near_the_limit() {
         script = script(Eviction.VOLATILE_LRU);
         int stored = 0;
-        while (stored < KEYS && put("key" + stored, FILLING, "").isOk()) {
+        while (stored < KEYS && put("key" + stored, PADDING, "").isOk()) {
             stored++;
         }
         assertThat(stored).isBetween(KEYS / 5, KEYS / 2);

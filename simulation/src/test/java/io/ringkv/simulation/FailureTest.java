@@ -14,11 +14,11 @@ import java.util.List;
 
 @Isolated("replaces System.out")
 class FailureTest {
-    private static Simulation.Outcome outcome(List<String> problems, boolean damaged) {
+    private static Simulation.Outcome outcome(List<String> problems, boolean safetyViolated) {
         return new Simulation.Outcome(
                 SimSettings.quiet(1, Rules.ALL),
                 problems,
-                damaged,
+                safetyViolated,
                 0,
                 0,
                 0,

@@ -15,17 +15,17 @@ final class FollowSchedules {
      * A client writes to the primary of a key, which no longer reaches the replicas. Another client is subscribed at
      * that primary.
      */
-    static void aSubscriberIsAtAPartitionedPrimary(RuleFixture stage) {
-        Script script = stage.script;
-        Script.Connection subscriber = script.connect(stage.primary);
+    static void aSubscriberIsAtAPartitionedPrimary(RuleFixture fixture) {
+        Script script = fixture.script;
+        Script.Connection subscriber = script.connect(fixture.primary);
         subscriber.send(Request.of(Verb.FOLLOW));
         script.waitFor("the subscription to start", () -> !subscriber.replies.isEmpty());
-        stage.put(stage.primary, "first");
+        fixture.put(fixture.primary, "first");
         script.waitFor("the change", () -> values(subscriber).contains("first"));
-        stage.cutOff(stage.primary);
-        script.putAndForget(stage.primary, RuleFixture.KEY, "second");
+        fixture.cutOff(fixture.primary);
+        script.putAndForget(fixture.primary, RuleFixture.KEY, "second");
         script.seconds(0.1);
-        stage.readAfterFailover(stage.primary);
+        fixture.readAfterFailover(fixture.primary);
         if (values(subscriber).contains("second")) {
             script.violated("a subscriber received an uncommitted value that was later lost");
         }

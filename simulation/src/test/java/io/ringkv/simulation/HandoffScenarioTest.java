@@ -24,10 +24,10 @@ class HandoffScenarioTest extends Scenario {
     private static final double OVERLAPPING_INTERVAL = 0.0005;
 
     /** Sends puts through the nodes round-robin, this many seconds apart. */
-    private List<Reply> putsWhile(BooleanSupplier condition, double seconds, SimHost... through) {
+    private List<Reply> putsWhile(BooleanSupplier condition, double seconds, SimHost... entryNodes) {
         List<Supplier<Reply>> puts = new ArrayList<>();
         while (condition.getAsBoolean()) {
-            SimHost node = through[puts.size() % through.length];
+            SimHost node = entryNodes[puts.size() % entryNodes.length];
             puts.add(script.begin(node, put("v" + puts.size()).build()));
             script.seconds(seconds);
         }
@@ -37,22 +37,22 @@ class HandoffScenarioTest extends Scenario {
 
     @Test
     void a_stopping_node_hands_off_and_no_request_fails() {
-        SimHost leaver = replicas.get(0);
-        script.cluster().stop(leaver);
+        SimHost stopping = replicas.get(0);
+        script.cluster().stop(stopping);
         List<Reply> puts =
-                putsWhile(leaver::running, OVERLAPPING_INTERVAL, replicas.get(1), replicas.get(2));
+                putsWhile(stopping::running, OVERLAPPING_INTERVAL, replicas.get(1), replicas.get(2));
         assertThat(puts).hasSizeGreaterThan(20).allMatch(Reply::isOk);
-        assertThat(script.primaryOf(KEY)).isNotEqualTo(leaver);
+        assertThat(script.primaryOf(KEY)).isNotEqualTo(stopping);
     }
 
     @Test
     void requests_of_one_connection_take_effect_in_order_during_a_handoff() {
-        SimHost leaver = replicas.get(0);
+        SimHost stopping = replicas.get(0);
         List<Script.Connection> connections =
                 replicas.stream().map(script::connect).toList();
-        script.cluster().stop(leaver);
+        script.cluster().stop(stopping);
         int sent = 0;
-        while (leaver.running()) {
+        while (stopping.running()) {
             String value = "v" + sent++;
             for (Script.Connection connection : connections) {
                 String key = "{" + KEY + "}" + connections.indexOf(connection);
@@ -101,15 +101,15 @@ class HandoffScenarioTest extends Scenario {
     @Test
     void reads_of_other_slots_are_not_delayed_by_a_handoff() {
         SimHost restarted = replicas.get(0);
-        SimHost stays = replicas.get(1);
-        String key = script.keyOf(stays);
+        SimHost survivor = replicas.get(1);
+        String key = script.keyOf(survivor);
         script.cluster().kill(restarted);
         script.waitFor("another primary", () -> script.primaryOf(KEY) != restarted);
         script.cluster().startNode(restarted, StoreHealth.INTACT);
         double longest = 0;
         while (script.primaryOf(KEY) != restarted || !script.serves(restarted)) {
             double startedAt = script.now();
-            assertThat(script.get(stays, key).status()).isEqualTo(Status.NOT_FOUND);
+            assertThat(script.get(survivor, key).status()).isEqualTo(Status.NOT_FOUND);
             longest = Math.max(longest, script.now() - startedAt);
         }
         assertThat(longest).isLessThan(0.1);

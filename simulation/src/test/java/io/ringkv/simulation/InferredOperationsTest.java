@@ -27,7 +27,7 @@ import java.util.List;
 /** Which histories with expiries, evictions, increments and appends are linearizable. Times are in milliseconds. */
 class InferredOperationsTest {
     private static final String EXPIRING = "key1";
-    private static final String LASTING = "key0";
+    private static final String PERSISTENT = "key0";
     private static final long CLOCK_ERROR_MS = 5;
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -93,10 +93,10 @@ class InferredOperationsTest {
     }
 
     private boolean isLinearizable() {
-        List<Operation> whole = new ArrayList<>(history);
-        whole.addAll(new InferredOperations(invariants.storedValues(), CLOCK_ERROR_MS, evicts)
+        List<Operation> fullHistory = new ArrayList<>(history);
+        fullHistory.addAll(new InferredOperations(invariants.storedValues(), CLOCK_ERROR_MS, evicts)
                 .operations(additions));
-        return Linearizability.check(whole).isEmpty();
+        return Linearizability.check(fullHistory).isEmpty();
     }
 
     @Test
@@ -129,69 +129,69 @@ class InferredOperationsTest {
 
     @Test
     void a_key_that_clients_give_no_ttl_must_not_expire() {
-        assertThat(SimClient.mayExpire(LASTING)).isFalse();
-        put(LASTING, "1", 0, 100);
-        get(LASTING, null, 120);
+        assertThat(SimClient.mayExpire(PERSISTENT)).isFalse();
+        put(PERSISTENT, "1", 0, 100);
+        get(PERSISTENT, null, 120);
         assertThat(isLinearizable()).isFalse();
     }
 
     @Test
     void an_evicted_value_is_absent_and_never_comes_back() {
-        put(LASTING, "1", 0, Row.NEVER);
-        evict(LASTING);
-        get(LASTING, null, 10);
+        put(PERSISTENT, "1", 0, Row.NEVER);
+        evict(PERSISTENT);
+        get(PERSISTENT, null, 10);
         assertThat(isLinearizable()).as("in a store without a limit").isFalse();
         evicts = true;
         assertThat(isLinearizable()).isTrue();
-        get(LASTING, "1", 20);
+        get(PERSISTENT, "1", 20);
         assertThat(isLinearizable()).isFalse();
     }
 
     @Test
     void an_eviction_does_not_explain_the_loss_of_a_later_value() {
         evicts = true;
-        put(LASTING, "1", 0, Row.NEVER);
-        evict(LASTING);
-        put(LASTING, "2", 10, Row.NEVER);
-        get(LASTING, null, 20);
+        put(PERSISTENT, "1", 0, Row.NEVER);
+        evict(PERSISTENT);
+        put(PERSISTENT, "2", 10, Row.NEVER);
+        get(PERSISTENT, null, 20);
         assertThat(isLinearizable()).isFalse();
     }
 
     @Test
     void a_counter_that_loses_an_increment_is_reported() {
-        put(LASTING, "1", 0, Row.NEVER);
-        stored(LASTING, "11", Row.NEVER);
+        put(PERSISTENT, "1", 0, Row.NEVER);
+        stored(PERSISTENT, "11", Row.NEVER);
         additions.add(
-                new Addition(1, LASTING, "10", true, new Version(5, 2), 10_000_000, 11_000_000));
-        add(Kind.CAS, LASTING, "111", "11", null, 20);
+                new Addition(1, PERSISTENT, "10", true, new Version(5, 2), 10_000_000, 11_000_000));
+        add(Kind.CAS, PERSISTENT, "111", "11", null, 20);
         assertThat(isLinearizable()).isTrue();
-        add(Kind.CAS, LASTING, "1011", "11", null, 30);
+        add(Kind.CAS, PERSISTENT, "1011", "11", null, 30);
         assertThat(isLinearizable()).as("111 was lost").isFalse();
     }
 
     @Test
     void an_increment_of_unknown_outcome_explains_only_values_that_it_can_have_produced() {
-        put(LASTING, "1", 0, Row.NEVER);
-        additions.add(new Addition(1, LASTING, "10", true, null, 10_000_000, NEVER));
-        get(LASTING, "1", 20);
+        put(PERSISTENT, "1", 0, Row.NEVER);
+        additions.add(new Addition(1, PERSISTENT, "10", true, null, 10_000_000, NEVER));
+        get(PERSISTENT, "1", 20);
         assertThat(isLinearizable()).as("no disk stored the increment").isTrue();
-        stored(LASTING, "11", Row.NEVER);
-        get(LASTING, "11", 30);
+        stored(PERSISTENT, "11", Row.NEVER);
+        get(PERSISTENT, "11", 30);
         assertThat(isLinearizable()).isTrue();
-        stored(LASTING, "21", Row.NEVER);
-        get(LASTING, "21", 40);
+        stored(PERSISTENT, "21", Row.NEVER);
+        get(PERSISTENT, "21", 40);
         assertThat(isLinearizable()).as("it was applied twice").isFalse();
     }
 
     @Test
     void appended_text_follows_the_old_value() {
-        put(LASTING, "1", 0, Row.NEVER);
-        stored(LASTING, "1777", Row.NEVER);
+        put(PERSISTENT, "1", 0, Row.NEVER);
+        stored(PERSISTENT, "1777", Row.NEVER);
         additions.add(
-                new Addition(1, LASTING, "777", false, new Version(5, 2), 10_000_000, 11_000_000));
-        get(LASTING, "1777", 20);
+                new Addition(1, PERSISTENT, "777", false, new Version(5, 2), 10_000_000, 11_000_000));
+        get(PERSISTENT, "1777", 20);
         assertThat(isLinearizable()).isTrue();
-        get(LASTING, "1", 30);
+        get(PERSISTENT, "1", 30);
         assertThat(isLinearizable()).isFalse();
     }
 }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 class LongScriptScenarioTest extends Scenario {
     private static final String OTHER = "{user:alice}2";
     private static final String WORK = "for i = 1, 200000 do end ";
-    private static final String BOTH =
+    private static final String APPEND_TO_BOTH_KEYS =
             WORK + "redis.call('append', KEYS[1], 'x') return redis.call('append', KEYS[2], 'x')";
 
     private static Request eval(String source) {
@@ -58,7 +58,7 @@ class LongScriptScenarioTest extends Scenario {
     void other_slots_are_served_meanwhile_and_its_own_slot_waits() {
         SimHost primary = replicas.get(0);
         String elsewhere = script.keyOf(primary);
-        Supplier<@Nullable Reply> running = script.begin(primary, eval(BOTH));
+        Supplier<@Nullable Reply> running = script.begin(primary, eval(APPEND_TO_BOTH_KEYS));
         script.seconds(0.005);
         Supplier<Reply> waiting = script.beginGet(replicas.get(1), KEY);
         assertThat(script.put(primary, elsewhere, "1").status()).isEqualTo(Status.OK);
@@ -103,35 +103,35 @@ class LongScriptScenarioTest extends Scenario {
 
     @Test
     void a_script_is_atomic_when_its_primary_dies() {
-        int done = 0;
+        int appendCount = 0;
         for (int round = 0; round < 12; round++) {
             SimHost primary = script.primaryOf(KEY);
             SimHost entryNode = replicas.stream()
                     .filter(node -> node != primary)
                     .findFirst()
                     .orElseThrow();
-            Supplier<@Nullable Reply> running = script.begin(entryNode, eval(BOTH));
+            Supplier<@Nullable Reply> running = script.begin(entryNode, eval(APPEND_TO_BOTH_KEYS));
             script.seconds(0.06 * round);
             script.cluster().kill(primary);
             script.waitFor("the script's reply", () -> running.get() != null);
             Reply result = running.get();
-            String now = read(entryNode, KEY);
-            assertThat(read(entryNode, OTHER)).as("after round " + round).isEqualTo(now);
-            int before = done;
-            done = now == null ? 0 : now.length();
+            String current = read(entryNode, KEY);
+            assertThat(read(entryNode, OTHER)).as("after round " + round).isEqualTo(current);
+            int before = appendCount;
+            appendCount = current == null ? 0 : current.length();
             if (result != null && result.errorClass() != ErrorClass.UNKNOWN) {
-                assertThat(done).isEqualTo(before + (result.isOk() ? 1 : 0));
+                assertThat(appendCount).isEqualTo(before + (result.isOk() ? 1 : 0));
             }
             script.cluster().startNode(primary, StoreHealth.INTACT);
             script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         }
-        assertThat(done).isPositive();
+        assertThat(appendCount).isPositive();
     }
 
     @Test
     void a_script_is_forwarded_to_the_next_primary_when_its_node_stops() {
         SimHost primary = replicas.get(0);
-        Supplier<@Nullable Reply> running = script.begin(replicas.get(1), eval(BOTH));
+        Supplier<@Nullable Reply> running = script.begin(replicas.get(1), eval(APPEND_TO_BOTH_KEYS));
         script.seconds(0.02);
         script.cluster().stop(primary);
         script.waitFor("the script's reply", () -> running.get() != null);

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /** Disks that are wiped, or restored from an older copy. */
 class LostDiskScenarioTest extends Scenario {
     @Test
-    void a_wiped_disk_is_filled_again_before_it_counts() {
+    void a_wiped_disk_is_resynced_before_it_counts() {
         script.put(replicas.get(0), KEY, "first");
         SimHost wiped = replicas.get(1);
         script.cluster().kill(wiped);

@@ -16,7 +16,7 @@ class MeasuresTest {
     }
 
     @Test
-    void what_a_node_sends_does_not_grow_with_the_cluster() {
+    void gossip_traffic_per_node_does_not_grow_with_the_cluster() {
         GossipMeasurement few = GossipMeasurement.measure(1, 20, 0, 10);
         GossipMeasurement many = GossipMeasurement.measure(1, 200, 0, 10);
         assertThat(many.messages()).isBetween(5.9, 6.1);
@@ -38,7 +38,7 @@ class MeasuresTest {
     }
 
     @Test
-    void a_death_is_one_entry_of_the_log_however_many_nodes_there_are() {
+    void a_node_death_is_one_log_entry_at_any_cluster_size() {
         ScaleMeasurement measure = ScaleMeasurement.measure(20);
         assertThat(measure.entries()).isEqualTo(1);
         assertThat(measure.entryBytes()).isLessThan(100_000);

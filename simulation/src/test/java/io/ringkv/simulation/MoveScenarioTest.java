@@ -39,7 +39,7 @@ class MoveScenarioTest extends Scenario {
     }
 
     @BeforeEach
-    void data() {
+    void writeKeys() {
         for (int i = 0; i < KEYS; i++) {
             assertThat(script.put(replicas.get(0), keys.get(i), "v" + i).status())
                     .isEqualTo(Status.OK);
@@ -59,15 +59,15 @@ class MoveScenarioTest extends Scenario {
     /** Counts the node's slots in the coordinator's view, which may be empty right after a start. */
     private long slotsOn(SimHost node) {
         return script.cluster().view().assignedSlots().stream()
-                .filter(share -> share.assignment().voter(node.name()) != null)
-                .mapToLong(share -> share.slots().size())
+                .filter(assigned -> assigned.assignment().voter(node.name()) != null)
+                .mapToLong(assigned -> assigned.slots().size())
                 .sum();
     }
 
     private long preferredOn(SimHost node) {
         return script.cluster().view().assignedSlots().stream()
-                .filter(share -> share.assignment().voters().get(0).node().equals(node.name()))
-                .mapToLong(share -> share.slots().size())
+                .filter(assigned -> assigned.assignment().voters().get(0).node().equals(node.name()))
+                .mapToLong(assigned -> assigned.slots().size())
                 .sum();
     }
 
@@ -133,8 +133,8 @@ class MoveScenarioTest extends Scenario {
         for (int i = 0; i < 6; i++) {
             relocate(nodes.get(i), 1, List.of("a", "a", "b", "b", "c", "c").get(i));
         }
-        for (View.AssignedSlots share : script.cluster().view().assignedSlots()) {
-            assertThat(share.assignment().voters())
+        for (View.AssignedSlots assigned : script.cluster().view().assignedSlots()) {
+            assertThat(assigned.assignment().voters())
                     .extracting(voter ->
                             script.cluster().view().member(voter.node()).zone())
                     .containsExactlyInAnyOrder("a", "b", "c");
@@ -153,7 +153,7 @@ class MoveScenarioTest extends Scenario {
         script.waitFor(
                 "moved slots to be dropped at their sources",
                 () -> script.cluster().nodes().stream()
-                        .allMatch(node -> held(node) == slotsOn(node)));
+                        .allMatch(node -> syncedSlotCount(node) == slotsOn(node)));
         assertAllKeysReadable(replicas.get(0));
     }
 
@@ -166,12 +166,12 @@ class MoveScenarioTest extends Scenario {
         assertThat(slotsOn(fourth)).isLessThanOrEqualTo(3 * 4);
     }
 
-    private long held(SimHost node) {
-        long held = 0;
+    private long syncedSlotCount(SimHost node) {
+        long syncedSlotCount = 0;
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
-            held += script.cluster().core(node).syncedTerm(slot) > 0 ? 1 : 0;
+            syncedSlotCount += script.cluster().core(node).syncedTerm(slot) > 0 ? 1 : 0;
         }
-        return held;
+        return syncedSlotCount;
     }
 
     @Test
@@ -226,26 +226,26 @@ class MoveScenarioTest extends Scenario {
     @Test
     void the_replica_count_can_be_lowered_and_raised() {
         assertThat(ask(Verb.SET_REPLICAS, "2").isOk()).isTrue();
-        script.waitFor("two replicas per slot", () -> isBalanced() && copies() == 2L * script.slotCount());
+        script.waitFor("two replicas per slot", () -> isBalanced() && replicaTotal() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));
         assertThat(ask(Verb.SET_REPLICAS, "3").isOk()).isTrue();
-        script.waitFor("three replicas per slot", () -> isBalanced() && copies() == 3L * script.slotCount());
+        script.waitFor("three replicas per slot", () -> isBalanced() && replicaTotal() == 3L * script.slotCount());
         assertAllKeysReadable(replicas.get(1));
     }
 
     @Test
-    void a_raised_epoch_raises_the_versions_of_all_slots_and_moves_go_on() {
+    void a_raised_epoch_raises_the_terms_of_all_slots_and_moves_continue() {
         long wanted = 3_000_000_000L;
         assertThat(ask(Verb.RAISE_EPOCH, "many").isError()).isTrue();
         assertThat(ask(Verb.SET_REPLICAS, "2").isOk()).isTrue();
         assertThat(ask(Verb.RAISE_EPOCH, "" + wanted).longField("epoch", 0)).isEqualTo(wanted);
         assertThat(script.cluster().view().assignedSlots())
-                .allMatch(share -> share.assignment().term() >= wanted);
-        script.waitFor("two replicas per slot", () -> isBalanced() && copies() == 2L * script.slotCount());
+                .allMatch(assigned -> assigned.assignment().term() >= wanted);
+        script.waitFor("two replicas per slot", () -> isBalanced() && replicaTotal() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));
     }
 
-    private long copies() {
+    private long replicaTotal() {
         return script.cluster().nodes().stream().mapToLong(this::slotsOn).sum();
     }
 
@@ -267,10 +267,10 @@ class MoveScenarioTest extends Scenario {
         assertThat(isBalanced()).isFalse();
         assertThat(rebalance("CANCEL").isOk()).isTrue();
         script.seconds(5);
-        long kept = slotsOn(fourth);
+        long slotsAfterCancel = slotsOn(fourth);
         assertThat(script.cluster().replicas().unequalSlot()).isNegative();
         script.seconds(5);
-        assertThat(slotsOn(fourth)).isEqualTo(kept);
+        assertThat(slotsOn(fourth)).isEqualTo(slotsAfterCancel);
         assertAllKeysReadable(fourth);
     }
 
@@ -285,7 +285,7 @@ class MoveScenarioTest extends Scenario {
                         .filter(node -> Disk.nodes(prior.voters()).contains(node.name()))
                         .filter(node -> assignment.voter(node.name()) == null)
                         .toList())
-                .filter(left -> left.size() > 1)
+                .filter(former -> former.size() > 1)
                 .findFirst()
                 .orElse(List.of());
     }
@@ -301,18 +301,18 @@ class MoveScenarioTest extends Scenario {
         script.cluster().startNode(fifth, StoreHealth.EMPTY);
         script.waitFor("the rebalance to finish", () -> isBalancedWith(fifth));
         String key = keys.stream()
-                .filter(one -> !formerReplicas(one).isEmpty())
+                .filter(candidate -> !formerReplicas(candidate).isEmpty())
                 .findFirst()
                 .orElseThrow();
-        List<SimHost> left = formerReplicas(key);
-        for (SimHost node : left) {
+        List<SimHost> former = formerReplicas(key);
+        for (SimHost node : former) {
             script.cluster().kill(node);
             script.cluster().disks().wipe(node);
             script.cluster().startNode(node, StoreHealth.EMPTY);
             script.seconds(5);
             script.waitFor("the wiped node to be resynced", () -> isBalancedWith(fifth));
         }
-        assertThat(formerReplicas(key)).isEqualTo(left);
+        assertThat(formerReplicas(key)).isEqualTo(former);
         SimHost primary = script.primaryOf(key);
         script.cluster().coordinators().kill();
         script.cluster().kill(primary);

@@ -139,8 +139,8 @@ class PowerCutScenarioTest extends Scenario {
         four.waitFor(
                 "the fourth node to have its share",
                 () -> cluster.view().assignedSlots().stream()
-                        .allMatch(share -> share.assignment().next().isEmpty()
-                                && share.assignment().voters().size() == 3
+                        .allMatch(assigned -> assigned.assignment().next().isEmpty()
+                                && assigned.assignment().voters().size() == 3
                                 && cluster.core(downNode).epoch()
                                         == cluster.view().epoch()));
         four.seconds(2);

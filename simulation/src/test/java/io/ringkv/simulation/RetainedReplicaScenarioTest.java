@@ -35,29 +35,29 @@ class RetainedReplicaScenarioTest {
     private static final int SLOT = Slots.of(KEY.getBytes(StandardCharsets.UTF_8));
     private static final int KEYS = 8;
 
-    private final RuleFixture stage = new RuleFixture(withSmallChunks());
-    private final Script script = stage.script;
+    private final RuleFixture fixture = new RuleFixture(withSmallChunks());
+    private final Script script = fixture.script;
 
     private static SimSettings withSmallChunks() {
         SimSettings quiet = Script.fewSlots(Rules.ALL);
-        ClusterSettings usual = quiet.cluster();
+        ClusterSettings defaults = quiet.cluster();
         return quiet.cluster(new ClusterSettings(
-                usual.nodes(),
-                usual.replicas(),
-                usual.durability(),
+                defaults.nodes(),
+                defaults.replicas(),
+                defaults.durability(),
                 64,
-                usual.sessionLifeNanos(),
-                usual.syncNanosMax(),
-                usual.driftPpm(),
-                usual.clockAheadMs(),
-                usual.scrubNanos(),
-                usual.coordinators(),
-                usual.leaseNanos(),
-                usual.slots(),
-                usual.storeLimit()));
+                defaults.sessionLifeNanos(),
+                defaults.syncNanosMax(),
+                defaults.driftPpm(),
+                defaults.clockAheadMs(),
+                defaults.scrubNanos(),
+                defaults.coordinators(),
+                defaults.leaseNanos(),
+                defaults.slots(),
+                defaults.storeLimit()));
     }
 
-    private static Request all(String value) {
+    private static Request putAll(String value) {
         return batch(key -> Request.builder(Verb.PUT)
                 .argument(key)
                 .value(value.repeat(10_000).getBytes(StandardCharsets.UTF_8)));
@@ -73,20 +73,20 @@ class RetainedReplicaScenarioTest {
 
     @BeforeEach
     void restartLaggingSuccessor() {
-        script.cut(stage.primary, stage.third);
-        assertThat(script.call(stage.primary, all("1")).isOk()).isTrue();
-        stage.cluster().kill(stage.successor);
-        script.begin(stage.primary, all("2"));
+        script.cut(fixture.primary, fixture.third);
+        assertThat(script.call(fixture.primary, putAll("1")).isOk()).isTrue();
+        fixture.cluster().kill(fixture.successor);
+        script.begin(fixture.primary, putAll("2"));
         script.seconds(0.1);
-        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
+        fixture.cluster().startNode(fixture.successor, StoreHealth.INTACT);
     }
 
     private int stagedRows(SimHost node) {
-        return stage.cluster().disks().rows(node, RowSpace.COPY).size();
+        return fixture.cluster().disks().rows(node, RowSpace.COPY).size();
     }
 
     private boolean isInstalling() {
-        return stage.cluster().core(stage.successor).syncedTerm(SLOT) == 0;
+        return fixture.cluster().core(fixture.successor).syncedTerm(SLOT) == 0;
     }
 
     /** Polls more often than {@code waitFor}, because the awaited state lasts less than a millisecond. */
@@ -98,8 +98,8 @@ class RetainedReplicaScenarioTest {
     }
 
     private void thePrimaryDies() {
-        stage.cluster().kill(stage.primary);
-        stage.waitForPrimaryOtherThan(stage.primary);
+        fixture.cluster().kill(fixture.primary);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
     }
 
     private String values() {
@@ -118,13 +118,13 @@ class RetainedReplicaScenarioTest {
         script.heal();
         script.seconds(2);
         assertThat(script.broken()).isEmpty();
-        assertThat(List.of(stage.successor, stage.third)).allMatch(node -> stagedRows(node) == 0);
+        assertThat(List.of(fixture.successor, fixture.third)).allMatch(node -> stagedRows(node) == 0);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 7})
     void a_partial_transfer_is_not_visible(int chunks) {
-        until("some chunks to be staged", () -> stagedRows(stage.successor) >= chunks);
+        until("some chunks to be staged", () -> stagedRows(fixture.successor) >= chunks);
         thePrimaryDies();
         assertThat(values()).isEqualTo("1".repeat(KEYS));
     }
@@ -139,21 +139,21 @@ class RetainedReplicaScenarioTest {
     @Test
     void a_replica_resumes_the_installation_after_a_restart() {
         until("the last chunk", this::isInstalling);
-        until("half of the staged rows to be installed", () -> stagedRows(stage.successor) < KEYS / 2);
-        stage.cluster().kill(stage.successor);
-        stage.cluster().kill(stage.primary);
-        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
-        stage.waitForPrimaryOtherThan(stage.primary);
+        until("half of the staged rows to be installed", () -> stagedRows(fixture.successor) < KEYS / 2);
+        fixture.cluster().kill(fixture.successor);
+        fixture.cluster().kill(fixture.primary);
+        fixture.cluster().startNode(fixture.successor, StoreHealth.INTACT);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
         assertThat(values()).isEqualTo("2".repeat(KEYS));
     }
 
     @Test
     void the_replica_is_in_sync_afterwards() {
-        script.waitFor("the transfer to start", () -> stagedRows(stage.successor) > 0);
+        script.waitFor("the transfer to start", () -> stagedRows(fixture.successor) > 0);
         script.waitFor(
                 "equal digests",
-                () -> stage.cluster().core(stage.successor).digest(SLOT)
-                        == stage.cluster().core(stage.primary).digest(SLOT));
+                () -> fixture.cluster().core(fixture.successor).digest(SLOT)
+                        == fixture.cluster().core(fixture.primary).digest(SLOT));
         assertThat(values()).isEqualTo("2".repeat(KEYS));
     }
 }

@@ -50,50 +50,50 @@ class RuleScheduleTest {
     }
 
     private static void runSchedule(Rule rule, boolean enabled) {
-        RuleFixture stage =
+        RuleFixture fixture =
                 new RuleFixture(settings(rule, enabled ? Rules.ALL : Rules.without(rule)));
         switch (rule) {
-            case E2 -> aPrimaryRestartsAndReusesLogPositions(stage);
-            case E3 -> aReplicaForgetsWhatItPromised(stage);
-            case E4 -> theOldPrimaryWritesToAReplicaInANewerTerm(stage);
-            case E6 -> aPrimaryReadsByALeaseAndIsCutOff(stage);
-            case T1 -> aNewPrimaryMissedAWrite(stage);
-            case T2 -> aLongerTailOfAnOlderTermComesBack(stage);
-            case T4 -> aLearnerAloneHasAWrite(stage);
-            case T8 -> aWriteThatNoRecoveryFoundIsLeftOnADisk(stage);
-            case W0 -> aReplicaIsWrittenToBeforeItIsInSync(stage);
-            case W2 -> aPrimaryIsAloneWithAWrite(stage);
-            case W3 -> aWriteTimesOutAndArrivesLater(stage);
-            case Q1 -> aPartitionedPrimaryGetsARead(stage);
-            case Q1_LEFT -> aStalePrimaryConfirmsAReadAtAReplica(stage);
-            case Q1_OWN -> aReadWaitsWhileItsTermEnds(stage);
-            case I1 -> aRequestIsRetriedAtTheNextPrimary(stage);
-            case I4 -> aConditionIsDecidedOnAWriteThatIsLost(stage);
-            case D1 -> aTombstoneIsPurgedBeforeAllHaveIt(stage);
-            case D2 -> aTombstoneIsPurged(stage);
-            case B2 -> aReplicaIsComparedWhileItIsWrittenTo(stage);
-            case B3 -> BackupSchedules.aPrimaryTakesItsSnapshotLate(stage);
-            case F1 -> FollowSchedules.aSubscriberIsAtAPartitionedPrimary(stage);
-            case DOUBT -> aDiskLosesItsTailWithThePower(stage);
-            case G1 -> MultiKeySchedules.aReplicaHasNoSpaceForHalfOfAnOperation(stage);
-            case G2 -> MultiKeySchedules.anOperationIsRefusedInItsMiddle(stage);
-            case G3 -> MultiKeySchedules.thePrimaryDiesDuringASlotTransfer(stage);
-            case G4 -> MultiKeySchedules.aKeyIsReadTogetherWithAnUncommittedOne(stage);
-            case G5 -> MultiKeySchedules.anOperationIsRetried(stage);
-            case G6 -> MultiKeySchedules.aLockExpiresAndIsGivenToAnother(stage);
-            case G7 -> MultiKeySchedules.aWatchedKeyChanges(stage);
+            case E2 -> aPrimaryRestartsAndReusesLogPositions(fixture);
+            case E3 -> aReplicaForgetsWhatItPromised(fixture);
+            case E4 -> theOldPrimaryWritesToAReplicaInANewerTerm(fixture);
+            case E6 -> aCutOffPrimaryServesLeaseReads(fixture);
+            case T1 -> aNewPrimaryMissedAWrite(fixture);
+            case T2 -> aLongerTailOfAnOlderTermComesBack(fixture);
+            case T4 -> aLearnerAloneHasAWrite(fixture);
+            case T8 -> aWriteThatNoRecoveryFoundIsLeftOnADisk(fixture);
+            case W0 -> aReplicaIsWrittenToBeforeItIsInSync(fixture);
+            case W2 -> onlyThePrimaryHasAWrite(fixture);
+            case W3 -> aWriteTimesOutAndArrivesLater(fixture);
+            case Q1 -> aPartitionedPrimaryGetsARead(fixture);
+            case Q1_LEFT -> aStalePrimaryConfirmsAReadAtAReplica(fixture);
+            case Q1_OWN -> aReadWaitsWhileItsTermEnds(fixture);
+            case I1 -> aRequestIsRetriedAtTheNextPrimary(fixture);
+            case I4 -> aConditionIsDecidedOnAWriteThatIsLost(fixture);
+            case D1 -> aTombstoneIsPurgedBeforeAllHaveIt(fixture);
+            case D2 -> aTombstoneIsPurged(fixture);
+            case B2 -> aReplicaIsComparedWhileItIsWrittenTo(fixture);
+            case B3 -> BackupSchedules.aPrimaryTakesItsSnapshotLate(fixture);
+            case F1 -> FollowSchedules.aSubscriberIsAtAPartitionedPrimary(fixture);
+            case DOUBT -> aPowerCutLosesUnsyncedWrites(fixture);
+            case G1 -> MultiKeySchedules.aReplicaHasNoSpaceForHalfOfAnOperation(fixture);
+            case G2 -> MultiKeySchedules.anOperationIsRefusedInItsMiddle(fixture);
+            case G3 -> MultiKeySchedules.thePrimaryDiesDuringASlotTransfer(fixture);
+            case G4 -> MultiKeySchedules.aKeyIsReadTogetherWithAnUncommittedOne(fixture);
+            case G5 -> MultiKeySchedules.anOperationIsRetried(fixture);
+            case G6 -> MultiKeySchedules.anExpiredLockIsAcquiredByAnotherClient(fixture);
+            case G7 -> MultiKeySchedules.aWatchedKeyChanges(fixture);
         }
-        int differing = stage.cluster().replicas().differingSlot();
+        int differing = fixture.cluster().replicas().differingSlot();
         if (differing >= 0) {
-            stage.script.violated("replicas of slot " + differing + " differ, though in sync");
+            fixture.script.violated("replicas of slot " + differing + " differ, though in sync");
         }
-        if (stage.cluster().mismatches() > 0) {
-            stage.script.violated("intact replicas were found to differ");
+        if (fixture.cluster().mismatches() > 0) {
+            fixture.script.violated("intact replicas were found to differ");
         }
         if (enabled) {
-            assertThat(stage.script.violations()).isEmpty();
+            assertThat(fixture.script.violations()).isEmpty();
         } else {
-            assertThat(stage.script.violations()).as("without " + rule).isNotEmpty();
+            assertThat(fixture.script.violations()).as("without " + rule).isNotEmpty();
         }
     }
 
@@ -111,113 +111,113 @@ class RuleScheduleTest {
     }
 
     /** The restarted primary reuses log positions, so a replica that was down appears to have every write. */
-    private static void aPrimaryRestartsAndReusesLogPositions(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.put(stage.primary, "second");
-        stage.cluster().kill(stage.successor);
-        stage.cluster().kill(stage.primary);
-        stage.cluster().startNode(stage.primary, StoreHealth.INTACT);
-        script.waitFor("the primary to serve", () -> script.serves(stage.primary));
-        script.put(stage.primary, SAME_SLOT_KEY, "third");
-        script.put(stage.primary, SAME_SLOT_KEY, "fourth");
-        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
+    private static void aPrimaryRestartsAndReusesLogPositions(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.put(fixture.primary, "second");
+        fixture.cluster().kill(fixture.successor);
+        fixture.cluster().kill(fixture.primary);
+        fixture.cluster().startNode(fixture.primary, StoreHealth.INTACT);
+        script.waitFor("the primary to serve", () -> script.serves(fixture.primary));
+        script.put(fixture.primary, SAME_SLOT_KEY, "third");
+        script.put(fixture.primary, SAME_SLOT_KEY, "fourth");
+        fixture.cluster().startNode(fixture.successor, StoreHealth.INTACT);
         script.seconds(2);
-        stage.cluster().kill(stage.primary);
-        stage.waitForPrimaryOtherThan(stage.primary);
+        fixture.cluster().kill(fixture.primary);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
         script.get(script.primaryOf(KEY), SAME_SLOT_KEY);
     }
 
     /** The old primary still serves reads under its lease after the new one has written. Only clients can reach it. */
-    private static void aPrimaryReadsByALeaseAndIsCutOff(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        script.get(stage.primary, KEY);
-        stage.cutOff(stage.primary);
-        stage.waitForPrimaryOtherThan(stage.primary);
-        stage.put(script.primaryOf(KEY), "second");
-        script.get(stage.primary, KEY);
+    private static void aCutOffPrimaryServesLeaseReads(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        script.get(fixture.primary, KEY);
+        fixture.cutOff(fixture.primary);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
+        fixture.put(script.primaryOf(KEY), "second");
+        script.get(fixture.primary, KEY);
     }
 
     /** One of the two replicas that promised the next term restarts, and only the old primary can reach it. */
-    private static void aReplicaForgetsWhatItPromised(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.writeAtNewPrimaryUnseenByOld();
-        stage.cluster().kill(stage.third);
-        script.cut(stage.third, stage.successor);
-        script.cut(stage.third, stage.cluster().coordinators().first());
-        stage.cluster().startNode(stage.third, StoreHealth.INTACT);
+    private static void aReplicaForgetsWhatItPromised(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.writeAtNewPrimaryUnseenByOld();
+        fixture.cluster().kill(fixture.third);
+        script.cut(fixture.third, fixture.successor);
+        script.cut(fixture.third, fixture.cluster().coordinators().first());
+        fixture.cluster().startNode(fixture.third, StoreHealth.INTACT);
         script.seconds(1);
-        script.get(stage.primary, KEY);
+        script.get(fixture.primary, KEY);
     }
 
     /** Like {@link #theOldPrimaryWritesToAReplicaInANewerTerm}, but for a read: the replica knows of the next term. */
-    private static void aStalePrimaryConfirmsAReadAtAReplica(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.writeAtNewPrimaryUnseenByOld();
-        script.get(stage.primary, KEY);
+    private static void aStalePrimaryConfirmsAReadAtAReplica(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.writeAtNewPrimaryUnseenByOld();
+        script.get(fixture.primary, KEY);
     }
 
     /**
      * A read starts at the old primary, which then learns of the next term and repeats the confirmation in that term.
      */
-    private static void aReadWaitsWhileItsTermEnds(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.writeAtNewPrimaryUnseenByOld();
-        Supplier<Reply> pending = script.beginGet(stage.primary, KEY);
+    private static void aReadWaitsWhileItsTermEnds(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.writeAtNewPrimaryUnseenByOld();
+        Supplier<Reply> pending = script.beginGet(fixture.primary, KEY);
         script.seconds(0.05);
         script.heal();
         pending.get();
     }
 
-    private static void theOldPrimaryWritesToAReplicaInANewerTerm(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.cutOffFromAllButTheThird();
-        script.waitFor("another primary", () -> script.primaryOf(KEY) == stage.successor);
-        script.waitFor("the primary to serve", () -> script.serves(stage.successor));
-        script.put(stage.primary, KEY, "second");
-        script.get(stage.successor, KEY);
+    private static void theOldPrimaryWritesToAReplicaInANewerTerm(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.cutOffFromAllButTheThird();
+        script.waitFor("another primary", () -> script.primaryOf(KEY) == fixture.successor);
+        script.waitFor("the primary to serve", () -> script.serves(fixture.successor));
+        script.put(fixture.primary, KEY, "second");
+        script.get(fixture.successor, KEY);
     }
 
-    private static void aNewPrimaryMissedAWrite(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
+    private static void aNewPrimaryMissedAWrite(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
         script.seconds(0.2);
-        script.cut(stage.primary, stage.successor);
-        stage.put(stage.primary, "second");
-        stage.cluster().kill(stage.primary);
-        script.waitFor("the successor to become primary", () -> script.primaryOf(KEY) == stage.successor);
-        script.waitFor("the primary to serve", () -> script.serves(stage.successor));
+        script.cut(fixture.primary, fixture.successor);
+        fixture.put(fixture.primary, "second");
+        fixture.cluster().kill(fixture.primary);
+        script.waitFor("the successor to become primary", () -> script.primaryOf(KEY) == fixture.successor);
+        script.waitFor("the primary to serve", () -> script.serves(fixture.successor));
         script.heal();
-        script.get(stage.successor, KEY);
+        script.get(fixture.successor, KEY);
     }
 
     /** The old primary has many writes that no other node has. Then the new primary dies, and the old one is back. */
-    private static void aLongerTailOfAnOlderTermComesBack(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.cutOff(stage.primary);
+    private static void aLongerTailOfAnOlderTermComesBack(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.cutOff(fixture.primary);
         for (int i = 0; i < 5; i++) {
-            script.putAndForget(stage.primary, KEY, "lost" + i);
+            script.putAndForget(fixture.primary, KEY, "lost" + i);
         }
-        stage.waitForPrimaryOtherThan(stage.primary);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
         SimHost next = script.primaryOf(KEY);
-        stage.put(next, "second");
-        stage.cluster().kill(next);
+        fixture.put(next, "second");
+        fixture.cluster().kill(next);
         script.heal();
-        stage.readAfterFailover(next);
+        fixture.readAfterFailover(next);
     }
 
     /** The slot is moving to a fourth node, and the old primary reaches only that learner. */
-    private static void aLearnerAloneHasAWrite(RuleFixture stage) {
-        Script script = stage.script;
-        SimCluster cluster = stage.cluster();
+    private static void aLearnerAloneHasAWrite(RuleFixture fixture) {
+        Script script = fixture.script;
+        SimCluster cluster = fixture.cluster();
         // A cluster without any data would simply form again, without learners.
-        script.put(stage.primary, script.keys("another", 1).get(0), "first");
+        script.put(fixture.primary, script.keys("another", 1).get(0), "first");
         script.seconds(1);
         cluster.startNode(cluster.addNode(), StoreHealth.EMPTY);
         script.waitFor(
@@ -225,168 +225,168 @@ class RuleScheduleTest {
         Request pause = Request.builder(Verb.REBALANCE).argument("PAUSE").build();
         assertThat(script.call(cluster.coordinators().first(), pause).isOk()).isTrue();
         script.seconds(1);
-        stage.cutOffFromNodes(stage.primary);
-        script.put(stage.primary, KEY, "second");
-        cluster.kill(stage.primary);
-        stage.readAfterFailover(stage.primary);
+        fixture.cutOffFromNodes(fixture.primary);
+        script.put(fixture.primary, KEY, "second");
+        cluster.kill(fixture.primary);
+        fixture.readAfterFailover(fixture.primary);
     }
 
-    private static void aWriteThatNoRecoveryFoundIsLeftOnADisk(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.cutOff(stage.primary);
-        script.putAndForget(stage.primary, SAME_SLOT_KEY, "left");
-        stage.waitForPrimaryOtherThan(stage.primary);
-        stage.put(script.primaryOf(KEY), "second");
+    private static void aWriteThatNoRecoveryFoundIsLeftOnADisk(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.cutOff(fixture.primary);
+        script.putAndForget(fixture.primary, SAME_SLOT_KEY, "left");
+        fixture.waitForPrimaryOtherThan(fixture.primary);
+        fixture.put(script.primaryOf(KEY), "second");
         script.heal();
         script.waitFor(
                 "the old primary to be in sync",
-                () -> stage.cluster().core(stage.primary).syncedTerm(SLOT)
-                        == stage.cluster().view().assignment(SLOT).term());
+                () -> fixture.cluster().core(fixture.primary).syncedTerm(SLOT)
+                        == fixture.cluster().view().assignment(SLOT).term());
     }
 
     /** The replica misses one write, receives the next one, and then becomes primary. */
-    private static void aReplicaIsWrittenToBeforeItIsInSync(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.cluster().kill(stage.successor);
+    private static void aReplicaIsWrittenToBeforeItIsInSync(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.cluster().kill(fixture.successor);
         script.seconds(6);
-        script.put(stage.primary, SAME_SLOT_KEY, "second");
-        stage.cluster().startNode(stage.successor, StoreHealth.INTACT);
-        while (stage.cluster().core(stage.primary).describe(SLOT).contains("unreachable")) {
+        script.put(fixture.primary, SAME_SLOT_KEY, "second");
+        fixture.cluster().startNode(fixture.successor, StoreHealth.INTACT);
+        while (fixture.cluster().core(fixture.primary).describe(SLOT).contains("unreachable")) {
             script.seconds(0.001);
         }
-        script.cut(stage.primary, stage.third);
-        stage.put(stage.primary, "third");
-        stage.cluster().kill(stage.primary);
-        script.waitFor("the successor to become primary", () -> script.primaryOf(KEY) == stage.successor);
+        script.cut(fixture.primary, fixture.third);
+        fixture.put(fixture.primary, "third");
+        fixture.cluster().kill(fixture.primary);
+        script.waitFor("the successor to become primary", () -> script.primaryOf(KEY) == fixture.successor);
         script.waitFor(
-                "a successful read", () -> !script.get(stage.successor, SAME_SLOT_KEY).isError());
+                "a successful read", () -> !script.get(fixture.successor, SAME_SLOT_KEY).isError());
     }
 
-    private static void aPrimaryIsAloneWithAWrite(RuleFixture stage) {
-        stage.put(stage.primary, "first");
-        stage.cutOffFromNodes(stage.primary);
-        stage.script.put(stage.primary, KEY, "second");
-        stage.cluster().kill(stage.primary);
-        stage.readAfterFailover(stage.primary);
+    private static void onlyThePrimaryHasAWrite(RuleFixture fixture) {
+        fixture.put(fixture.primary, "first");
+        fixture.cutOffFromNodes(fixture.primary);
+        fixture.script.put(fixture.primary, KEY, "second");
+        fixture.cluster().kill(fixture.primary);
+        fixture.readAfterFailover(fixture.primary);
     }
 
     /** Without a coordinator there is no failover. */
-    private static void aWriteTimesOutAndArrivesLater(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.cluster().coordinators().kill();
-        stage.cutOffFromNodes(stage.primary);
-        script.put(stage.primary, KEY, "second");
+    private static void aWriteTimesOutAndArrivesLater(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.cluster().coordinators().kill();
+        fixture.cutOffFromNodes(fixture.primary);
+        script.put(fixture.primary, KEY, "second");
         script.heal();
-        script.waitFor("a successful read", () -> !script.get(stage.primary, KEY).isError());
+        script.waitFor("a successful read", () -> !script.get(fixture.primary, KEY).isError());
     }
 
-    private static void aPartitionedPrimaryGetsARead(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.cutOff(stage.primary);
-        script.waitFor("another primary", () -> script.primaryOf(KEY) != stage.primary);
-        stage.put(script.primaryOf(KEY), "second");
-        script.get(stage.primary, KEY);
+    private static void aPartitionedPrimaryGetsARead(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.cutOff(fixture.primary);
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != fixture.primary);
+        fixture.put(script.primaryOf(KEY), "second");
+        script.get(fixture.primary, KEY);
     }
 
-    private static void aRequestIsRetriedAtTheNextPrimary(RuleFixture stage) {
-        Script script = stage.script;
+    private static void aRequestIsRetriedAtTheNextPrimary(RuleFixture fixture) {
+        Script script = fixture.script;
         Request first = Request.builder(Verb.PUT)
                 .option(Option.REQUEST_ID, script.session() + "-a-1")
                 .argument(KEY)
                 .value("first".getBytes(StandardCharsets.UTF_8))
                 .build();
-        Reply applied = script.call(stage.primary, first);
-        stage.put(stage.primary, "second");
-        stage.cluster().kill(stage.primary);
-        stage.waitForPrimaryOtherThan(stage.primary);
+        Reply applied = script.call(fixture.primary, first);
+        fixture.put(fixture.primary, "second");
+        fixture.cluster().kill(fixture.primary);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
         Reply again = script.call(script.primaryOf(KEY), first);
         assertThat(again.isOk()).isTrue();
         assertThat(applied.isOk()).isTrue();
         script.get(script.primaryOf(KEY), KEY);
     }
 
-    private static void aConditionIsDecidedOnAWriteThatIsLost(RuleFixture stage) {
-        stage.cutOffFromNodes(stage.primary);
-        stage.script.putAndForget(stage.primary, KEY, "first");
-        stage.script.seconds(0.1);
-        stage.script.putIfAbsent(stage.primary, KEY, "second");
-        stage.cluster().kill(stage.primary);
+    private static void aConditionIsDecidedOnAWriteThatIsLost(RuleFixture fixture) {
+        fixture.cutOffFromNodes(fixture.primary);
+        fixture.script.putAndForget(fixture.primary, KEY, "first");
+        fixture.script.seconds(0.1);
+        fixture.script.putIfAbsent(fixture.primary, KEY, "second");
+        fixture.cluster().kill(fixture.primary);
         // The old primary's messages are still held by the partition. They must not arrive before
         // the new term fences them.
-        stage.waitForPrimaryOtherThan(stage.primary);
-        stage.readAfterFailover(stage.primary);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
+        fixture.readAfterFailover(fixture.primary);
     }
 
     /** A replica that missed the delete is brought in sync without the tombstone, and acknowledges the delete. */
-    private static void aTombstoneIsPurgedBeforeAllHaveIt(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        script.put(stage.primary, SAME_SLOT_KEY, "second");
-        script.cut(stage.primary, stage.third);
+    private static void aTombstoneIsPurgedBeforeAllHaveIt(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        script.put(fixture.primary, SAME_SLOT_KEY, "second");
+        script.cut(fixture.primary, fixture.third);
         Request delete = Request.builder(Verb.DELETE)
                 .option(Option.LEVEL, "all")
                 .option(Option.TIMEOUT, "30s")
                 .argument(SAME_SLOT_KEY)
                 .build();
-        Supplier<@Nullable Reply> pending = script.begin(stage.primary, delete);
+        Supplier<@Nullable Reply> pending = script.begin(fixture.primary, delete);
         script.seconds(0.1);
-        stage.cluster().kill(stage.third);
+        fixture.cluster().kill(fixture.third);
         script.heal();
         script.seconds(3.0 * PURGE_NANOS / 1_000_000_000);
-        stage.cluster().startNode(stage.third, StoreHealth.INTACT);
+        fixture.cluster().startNode(fixture.third, StoreHealth.INTACT);
         script.waitFor("the reply to the delete", () -> pending.get() != null);
     }
 
-    private static void aTombstoneIsPurged(RuleFixture stage) {
-        stage.put(stage.primary, "first");
+    private static void aTombstoneIsPurged(RuleFixture fixture) {
+        fixture.put(fixture.primary, "first");
         Request delete = Request.builder(Verb.DELETE).argument(SAME_SLOT_KEY).build();
-        stage.script.put(stage.primary, SAME_SLOT_KEY, "second");
-        assertThat(stage.script.call(stage.primary, delete).isOk()).isTrue();
-        stage.script.seconds(3.0 * PURGE_NANOS / 1_000_000_000);
+        fixture.script.put(fixture.primary, SAME_SLOT_KEY, "second");
+        assertThat(fixture.script.call(fixture.primary, delete).isOk()).isTrue();
+        fixture.script.seconds(3.0 * PURGE_NANOS / 1_000_000_000);
     }
 
     /**
      * The replica reports its state from before the second write, and the primary receives that report after the write.
      */
-    private static void aReplicaIsComparedWhileItIsWrittenTo(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
+    private static void aReplicaIsComparedWhileItIsWrittenTo(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
         script.seconds(0.1);
-        stage.cluster().pause(stage.successor);
-        Request atAll = Request.builder(Verb.GET)
+        fixture.cluster().pause(fixture.successor);
+        Request readAtLevelAll = Request.builder(Verb.GET)
                 .option(Option.LEVEL, "all")
                 .argument(KEY)
                 .build();
-        assertThat(script.call(stage.primary, atAll).isError()).isFalse();
+        assertThat(script.call(fixture.primary, readAtLevelAll).isError()).isFalse();
         script.seconds(0.1);
-        stage.put(stage.primary, "second");
-        stage.cluster().resume(stage.successor);
+        fixture.put(fixture.primary, "second");
+        fixture.cluster().resume(fixture.successor);
         script.seconds(1);
     }
 
-    private static void aDiskLosesItsTailWithThePower(RuleFixture stage) {
-        Script script = stage.script;
-        stage.put(stage.primary, "first");
-        stage.cluster().disks().of(stage.successor).syncAll();
-        stage.cluster().kill(stage.third);
+    private static void aPowerCutLosesUnsyncedWrites(RuleFixture fixture) {
+        Script script = fixture.script;
+        fixture.put(fixture.primary, "first");
+        fixture.cluster().disks().of(fixture.successor).syncAll();
+        fixture.cluster().kill(fixture.third);
         for (int i = 0; i < 50; i++) {
-            stage.put(stage.primary, "v" + i);
+            fixture.put(fixture.primary, "v" + i);
         }
-        StoreHealth health = stage.cluster().powerCut(stage.successor);
-        stage.cluster().kill(stage.primary);
+        StoreHealth health = fixture.cluster().powerCut(fixture.successor);
+        fixture.cluster().kill(fixture.primary);
         script.seconds(1);
-        stage.cluster().startNode(stage.third, StoreHealth.INTACT);
-        stage.cluster().startNode(stage.successor, health);
+        fixture.cluster().startNode(fixture.third, StoreHealth.INTACT);
+        fixture.cluster().startNode(fixture.successor, health);
         script.seconds(15);
-        stage.cluster().startNode(stage.primary, StoreHealth.INTACT);
+        fixture.cluster().startNode(fixture.primary, StoreHealth.INTACT);
         script.waitFor(
                 "all nodes to serve",
-                () -> stage.cluster().nodes().stream().allMatch(script::serves));
-        script.get(stage.primary, KEY);
+                () -> fixture.cluster().nodes().stream().allMatch(script::serves));
+        script.get(fixture.primary, KEY);
     }
 
     @Test

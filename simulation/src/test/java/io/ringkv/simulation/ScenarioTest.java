@@ -69,7 +69,7 @@ class ScenarioTest extends Scenario {
     }
 
     @Test
-    void without_the_coordinator_reads_and_writes_go_on() {
+    void without_the_coordinator_reads_and_writes_continue() {
         script.cluster().coordinators().kill();
         for (int i = 0; i < 100; i++) {
             script.seconds(1);
@@ -128,7 +128,7 @@ class ScenarioTest extends Scenario {
         assertThat(script.now() - cut).as("before the old connections broke").isLessThan(10);
         assertThat(ask(put("second").option(Option.LEVEL, "all")).field("acks")).isEqualTo("3/3");
 
-        script.waitFor("its primary roles to return", () -> script.servesAllThatPreferIt(node));
+        script.waitFor("its primary roles to return", () -> script.isPrimaryOfAllPreferredSlots(node));
         long epoch = script.cluster().view().epoch();
         script.seconds(20);
         assertThat(script.cluster().view().epoch())

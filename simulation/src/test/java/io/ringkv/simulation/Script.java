@@ -115,14 +115,14 @@ final class Script {
     List<SimHost> replicasOf(String key) {
         Assignment assignment =
                 cluster.view().assignment(Slots.of(key.getBytes(StandardCharsets.UTF_8)));
-        List<SimHost> list = new ArrayList<>();
-        list.add(host(assignment.primary()));
+        List<SimHost> replicaHosts = new ArrayList<>();
+        replicaHosts.add(host(assignment.primary()));
         for (Disk voter : assignment.voters()) {
             if (!voter.node().equals(assignment.primary())) {
-                list.add(host(voter.node()));
+                replicaHosts.add(host(voter.node()));
             }
         }
-        return list;
+        return replicaHosts;
     }
 
     private SimHost host(String name) {
@@ -143,7 +143,7 @@ final class Script {
     }
 
     /** Whether this node is the primary of every slot that prefers it. */
-    boolean servesAllThatPreferIt(SimHost node) {
+    boolean isPrimaryOfAllPreferredSlots(SimHost node) {
         View view = cluster.view();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             Assignment assignment = view.assignment(slot);
@@ -202,23 +202,23 @@ final class Script {
 
     /** Sends a PUT through one node, and waits for the reply. */
     Reply put(SimHost node, String key, String value) {
-        return change(Operation.Kind.PUT, node, putOf(key, value), value);
+        return change(Operation.Kind.PUT, node, putRequest(key, value), value);
     }
 
     /** Sends a PUT with {@code --if=absent} through one node, and waits for the reply. */
     Reply putIfAbsent(SimHost node, String key, String value) {
         return change(
-                Operation.Kind.CAS, node, putOf(key, value).option(Option.IF, "absent"), value);
+                Operation.Kind.CAS, node, putRequest(key, value).option(Option.IF, "absent"), value);
     }
 
     /** Sends a PUT through one node without waiting, and records its outcome as unknown. */
     void putAndForget(SimHost node, String key, String value) {
         long called = begin();
-        begin(node, putOf(key, value).build());
+        begin(node, putRequest(key, value).build());
         record(Operation.Kind.PUT, key, value, null, Operation.Status.UNKNOWN, called);
     }
 
-    private static Request.Builder putOf(String key, String value) {
+    private static Request.Builder putRequest(String key, String value) {
         return Request.builder(Verb.PUT)
                 .argument(key)
                 .value(value.getBytes(StandardCharsets.UTF_8));

@@ -23,8 +23,8 @@ import java.util.Map;
 class ScrubScenarioTest extends Scenario {
     private static final int SLOT = Slots.of(KEY.getBytes(UTF_8));
 
-    private Reply repair(SimHost node, String word) {
-        return script.call(node, Request.builder(Verb.REPAIR).argument(word).build());
+    private Reply repair(SimHost node, String subcommand) {
+        return script.call(node, Request.builder(Verb.REPAIR).argument(subcommand).build());
     }
 
     private Reply scrub(SimHost node) {
@@ -51,7 +51,7 @@ class ScrubScenarioTest extends Scenario {
         return script.cluster().disks().rows(node, RowSpace.DATA);
     }
 
-    private void awaitEverywhere() {
+    private void awaitEqualReplicas() {
         script.waitFor(
                 "all replicas to have equal rows",
                 () -> script.cluster().replicas().unequalSlot() < 0
@@ -62,14 +62,14 @@ class ScrubScenarioTest extends Scenario {
     @Test
     void intact_data_matches_at_every_replica() {
         script.keys("key", 100).forEach(key -> script.put(replicas.get(0), key, "v" + key));
-        awaitEverywhere();
+        awaitEqualReplicas();
         replicas.forEach(node -> assertScrubRepairs(node, 0));
     }
 
     @Test
     void a_row_lost_at_a_replica_is_restored_during_writes() {
         script.put(replicas.get(0), KEY, "first");
-        awaitEverywhere();
+        awaitEqualReplicas();
         SimHost damaged = replicas.get(1);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         assertThat(script.cluster().replicas().unequalSlot())
@@ -85,7 +85,7 @@ class ScrubScenarioTest extends Scenario {
                 "the scrub to finish",
                 () -> "idle".equals(repair(replicas.get(0), "STATUS").field("state")));
         assertThat(repair(replicas.get(0), "STATUS").longField("repaired", -1)).isEqualTo(1);
-        awaitEverywhere();
+        awaitEqualReplicas();
         assertScrubRepairs(replicas.get(0), 0);
         script.cluster().kill(replicas.get(0));
         script.cluster().kill(replicas.get(2));
@@ -102,7 +102,7 @@ class ScrubScenarioTest extends Scenario {
         script.cluster().kill(damaged);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         script.cluster().startNode(damaged, StoreHealth.INTACT);
-        awaitEverywhere();
+        awaitEqualReplicas();
         assertThat(rows(damaged)).hasSize(2);
     }
 
@@ -119,7 +119,7 @@ class ScrubScenarioTest extends Scenario {
             replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
             script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
             assertThat(value()).isEqualTo("first");
-            awaitEverywhere();
+            awaitEqualReplicas();
             assertThat(rows(damaged)).hasSize(2);
         }
     }
@@ -140,19 +140,19 @@ class ScrubScenarioTest extends Scenario {
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         assertThat(value()).isEqualTo("first");
-        awaitEverywhere();
+        awaitEqualReplicas();
         assertThat(rows(damaged)).hasSize(2);
     }
 
     @Test
     void a_flipped_bit_at_a_replica_is_repaired() {
         script.put(replicas.get(0), KEY, "first");
-        awaitEverywhere();
+        awaitEqualReplicas();
         for (int bit : new int[] {3, 8 * 16, 8 * 20}) {
             script.cluster().disks().of(replicas.get(2)).flipBit(SLOT, KEY.getBytes(UTF_8), bit);
             assertThat(rows(replicas.get(2))).isNotEqualTo(rows(replicas.get(0)));
             assertScrubRepairs(replicas.get(0), 1);
-            awaitEverywhere();
+            awaitEqualReplicas();
         }
     }
 
@@ -160,7 +160,7 @@ class ScrubScenarioTest extends Scenario {
     @Test
     void a_primary_that_lost_a_row_exits_and_gets_it_back_from_the_others() {
         script.put(replicas.get(0), KEY, "first");
-        awaitEverywhere();
+        awaitEqualReplicas();
         SimHost damaged = replicas.get(0);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         repair(damaged, "START");
@@ -170,7 +170,7 @@ class ScrubScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("first");
         script.cluster().startNode(damaged, StoreHealth.INTACT);
         assertThat(script.cluster().core(damaged).suspectSlotCount()).isPositive();
-        awaitEverywhere();
+        awaitEqualReplicas();
         assertThat(value()).isEqualTo("first");
         assertThat(script.cluster().core(damaged).suspectSlotCount()).isZero();
     }
@@ -179,7 +179,7 @@ class ScrubScenarioTest extends Scenario {
     @Test
     void a_replica_that_is_cut_off_is_not_comparable_and_never_a_match() {
         script.put(replicas.get(0), KEY, "first");
-        awaitEverywhere();
+        awaitEqualReplicas();
         script.cut(replicas.get(0), replicas.get(2));
         assertThat(script.put(replicas.get(0), KEY, "second").status()).isEqualTo(Status.OK);
         script.seconds(3);
@@ -187,7 +187,7 @@ class ScrubScenarioTest extends Scenario {
         assertThat(scrub.longField("match", -1)).isEqualTo(slots(scrub));
         assertThat(scrub.longField("not-comparable", -1)).isEqualTo(slots(scrub));
         script.heal();
-        awaitEverywhere();
+        awaitEqualReplicas();
         assertScrubRepairs(replicas.get(0), 0);
     }
 
@@ -197,7 +197,7 @@ class ScrubScenarioTest extends Scenario {
         String sameSlotKey = "{" + KEY + "}b";
         assertThat(Slots.of(sameSlotKey.getBytes(UTF_8))).isEqualTo(SLOT);
         script.put(replicas.get(0), KEY, "first");
-        awaitEverywhere();
+        awaitEqualReplicas();
         SimHost successor = replicas.get(1);
         SimHost source = replicas.get(2);
         script.cluster().disks().of(source).loseRow(SLOT, KEY.getBytes(UTF_8));
@@ -218,7 +218,7 @@ class ScrubScenarioTest extends Scenario {
         List<SimHost> survivors = replicas.subList(1, 3);
         List<String> keys = List.of(KEY, sameSlotKey);
         keys.forEach(key -> script.put(replicas.get(0), key, "first"));
-        awaitEverywhere();
+        awaitEqualReplicas();
         List<byte[]> older = keys.stream()
                 .map(key -> script.cluster()
                         .disks()
@@ -227,7 +227,7 @@ class ScrubScenarioTest extends Scenario {
                 .toList();
         keys.forEach(key -> script.put(replicas.get(0), key, "second"));
         script.put(replicas.get(0), "{" + KEY + "}c", "the newest row of both");
-        awaitEverywhere();
+        awaitEqualReplicas();
         replicas.forEach(script.cluster()::kill);
         for (int i = 0; i < 2; i++) {
             SimDisk disk = script.cluster().disks().of(survivors.get(i));
@@ -242,13 +242,13 @@ class ScrubScenarioTest extends Scenario {
         script.waitFor(
                 "the survivors to have equal rows", () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
-        awaitEverywhere();
+        awaitEqualReplicas();
     }
 
     @Test
     void a_primary_whose_slot_transfers_mismatch_verifies_its_own_rows() {
         script.put(replicas.get(0), KEY, "first");
-        awaitEverywhere();
+        awaitEqualReplicas();
         SimHost damaged = replicas.get(0);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         SimHost wiped = replicas.get(2);
@@ -289,6 +289,6 @@ class ScrubScenarioTest extends Scenario {
     private void putTwoRowsEverywhere() {
         script.put(replicas.get(0), KEY, "first");
         script.put(replicas.get(0), "{" + KEY + "}b", "b");
-        awaitEverywhere();
+        awaitEqualReplicas();
     }
 }

@@ -106,7 +106,7 @@ class SeedsTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
-    void random_seeds_find_each_rule_that_is_left_out(Rule rule) {
+    void random_seeds_find_a_violation_for_each_disabled_rule(Rule rule) {
         for (long seed = 1; seed <= 500; seed++) {
             SimSettings settings = SimSettings.draw(seed, SECONDS, Rules.without(rule));
             if (new Simulation(settings).run().safetyViolated()) {
@@ -123,7 +123,7 @@ class SeedsTest {
     @ParameterizedTest
     @EnumSource(names = {"E2", "E3", "E4", "E6", "I4", "T8", "G6"})
     @Tag("long")
-    void a_hunt_finds_nothing_while_every_rule_is_kept(Rule rule) {
+    void a_hunt_finds_nothing_while_every_rule_is_enabled(Rule rule) {
         for (long seed = 1; seed <= 100; seed++) {
             SimSettings settings =
                     SimSettings.draw(seed, SECONDS, Rules.without(rule)).rules(Rules.ALL);
@@ -137,7 +137,7 @@ class SeedsTest {
     @Tag("slow")
     void the_same_seed_gives_the_same_run_in_another_process()
             throws IOException, InterruptedException {
-        String here = fingerprint(firstSeed());
+        String localFingerprint = fingerprint(firstSeed());
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
@@ -149,9 +149,9 @@ class SeedsTest {
                         "20")
                 .redirectErrorStream(true)
                 .start();
-        String there = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String childOutput = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(1, TimeUnit.HOURS)).isTrue();
-        assertThat(there).contains(here);
+        assertThat(childOutput).contains(localFingerprint);
     }
 
     private static String fingerprint(long seed) {

@@ -77,7 +77,7 @@ class SimLogGroupTest {
     }
 
     @Test
-    void what_the_leader_appends_reaches_everybody() {
+    void an_entry_that_the_leader_appends_reaches_every_member() {
         append(leader(), "a");
         seconds(1);
         assertThat(log.members()).allMatch(member -> state(member).equals(List.of("a")));
@@ -94,7 +94,7 @@ class SimLogGroupTest {
     }
 
     @Test
-    void after_the_leaders_death_another_one_has_everything_and_leads() {
+    void after_the_leaders_death_a_new_leader_has_all_committed_entries() {
         SimLogMember first = leader();
         append(first, "a");
         seconds(0.1);
@@ -110,7 +110,7 @@ class SimLogGroupTest {
     }
 
     @Test
-    void a_leader_that_is_cut_off_commits_nothing_and_learns_that_it_leads_no_more() {
+    void a_leader_that_is_cut_off_commits_nothing_and_steps_down() {
         SimLogMember first = leader();
         cutOff.add(first.name());
         append(first, "a");

@@ -25,7 +25,7 @@ class UsersScenarioTest {
     private final SimHost other = script.cluster().nodes().get(1);
 
     @BeforeEach
-    void awaitTheFormatWithUsers() {
+    void awaitNewestFormat() {
         script.waitFor(
                 "the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
     }
@@ -117,7 +117,7 @@ class UsersScenarioTest {
     }
 
     @Test
-    void a_node_with_an_empty_disk_lets_nobody_in() {
+    void a_node_with_an_empty_disk_serves_no_anonymous_request() {
         assertThat(disableAnonymousAccess().isOk()).isTrue();
         replaceDisk(other);
         assertNeverServesAnonymously(
@@ -133,11 +133,11 @@ class UsersScenarioTest {
     }
 
     @Test
-    void a_coordinator_with_an_empty_log_lets_nobody_in() {
+    void a_coordinator_with_an_empty_log_serves_no_anonymous_request() {
         assertThat(disableAnonymousAccess().isOk()).isTrue();
         SimCoordinators coordinators = script.cluster().coordinators();
         SimHost follower = coordinators.all().stream()
-                .filter(one -> !coordinators.member(one).isLeading())
+                .filter(candidate -> !coordinators.member(candidate).isLeading())
                 .findFirst()
                 .orElseThrow();
         coordinators.kill(follower);
@@ -147,7 +147,7 @@ class UsersScenarioTest {
     }
 
     @Test
-    void operators_are_told_that_users_need_a_cluster_secret() {
+    void operators_are_warned_that_users_need_a_cluster_secret() {
         assertThat(disableAnonymousAccess().field("secret")).isEqualTo("none");
         Reply status =
                 script.call(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
