@@ -50,8 +50,8 @@ final class AcknowledgedByMajority extends Invariant {
     }
 
     @Override
-    void assigned(View.AssignedSlots share) {
-        replicaSets.addFirst(share);
+    void assigned(View.AssignedSlots assignedSlots) {
+        replicaSets.addFirst(assignedSlots);
     }
 
     /**
@@ -60,31 +60,31 @@ final class AcknowledgedByMajority extends Invariant {
      * deleted since then need not be on all disks: a full store purges its tombstone while a replica is unavailable.
      */
     @Override
-    void replied(CompletedRequest answered) {
-        Version version = answered.version();
-        Verb verb = answered.request().verb();
+    void replied(CompletedRequest completed) {
+        Version version = completed.version();
+        Verb verb = completed.request().verb();
         boolean isWrite = verb.writes();
-        String level = answered.request().option(Option.LEVEL);
+        String level = completed.request().option(Option.LEVEL);
         boolean needsQuorum = isWrite && !"one".equals(level);
-        if (!needsQuorum || !answered.reply().isOk() || version == null) {
+        if (!needsQuorum || !completed.reply().isOk() || version == null) {
             return;
         }
         boolean isDeletedSince =
-                newestTombstone.getOrDefault(answered.key(), Version.NONE).compareTo(version) > 0;
-        boolean fromAll = "all".equals(level) && !isDeletedSince;
-        Map<Disk, Version> holders = held.getOrDefault(answered.key(), Map.of());
-        for (View.AssignedSlots share : replicaSets) {
-            boolean mayHave = share.assignment().term() >= version.term()
-                    && share.slots().contains(answered.slot());
-            List<Disk> voters = share.assignment().voters();
-            boolean enough = fromAll
+                newestTombstone.getOrDefault(completed.key(), Version.NONE).compareTo(version) > 0;
+        boolean needsAllReplicas = "all".equals(level) && !isDeletedSince;
+        Map<Disk, Version> holders = held.getOrDefault(completed.key(), Map.of());
+        for (View.AssignedSlots assignedSlots : replicaSets) {
+            boolean couldHaveAcknowledged = assignedSlots.assignment().term() >= version.term()
+                    && assignedSlots.slots().contains(completed.slot());
+            List<Disk> voters = assignedSlots.assignment().voters();
+            boolean enough = needsAllReplicas
                     ? voters.stream().allMatch(voter -> holds(version, voter, holders))
                     : Majority.of(voters, voter -> holds(version, voter, holders));
-            if (mayHave && enough) {
+            if (couldHaveAcknowledged && enough) {
                 return;
             }
         }
-        throw broken(answered.node() + " acknowledged version " + version + " of " + answered.key()
+        throw broken(completed.node() + " acknowledged version " + version + " of " + completed.key()
                 + ", while the disks held " + holders);
     }
 

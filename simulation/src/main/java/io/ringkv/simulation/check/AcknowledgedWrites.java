@@ -21,17 +21,17 @@ final class AcknowledgedWrites {
         return newest.get(StoredRow.nameOf(request.slot(), request.key()));
     }
 
-    void add(CompletedRequest answered) {
-        Version version = answered.version();
-        Verb verb = answered.request().verb();
+    void add(CompletedRequest completed) {
+        Version version = completed.version();
+        Verb verb = completed.request().verb();
         boolean isWrite = verb.writes();
-        if (isWrite && answered.reply().isOk() && version != null) {
-            add(answered.key(), new Write(version, verb == Verb.DELETE));
+        if (isWrite && completed.reply().isOk() && version != null) {
+            add(completed.key(), new Write(version, verb == Verb.DELETE));
         }
     }
 
     void add(String key, Write write) {
         newest.merge(
-                key, write, (old, now) -> now.version().compareTo(old.version()) > 0 ? now : old);
+                key, write, (old, added) -> added.version().compareTo(old.version()) > 0 ? added : old);
     }
 }

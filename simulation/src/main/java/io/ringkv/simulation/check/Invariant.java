@@ -30,7 +30,7 @@ public abstract class Invariant {
     void replied(CompletedRequest replied) {}
 
     /** The coordinator has committed this assignment for these slots. */
-    void assigned(View.AssignedSlots share) {}
+    void assigned(View.AssignedSlots assignedSlots) {}
 
     /** A node reports to the coordinator that it now serves slots in these terms. */
     void activated(String node, List<SlotTerms.Entry> terms) {}

@@ -95,15 +95,15 @@ public final class Invariants {
     }
 
     /** Records the view that the coordinator has adopted. */
-    public void viewChanged(View now) {
-        SlotSet changed = now.changedSince(view);
-        view = now;
-        for (View.AssignedSlots share : now.assignedSlots()) {
-            SlotSet changedSlots = share.slots().intersection(changed);
+    public void viewChanged(View newView) {
+        SlotSet changed = newView.changedSince(view);
+        view = newView;
+        for (View.AssignedSlots assignedSlots : newView.assignedSlots()) {
+            SlotSet changedSlots = assignedSlots.slots().intersection(changed);
             if (!changedSlots.isEmpty()) {
-                View.AssignedSlots changedShare =
-                        new View.AssignedSlots(share.assignment(), changedSlots);
-                dispatch(invariant -> invariant.assigned(changedShare));
+                View.AssignedSlots changedAssignment =
+                        new View.AssignedSlots(assignedSlots.assignment(), changedSlots);
+                dispatch(invariant -> invariant.assigned(changedAssignment));
             }
         }
     }

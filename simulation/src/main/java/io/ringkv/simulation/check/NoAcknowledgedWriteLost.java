@@ -18,22 +18,22 @@ final class NoAcknowledgedWriteLost extends Invariant {
             newestTombstone.merge(
                     stored.name(),
                     stored.row().version(),
-                    (old, now) -> now.compareTo(old) > 0 ? now : old);
+                    (old, added) -> added.compareTo(old) > 0 ? added : old);
         }
     }
 
     @Override
-    void replied(CompletedRequest answered) {
-        AcknowledgedWrites.Write before = answered.lastAcknowledged();
+    void replied(CompletedRequest completed) {
+        AcknowledgedWrites.Write before = completed.lastAcknowledged();
         if (before == null || before.isDelete()) {
             return;
         }
-        Version version = answered.isConfirmedAbsence()
-                ? newestTombstone.getOrDefault(answered.key(), Version.NONE)
-                : answered.isConfirmedValue() ? answered.version() : null;
+        Version version = completed.isConfirmedAbsence()
+                ? newestTombstone.getOrDefault(completed.key(), Version.NONE)
+                : completed.isConfirmedValue() ? completed.version() : null;
         if (version != null && version.compareTo(before.version()) < 0) {
-            throw broken(answered.node() + " answered " + answered.key() + " with "
-                    + answered.reply().status() + " of version "
+            throw broken(completed.node() + " answered " + completed.key() + " with "
+                    + completed.reply().status() + " of version "
                     + version + " after " + before.version() + " was acknowledged");
         }
     }

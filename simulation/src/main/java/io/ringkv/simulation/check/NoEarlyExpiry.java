@@ -45,21 +45,21 @@ public final class NoEarlyExpiry extends Invariant {
             return;
         }
         long now = latestMs.getAsLong();
-        Collection<StoredValues.Stored> since = values.between(key, from, tombstone);
-        boolean due = since.stream()
+        Collection<StoredValues.Stored> candidates = values.between(key, from, tombstone);
+        boolean due = candidates.stream()
                 .anyMatch(value -> value.expiryMs() != Row.NEVER && value.expiryMs() <= now);
         if (!due) {
             throw broken(stored.disk() + " deleted " + key + " in " + tombstone
-                    + ", and no value since " + from + " was to expire by " + now + ": " + since);
+                    + ", and no value since " + from + " was to expire by " + now + ": " + candidates);
         }
     }
 
     @Override
-    void replied(CompletedRequest answered) {
-        Version version = answered.version();
-        if (answered.request().verb().writes() && answered.reply().isOk() && version != null) {
+    void replied(CompletedRequest completed) {
+        Version version = completed.version();
+        if (completed.request().verb().writes() && completed.reply().isOk() && version != null) {
             acknowledged.merge(
-                    answered.key(), version, (old, now) -> now.compareTo(old) > 0 ? now : old);
+                    completed.key(), version, (old, now) -> now.compareTo(old) > 0 ? now : old);
         }
     }
 }

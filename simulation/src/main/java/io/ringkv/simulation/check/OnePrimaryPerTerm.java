@@ -20,18 +20,18 @@ final class OnePrimaryPerTerm extends Invariant {
     private final Map<Long, Map<String, SlotSet>> served = new HashMap<>();
 
     @Override
-    void assigned(View.AssignedSlots share) {
-        Assignment now = share.assignment();
+    void assigned(View.AssignedSlots assignedSlots) {
+        Assignment assignment = assignedSlots.assignment();
         List<View.AssignedSlots> ofTerm =
-                assigned.computeIfAbsent(now.term(), term -> new ArrayList<>());
+                assigned.computeIfAbsent(assignment.term(), term -> new ArrayList<>());
         for (View.AssignedSlots before : ofTerm) {
-            SlotSet both = before.slots().intersection(share.slots());
-            if (!isSame(before.assignment(), now) && !both.isEmpty()) {
-                throw broken("slots " + both + " have two replica sets or primaries in one term: "
-                        + before.assignment() + " and " + now);
+            SlotSet overlap = before.slots().intersection(assignedSlots.slots());
+            if (!isSame(before.assignment(), assignment) && !overlap.isEmpty()) {
+                throw broken("slots " + overlap + " have two replica sets or primaries in one term: "
+                        + before.assignment() + " and " + assignment);
             }
         }
-        ofTerm.add(share);
+        ofTerm.add(assignedSlots);
     }
 
     private static boolean isSame(Assignment one, Assignment other) {
@@ -43,19 +43,19 @@ final class OnePrimaryPerTerm extends Invariant {
     @Override
     void activated(String node, List<SlotTerms.Entry> terms) {
         for (SlotTerms.Entry entry : terms) {
-            for (View.AssignedSlots share : assigned.getOrDefault(entry.term(), List.of())) {
-                SlotSet both = share.slots().intersection(entry.slots());
-                if (!share.assignment().primary().equals(node) && !both.isEmpty()) {
-                    throw broken(node + " serves slots " + both + " in term " + entry.term()
-                            + ", whose primary is " + share.assignment().primary());
+            for (View.AssignedSlots assignedSlots : assigned.getOrDefault(entry.term(), List.of())) {
+                SlotSet overlap = assignedSlots.slots().intersection(entry.slots());
+                if (!assignedSlots.assignment().primary().equals(node) && !overlap.isEmpty()) {
+                    throw broken(node + " serves slots " + overlap + " in term " + entry.term()
+                            + ", whose primary is " + assignedSlots.assignment().primary());
                 }
             }
             Map<String, SlotSet> byNode =
                     served.computeIfAbsent(entry.term(), term -> new HashMap<>());
             byNode.forEach((before, slots) -> {
-                SlotSet both = slots.intersection(entry.slots());
-                if (!before.equals(node) && !both.isEmpty()) {
-                    throw broken(before + " and " + node + " both serve slots " + both + " in term "
+                SlotSet overlap = slots.intersection(entry.slots());
+                if (!before.equals(node) && !overlap.isEmpty()) {
+                    throw broken(before + " and " + node + " both serve slots " + overlap + " in term "
                             + entry.term());
                 }
             });

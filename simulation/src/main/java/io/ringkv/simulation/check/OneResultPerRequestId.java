@@ -13,17 +13,17 @@ final class OneResultPerRequestId extends Invariant {
     private final Map<String, String> results = new HashMap<>();
 
     @Override
-    void replied(CompletedRequest answered) {
-        String id = answered.request().option(Option.REQUEST_ID);
-        Status status = answered.reply().status();
+    void replied(CompletedRequest completed) {
+        String id = completed.request().option(Option.REQUEST_ID);
+        Status status = completed.reply().status();
         if (id == null || status != Status.OK && status != Status.CONFLICT) {
             return;
         }
-        String result = status + " " + answered.reply().field("v");
-        String before = results.putIfAbsent(id + " " + answered.key(), result);
+        String result = status + " " + completed.reply().field("v");
+        String before = results.putIfAbsent(id + " " + completed.key(), result);
         if (before != null && !before.equals(result)) {
-            throw broken("request " + id + " on " + answered.key() + " was answered " + before
-                    + ", and by " + answered.node() + " " + result);
+            throw broken("request " + id + " on " + completed.key() + " was answered " + before
+                    + ", and by " + completed.node() + " " + result);
         }
     }
 }
