@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 class AcknowledgedByMajorityTest {
-    private static AcknowledgedByMajority ofThree(boolean synced) {
+    private static AcknowledgedByMajority withThreeVoters(boolean synced) {
         AcknowledgedByMajority invariant = new AcknowledgedByMajority(synced);
         List<Disk> voters = List.of(Events.disk("n1"), Events.disk("n2"), Events.disk("n3"));
         invariant.assigned(new View.AssignedSlots(
@@ -35,7 +35,7 @@ class AcknowledgedByMajorityTest {
 
     @Test
     void an_acknowledged_write_must_be_on_two_of_three_disks() {
-        AcknowledgedByMajority invariant = ofThree(false);
+        AcknowledgedByMajority invariant = withThreeVoters(false);
         invariant.stored(Events.stored("n1", 1, "a"));
         assertViolated(invariant, Events.put());
         invariant.stored(Events.stored("n2", 1, "a"));
@@ -44,7 +44,7 @@ class AcknowledgedByMajorityTest {
 
     @Test
     void a_write_at_level_all_must_be_on_all_disks() {
-        AcknowledgedByMajority invariant = ofThree(false);
+        AcknowledgedByMajority invariant = withThreeVoters(false);
         invariant.stored(Events.stored("n1", 1, "a"));
         invariant.stored(Events.stored("n2", 1, "a"));
         assertViolated(invariant, Events.put().option(Option.LEVEL, "all"));
@@ -54,7 +54,7 @@ class AcknowledgedByMajorityTest {
 
     @Test
     void unsynced_rows_do_not_count_under_fsync() {
-        AcknowledgedByMajority invariant = ofThree(true);
+        AcknowledgedByMajority invariant = withThreeVoters(true);
         invariant.stored(Events.stored("n1", 1, "a"));
         invariant.stored(Events.stored("n2", 1, "a"));
         assertViolated(invariant, Events.put());

@@ -29,7 +29,7 @@ class BoundedQueuesTest {
 
     @ParameterizedTest
     @CsvSource({"1,0,0,0,0", "0,1,0,0,0", "0,0,1,0,0", "0,0,0,1,0", "0,0,0,0,1"})
-    void each_bound_may_be_reached_and_not_passed(
+    void each_bound_may_be_reached_but_not_exceeded(
             long requests, long values, long earlyRequests, long toPeer, long transfers) {
         reportExcess(0, 0, 0, 0, 0);
         assertThatThrownBy(() -> reportExcess(requests, values, earlyRequests, toPeer, transfers))
