@@ -164,7 +164,7 @@ final class Workload {
         if (counterPair != null) {
             counterPair.countUntil(end);
         }
-        backup.saveUntil(end);
+        backup.backUpUntil(end);
     }
 
     /**

@@ -26,7 +26,7 @@ final class LongScripts {
         this.random = random;
     }
 
-    byte[] sometimesLong(String script) {
+    byte[] maybeSlowedDown(String script) {
         String work = "";
         if (random.nextInt(LONG_ONE_IN) == 0) {
             work = random.nextInt(ENDLESS_ONE_IN) == 0

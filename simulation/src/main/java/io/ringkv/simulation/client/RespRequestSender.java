@@ -53,7 +53,7 @@ public final class RespRequestSender implements RequestSender {
     }
 
     @Override
-    public void submit(Request next, boolean identified, Outcome callback) {
+    public void submit(Request next, boolean withId, Outcome callback) {
         boolean isTransaction = next.verb() == Verb.BATCH && next.changes();
         if (next.verb() == Verb.SCRIPT || isTransaction && !watching) {
             callback.failed();

@@ -81,7 +81,7 @@ public final class SimBackup implements ClientActor {
     }
 
     /** Takes one backup after another until the given time. */
-    public void saveUntil(long end) {
+    public void backUpUntil(long end) {
         if (world.now() >= end) {
             return;
         }
@@ -93,7 +93,7 @@ public final class SimBackup implements ClientActor {
             called = world.now();
             connect(new NodeAddress(any.name(), any.port()));
         }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> saveUntil(end));
+        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> backUpUntil(end));
     }
 
     private void connect(NodeAddress address) {
@@ -169,9 +169,9 @@ public final class SimBackup implements ClientActor {
     private void readPage(Reply reply) {
         byte[] block = reply.block();
         int database = (int) reply.longField("db", 0);
-        for (ListedKey one : ListedKeys.decode(block == null ? new byte[0] : block)) {
-            byte[] bytes = one.value();
-            String key = text(one.key());
+        for (ListedKey listedKey : ListedKeys.decode(block == null ? new byte[0] : block)) {
+            byte[] bytes = listedKey.value();
+            String key = text(listedKey.key());
             String value = bytes == null ? "" : text(bytes);
             if (SimTransferClient.isAccount(key, database)) {
                 sums.merge(database, SimTransferClient.amount(value), Long::sum);

@@ -110,13 +110,13 @@ public final class SimClient implements RequestSender.Outcome {
             add(rare < INCREMENTS_PERCENT);
             return;
         }
-        int what = random.nextInt(100);
+        int roll = random.nextInt(100);
         int puts = workload.getPercent() + workload.putPercent();
-        if (what < workload.getPercent()) {
+        if (roll < workload.getPercent()) {
             get();
-        } else if (what < puts) {
+        } else if (roll < puts) {
             put(Operation.Kind.PUT, Request.builder(Verb.PUT));
-        } else if (what < puts + workload.casPercent()) {
+        } else if (roll < puts + workload.casPercent()) {
             compareAndSet();
         } else if (onlyExpires(key)) {
             get();
@@ -188,16 +188,16 @@ public final class SimClient implements RequestSender.Outcome {
         write(request);
     }
 
-    private void add(boolean toNumber) {
+    private void add(boolean increment) {
         kind = Operation.Kind.CAS;
-        isIncrement = toNumber;
+        isIncrement = increment;
         String operand = Long.toString(
-                toNumber
+                increment
                         ? rareRandom.nextLong(ADDED_MIN, ADDED_MAX)
                         : rareRandom.nextLong(100, 1_000));
         added = operand;
         write(
-                toNumber
+                increment
                         ? Request.builder(Verb.INCR).argument(key).option(Option.BY, operand)
                         : Request.builder(Verb.APPEND)
                                 .argument(key)

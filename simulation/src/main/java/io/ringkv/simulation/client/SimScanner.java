@@ -129,10 +129,10 @@ public final class SimScanner implements RequestSender.Outcome {
         }
         byte[] block = page.block();
         Map<String, ListedKey> listed = new LinkedHashMap<>();
-        for (ListedKey one : ListedKeys.decode(block == null ? new byte[0] : block)) {
-            if (listed.put(text(one.key()), one) != null || !range.contains(one.key())) {
+        for (ListedKey listedKey : ListedKeys.decode(block == null ? new byte[0] : block)) {
+            if (listed.put(text(listedKey.key()), listedKey) != null || !range.contains(listedKey.key())) {
                 throw new IllegalStateException(
-                        "the scan has returned " + text(one.key()) + " before");
+                        "the scan has returned " + text(listedKey.key()) + " before");
             }
         }
         String next = page.field("cursor");

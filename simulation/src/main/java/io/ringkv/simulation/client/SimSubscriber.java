@@ -36,7 +36,7 @@ import java.util.TreeMap;
  */
 public final class SimSubscriber implements ClientActor {
     private static final long PAUSE_NANOS_MAX = 300_000_000L;
-    private static final long STAY_NANOS_MAX = 8_000_000_000L;
+    private static final long CONNECTED_NANOS_MAX = 8_000_000_000L;
     private static final int CHECKSUM_CHARACTERS = 5;
 
     private final World world;
@@ -88,8 +88,8 @@ public final class SimSubscriber implements ClientActor {
     @Override
     public void tick(long now) {
         ChangeSubscriber current = subscriber;
-        boolean isTime = world.now() >= nextToggleAt;
-        if (current == null && isTime) {
+        boolean toggleDue = world.now() >= nextToggleAt;
+        if (current == null && toggleDue) {
             subscriber = new ChangeSubscriber(
                     settings,
                     network,
@@ -97,8 +97,8 @@ public final class SimSubscriber implements ClientActor {
                     Request.of(Verb.FOLLOW).in(database),
                     resumeCursor(),
                     new FeedListener());
-            nextToggleAt = world.now() + random.nextLong(STAY_NANOS_MAX);
-        } else if (current != null && isTime && hasCursor() && !staysConnected) {
+            nextToggleAt = world.now() + random.nextLong(CONNECTED_NANOS_MAX);
+        } else if (current != null && toggleDue && hasCursor() && !staysConnected) {
             current.close();
             subscriber = null;
             nextToggleAt = world.now() + random.nextLong(PAUSE_NANOS_MAX);
@@ -143,10 +143,10 @@ public final class SimSubscriber implements ClientActor {
         if (current == null || random.nextInt(8) > 0) {
             return current;
         }
-        byte[] foreign = current.clone();
+        byte[] corrupted = current.clone();
         int at = random.nextInt(CHECKSUM_CHARACTERS);
-        foreign[at] = (byte) (foreign[at] == 'A' ? 'B' : 'A');
-        return foreign;
+        corrupted[at] = (byte) (corrupted[at] == 'A' ? 'B' : 'A');
+        return corrupted;
     }
 
     private void forget(SlotSet slots) {

@@ -184,7 +184,7 @@ public final class SimTransferClient implements RequestSender.Outcome {
         Request eval = Request.builder(Verb.EVAL)
                 .option(Option.TIMEOUT, "2s")
                 .argument(accounts.get(0))
-                .value(new ScriptCall(false, scripts.sometimesLong(CAS_SCRIPT), keys, values)
+                .value(new ScriptCall(false, scripts.maybeSlowedDown(CAS_SCRIPT), keys, values)
                         .encode())
                 .build();
         sender.submit(eval.in(database), random.nextBoolean(), this);
