@@ -207,7 +207,7 @@ public final class Simulation {
     /** Requires that a change of the user list reaches every node. */
     private void requireUsersEverywhere() {
         for (int tries = 0; tries < FINAL_ATTEMPTS && !usersAreEverywhere(); tries++) {
-            cluster.makeUser(cluster.nodes().get(tries % cluster.nodes().size()));
+            cluster.createUser(cluster.nodes().get(tries % cluster.nodes().size()));
             long until = world.now() + 5 * SECOND;
             waitFor(
                     "the users to reach every node",

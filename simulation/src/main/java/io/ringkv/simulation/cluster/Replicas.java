@@ -34,9 +34,9 @@ public final class Replicas {
             return lastUnequal;
         }
         lastUnequal = cluster.coordinators().slots().without(view.slots()).first();
-        for (View.AssignedSlots share : view.assignedSlots()) {
+        for (View.AssignedSlots assignedSlots : view.assignedSlots()) {
             if (lastUnequal < 0) {
-                lastUnequal = share.slots().firstMatching(unequal(share.assignment()));
+                lastUnequal = assignedSlots.slots().firstMatching(unequal(assignedSlots.assignment()));
             }
         }
         return lastUnequal;

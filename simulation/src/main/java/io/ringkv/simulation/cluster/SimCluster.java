@@ -145,7 +145,7 @@ public final class SimCluster {
                 node.port(),
                 0,
                 coordinators.all().stream()
-                        .map(one -> new NodeConfig.Endpoint(one.name(), one.port()))
+                        .map(coordinator -> new NodeConfig.Endpoint(coordinator.name(), coordinator.port()))
                         .toList(),
                 site.zone(),
                 site.weight(),
@@ -179,9 +179,9 @@ public final class SimCluster {
     }
 
     private NodeTiming timing() {
-        NodeTiming usual = NodeTiming.of(housekeeping(), GossipSettings.DEFAULT);
+        NodeTiming defaults = NodeTiming.of(housekeeping(), GossipSettings.DEFAULT);
         long lease = settings.cluster().leaseNanos();
-        return lease == 0 ? usual : usual.withLease(lease);
+        return lease == 0 ? defaults : defaults.withLease(lease);
     }
 
     private Housekeeping housekeeping() {
@@ -255,14 +255,14 @@ public final class SimCluster {
         long generation = node.generation();
         // Everything that the process has sent still arrives, because a graceful shutdown closes
         // the connections last.
-        Runnable gone = () -> world.after(200_000_000L, () -> {
+        Runnable onExit = () -> world.after(200_000_000L, () -> {
             if (node.generation() == generation) {
                 trace.accept(node.name() + " has left");
                 kill(node);
                 stopped.run();
             }
         });
-        node.deliver(actor -> ((NodeCore) actor).shutDown(node.clock(), gone));
+        node.deliver(actor -> ((NodeCore) actor).shutDown(node.clock(), onExit));
     }
 
     /** Cuts the machine's power. Unsynced changes are lost, and no other process is notified. */
@@ -307,7 +307,7 @@ public final class SimCluster {
     }
 
     /** Sends this node a request that creates a read-only user. The reply is dropped. */
-    public void makeUser(SimHost node) {
+    public void createUser(SimHost node) {
         Request request = Request.builder(Verb.SET_USER)
                 .argument("reader")
                 .argument("on")

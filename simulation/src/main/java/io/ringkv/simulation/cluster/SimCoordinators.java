@@ -43,7 +43,7 @@ public final class SimCoordinators {
     /** The last view that each coordinator adopted. */
     private final Map<String, View> lastViews = new HashMap<>();
 
-    private int operations;
+    private int operatorRequestCount;
     private LongSupplier epochSkips;
 
     SimCoordinators(
@@ -180,8 +180,8 @@ public final class SimCoordinators {
      * Removed coordinators are skipped, because they only redirect to the others.
      */
     public void sendAsOperator(Request request) {
-        List<SimHost> group = all.stream().filter(one -> member(one).inGroup()).toList();
-        send(group.get(operations++ % group.size()), request);
+        List<SimHost> group = all.stream().filter(candidate -> member(candidate).inGroup()).toList();
+        send(group.get(operatorRequestCount++ % group.size()), request);
     }
 
     /** Sends a request to a coordinator, if it is running. The reply is dropped. */
