@@ -38,7 +38,7 @@ final class CoordinatorFaults {
      * until it is a member again.
      */
     boolean replace(SplittableRandom random) {
-        SimHost coordinator = any(random);
+        SimHost coordinator = randomCoordinator(random);
         boolean happens = coordinator.running()
                 && coordinators.member(coordinator).inGroup()
                 && othersHaveTheirDisks(coordinator);
@@ -77,13 +77,13 @@ final class CoordinatorFaults {
         coordinators.sendAsOperator(request.build());
     }
 
-    private SimHost any(SplittableRandom random) {
+    private SimHost randomCoordinator(SplittableRandom random) {
         List<SimHost> all = coordinators.all();
         return all.size() == 1 ? all.get(0) : all.get(random.nextInt(all.size()));
     }
 
     boolean crash(SplittableRandom random) {
-        SimHost coordinator = any(random);
+        SimHost coordinator = randomCoordinator(random);
         boolean happens = coordinator.running();
         if (happens) {
             faultState.trace("kill -9 " + coordinator.name());
@@ -107,9 +107,9 @@ final class CoordinatorFaults {
      * and brings that member up to date.
      */
     boolean destroyDisk(SplittableRandom random) {
-        SimHost coordinator = any(random);
+        SimHost coordinator = randomCoordinator(random);
         boolean happens = coordinator.running()
-                && (isAlone()
+                && (isSingleCoordinator()
                         ? faultState.reserveMultipleLosses()
                         : othersHaveTheirDisks(coordinator));
         if (happens) {
@@ -119,16 +119,16 @@ final class CoordinatorFaults {
         return happens;
     }
 
-    private boolean isAlone() {
+    private boolean isSingleCoordinator() {
         return coordinators.all().size() == 1;
     }
 
     /** Whether all other members have their disks, and are a majority. With fewer disks, safety is not guaranteed. */
     private boolean othersHaveTheirDisks(SimHost excluded) {
         List<SimHost> group = coordinators.all().stream()
-                .filter(one -> coordinators.member(one).inGroup())
+                .filter(candidate -> coordinators.member(candidate).inGroup())
                 .toList();
-        List<SimHost> others = group.stream().filter(one -> one != excluded).toList();
+        List<SimHost> others = group.stream().filter(candidate -> candidate != excluded).toList();
         return others.size() > group.size() / 2
                 && others.stream()
                         .allMatch(other ->
@@ -144,7 +144,7 @@ final class CoordinatorFaults {
      * Partitions a coordinator from others, in one direction or both, or pauses it so that it resumes with stale state.
      */
     boolean cut(SplittableRandom random) {
-        SimHost coordinator = any(random);
+        SimHost coordinator = randomCoordinator(random);
         long time = randomDuration(random, CUT_NANOS_MAX);
         if (random.nextInt(3) == 0) {
             faultState.trace("pause " + coordinator.name());
@@ -152,12 +152,12 @@ final class CoordinatorFaults {
             world.after(time, coordinator::resume);
             return true;
         }
-        boolean both = random.nextBoolean();
-        faultState.trace("cut off " + coordinator.name() + (both ? " both ways" : " one way"));
+        boolean bothWays = random.nextBoolean();
+        faultState.trace("cut off " + coordinator.name() + (bothWays ? " both ways" : " one way"));
         for (SimHost other : coordinators.all()) {
             if (other != coordinator && random.nextInt(4) != 0) {
                 network.cuts().cut(coordinator, other);
-                if (both) {
+                if (bothWays) {
                     network.cuts().cut(other, coordinator);
                 }
             }
@@ -171,14 +171,14 @@ final class CoordinatorFaults {
 
     private void killForAWhile(SimHost coordinator, SplittableRandom random, boolean diskLost) {
         coordinators.kill(coordinator);
-        if (diskLost && !isAlone()) {
+        if (diskLost && !isSingleCoordinator()) {
             coordinators.member(coordinator).loseDisk();
         }
         world.after(randomDuration(random, DOWNTIME_NANOS_MAX), () -> {
             if (!coordinator.running()) {
                 restart(coordinator, diskLost);
             }
-            if (diskLost && isAlone()) {
+            if (diskLost && isSingleCoordinator()) {
                 faultState.awaitSync();
             }
         });
@@ -187,7 +187,7 @@ final class CoordinatorFaults {
     /** Restarts a coordinator. An interrupted rebuild starts again. */
     private void restart(SimHost coordinator, boolean diskLost) {
         boolean anyNodeHasView = cluster.nodes().stream().anyMatch(cluster.disks()::hasView);
-        if (isAlone() && anyNodeHasView && (diskLost || coordinators.log().isEmpty())) {
+        if (isSingleCoordinator() && anyNodeHasView && (diskLost || coordinators.log().isEmpty())) {
             faultState.trace("rebuild coordinator");
             coordinators.rebuild();
         } else {

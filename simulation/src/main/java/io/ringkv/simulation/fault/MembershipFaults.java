@@ -67,7 +67,7 @@ final class MembershipFaults {
 
     /** Gives a node another weight and zone. They take effect at its next start, however the current process exits. */
     boolean relocate(SplittableRandom random) {
-        SimHost node = nodes.any(random);
+        SimHost node = nodes.randomNode(random);
         SimCluster.Site site =
                 new SimCluster.Site(1 + random.nextInt(3), ZONES.get(random.nextInt(ZONES.size())));
         faultState.trace(node.name() + " will restart with " + site);
@@ -88,7 +88,7 @@ final class MembershipFaults {
      * few for the replica count.
      */
     boolean remove(SplittableRandom random) {
-        SimHost node = nodes.any(random);
+        SimHost node = nodes.randomNode(random);
         boolean forced = random.nextBoolean();
         boolean possible = cluster.nodes().size() > settings.replicas();
         boolean happens = possible

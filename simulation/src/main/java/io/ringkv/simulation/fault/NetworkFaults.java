@@ -49,13 +49,13 @@ final class NetworkFaults {
     }
 
     boolean cut(SplittableRandom random) {
-        SimHost from = nodes.any(random);
-        boolean both = random.nextBoolean();
-        faultState.trace("cut off " + from.name() + (both ? " both ways" : " one way"));
+        SimHost from = nodes.randomNode(random);
+        boolean bothWays = random.nextBoolean();
+        faultState.trace("cut off " + from.name() + (bothWays ? " both ways" : " one way"));
         for (SimHost to : cluster.nodes()) {
             if (to != from && random.nextInt(4) != 0) {
                 cuts.cut(from, to);
-                if (both) {
+                if (bothWays) {
                     cuts.cut(to, from);
                 }
             }

@@ -22,7 +22,7 @@ final class NodeFaults {
         this.faultState = faultState;
     }
 
-    SimHost any(SplittableRandom random) {
+    SimHost randomNode(SplittableRandom random) {
         return cluster.nodes().get(random.nextInt(cluster.nodes().size()));
     }
 
@@ -32,7 +32,7 @@ final class NodeFaults {
     }
 
     boolean crash(SplittableRandom random) {
-        SimHost node = any(random);
+        SimHost node = randomNode(random);
         boolean happens = node.running();
         if (happens) {
             crash(node, randomDuration(random, DOWNTIME_NANOS_MAX));
@@ -47,7 +47,7 @@ final class NodeFaults {
     }
 
     boolean stop(SplittableRandom random) {
-        return stop(random, any(random));
+        return stop(random, randomNode(random));
     }
 
     boolean stop(SplittableRandom random, SimHost node) {
@@ -60,7 +60,7 @@ final class NodeFaults {
     }
 
     boolean pause(SplittableRandom random) {
-        SimHost node = any(random);
+        SimHost node = randomNode(random);
         faultState.trace("pause " + node.name());
         cluster.pause(node);
         world.after(randomDuration(random, PAUSE_NANOS_MAX), () -> cluster.resume(node));
@@ -68,7 +68,7 @@ final class NodeFaults {
     }
 
     boolean hang(SplittableRandom random) {
-        SimHost node = any(random);
+        SimHost node = randomNode(random);
         faultState.trace("the disk of " + node.name() + " hangs");
         cluster.hang(node);
         world.after(randomDuration(random, PAUSE_NANOS_MAX), () -> cluster.resume(node));
