@@ -47,9 +47,9 @@ public record GossipMeasurement(
         double nodeSeconds = (double) size * seconds;
         double messages = (sum(cluster, Kind.SENT) - sent) / nodeSeconds;
         double bytesSent = (bytes(cluster) - bytes) / nodeSeconds;
-        long falseOnes = sum(cluster, Kind.SUSPICIONS) - suspicions;
-        GossipNode gone = cluster.nodes().get(size - 1);
-        gone.powerCut();
+        long falseSuspicionCount = sum(cluster, Kind.SUSPICIONS) - suspicions;
+        GossipNode deadNode = cluster.nodes().get(size - 1);
+        deadNode.powerCut();
         String id = GossipCluster.id(size);
         double first = cluster.secondsUntil(
                 SECONDS_MAX,
@@ -65,7 +65,7 @@ public record GossipMeasurement(
                 spread,
                 messages,
                 bytesSent,
-                falseOnes,
+                falseSuspicionCount,
                 seconds,
                 first,
                 rest < 0 ? rest : first + rest);
