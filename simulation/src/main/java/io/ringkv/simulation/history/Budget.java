@@ -11,15 +11,15 @@ final class Budget {
     private static final int VISIT_COST = 32;
 
     /** The maximum number of configurations in memory, each of about 150 bytes. */
-    private final int heldMax;
+    private final int configurationsInMemoryMax;
 
     private long remaining;
 
-    Budget(long configurationsMax, int heldMax) {
+    Budget(long configurationsMax, int configurationsInMemoryMax) {
         remaining = configurationsMax < Long.MAX_VALUE / VISIT_COST
                 ? configurationsMax * VISIT_COST
                 : Long.MAX_VALUE;
-        this.heldMax = heldMax;
+        this.configurationsInMemoryMax = configurationsInMemoryMax;
     }
 
     /** Returns the budget for all keys of a history together: about a minute. */
@@ -30,7 +30,7 @@ final class Budget {
     /** Charges for one more configuration, while {@code held} configurations are in memory. */
     void chargeVisit(int held) {
         chargeComparisons(VISIT_COST);
-        if (held > heldMax) {
+        if (held > configurationsInMemoryMax) {
             throw new GaveUpException();
         }
     }

@@ -47,7 +47,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
     private static final int NO_VERDICT = 2;
     private static final int NOT_LINEARIZABLE = 9;
     private static final int SHOWN_MAX = 10;
-    private static final long QUIET_NANOS = 2_000_000_000L;
+    private static final long PROGRESS_DELAY_NANOS = 2_000_000_000L;
 
     @Parameters(paramLabel = "FILE", description = "The history; - for standard input.")
     private @Nullable String file;
@@ -106,7 +106,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
         }
         long keys = history.stream().map(Operation::key).distinct().count();
         long unknown = history.stream()
-                .filter(one -> one.status() == Operation.Status.UNKNOWN)
+                .filter(operation -> operation.status() == Operation.Status.UNKNOWN)
                 .count();
         out.printf(
                 Locale.ROOT,
@@ -122,7 +122,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
     /** Shows progress if there is a console, where standard error usually goes. */
     @SuppressWarnings("SystemConsoleNull")
     private void progress(int done, int all) {
-        if (System.console() != null && System.nanoTime() - startedAt > QUIET_NANOS) {
+        if (System.console() != null && System.nanoTime() - startedAt > PROGRESS_DELAY_NANOS) {
             err.print("\rchecked " + done + " of " + all + " operations "
                     + (done == all ? "\n" : ""));
         }

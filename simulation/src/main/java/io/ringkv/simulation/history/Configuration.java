@@ -23,7 +23,7 @@ record Configuration(SearchState state, UnknownUsage usage) {
         return withState(state.without(slot));
     }
 
-    Configuration withUsage(UnknownUsage more) {
-        return new Configuration(state, more);
+    Configuration withUsage(UnknownUsage newUsage) {
+        return new Configuration(state, newUsage);
     }
 }

@@ -31,7 +31,7 @@ enum Effort {
     EXHAUSTIVE(Counting.EACH, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     final Counting counting;
-    final int heldMax;
+    final int beamWidth;
     final int stepsMax;
     final int pathsMax;
 
@@ -40,9 +40,9 @@ enum Effort {
      * @param stepsMax the maximum number of configurations that are examined for a return, unless that finds none
      * @param pathsMax the maximum number of paths that are kept for one state
      */
-    Effort(Counting counting, int heldMax, int stepsMax, int pathsMax) {
+    Effort(Counting counting, int beamWidth, int stepsMax, int pathsMax) {
         this.counting = counting;
-        this.heldMax = heldMax;
+        this.beamWidth = beamWidth;
         this.stepsMax = stepsMax;
         this.pathsMax = pathsMax;
     }

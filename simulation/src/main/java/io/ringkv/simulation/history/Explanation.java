@@ -35,7 +35,7 @@ final class Explanation {
     private Explanation(List<Operation> operations) {
         this.operations = operations;
         returns = operations.stream()
-                .filter(one -> one.status() == Status.OK || one.status() == Status.CONFLICT)
+                .filter(op -> op.status() == Status.OK || op.status() == Status.CONFLICT)
                 .sorted(Comparator.comparingLong(Operation::returned)
                         .thenComparingLong(Operation::called))
                 .toList();
@@ -112,12 +112,12 @@ final class Explanation {
      * Returns the operations that had been called at the time of a return. Those that had not returned by then have an
      * unknown outcome.
      */
-    private List<Operation> prefix(int last, @Nullable Operation without) {
-        long until = (without == null ? returns.get(last) : without).returned();
+    private List<Operation> prefix(int last, @Nullable Operation excluded) {
+        long until = (excluded == null ? returns.get(last) : excluded).returned();
         List<Operation> prefix = new ArrayList<>(returns.subList(0, last + 1));
         for (Operation later : returns.subList(last + 1, returns.size())) {
             if (later.called() <= until
-                    && later != without
+                    && later != excluded
                     && later.kind() != Kind.GET
                     && later.status() == Status.OK) {
                 prefix.add(pending(later));
@@ -131,16 +131,16 @@ final class Explanation {
         return prefix;
     }
 
-    private static Operation pending(Operation one) {
+    private static Operation pending(Operation op) {
         return new Operation(
-                one.client(),
-                one.kind(),
-                one.key(),
-                one.input(),
-                one.expect(),
+                op.client(),
+                op.kind(),
+                op.key(),
+                op.input(),
+                op.expect(),
                 null,
                 Status.UNKNOWN,
-                one.called(),
+                op.called(),
                 Long.MAX_VALUE);
     }
 
@@ -164,7 +164,7 @@ final class Explanation {
         List<@Nullable String> values = new ArrayList<>();
         before.stream()
                 .filter(Explanation::writes)
-                .sorted(Comparator.comparing((Operation one) -> one.status() == Status.UNKNOWN)
+                .sorted(Comparator.comparing((Operation op) -> op.status() == Status.UNKNOWN)
                         .thenComparing(Operation::called, Collections.reverseOrder()))
                 .map(Operation::input)
                 .filter(value -> value != null)
@@ -180,27 +180,27 @@ final class Explanation {
      */
     private List<Operation> context(Operation offending) {
         List<Operation> context = new ArrayList<>();
-        context.addAll(last(returns, one -> writes(one) && one.returned() < offending.called()));
+        context.addAll(last(returns, op -> writes(op) && op.returned() < offending.called()));
         context.addAll(last(
                 operations,
-                one -> writes(one)
-                        && one.status() == Status.UNKNOWN
-                        && one.called() <= offending.returned()));
+                op -> writes(op)
+                        && op.status() == Status.UNKNOWN
+                        && op.called() <= offending.returned()));
         returns.stream()
-                .filter(one -> one != offending
-                        && one.called() <= offending.returned()
-                        && one.returned() >= offending.called())
+                .filter(op -> op != offending
+                        && op.called() <= offending.returned()
+                        && op.returned() >= offending.called())
                 .sorted(Comparator.comparingLong(Operation::called))
                 .forEach(context::add);
         return context;
     }
 
-    private static boolean writes(Operation one) {
-        return one.kind() != Kind.GET && one.status() != Status.CONFLICT;
+    private static boolean writes(Operation op) {
+        return op.kind() != Kind.GET && op.status() != Status.CONFLICT;
     }
 
-    private static List<Operation> last(List<Operation> all, Predicate<Operation> which) {
-        List<Operation> some = all.stream().filter(which).toList();
-        return some.subList(Math.max(0, some.size() - PRECEDING_WRITES_MAX), some.size());
+    private static List<Operation> last(List<Operation> all, Predicate<Operation> predicate) {
+        List<Operation> matching = all.stream().filter(predicate).toList();
+        return matching.subList(Math.max(0, matching.size() - PRECEDING_WRITES_MAX), matching.size());
     }
 }

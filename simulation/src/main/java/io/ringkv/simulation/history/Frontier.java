@@ -24,10 +24,10 @@ final class Frontier {
     }
 
     /** Adds a configuration. Returns false if another path to the same state dominates it. */
-    boolean add(Configuration one) {
+    boolean add(Configuration configuration) {
         List<UnknownUsage> pathsToState =
-                paths.computeIfAbsent(one.state(), state -> new ArrayList<>(1));
-        UnknownUsage usage = one.usage();
+                paths.computeIfAbsent(configuration.state(), state -> new ArrayList<>(1));
+        UnknownUsage usage = configuration.usage();
         budget.chargeComparisons(pathsToState.size());
         for (UnknownUsage other : pathsToState) {
             if (counting.dominates(other, usage)) {
@@ -37,9 +37,9 @@ final class Frontier {
         size -= pathsToState.size();
         pathsToState.removeIf(other -> counting.dominates(usage, other));
         pathsToState.add(usage);
-        boolean held = pathsToState.size() <= pathsMax || dropHeaviest(pathsToState) != usage;
+        boolean retained = pathsToState.size() <= pathsMax || dropHeaviest(pathsToState) != usage;
         size += pathsToState.size();
-        return held;
+        return retained;
     }
 
     private static UnknownUsage dropHeaviest(List<UnknownUsage> pathsToState) {
@@ -55,9 +55,9 @@ final class Frontier {
 
     /** Whether this very path is still kept, and was not replaced by a better one. */
     @SuppressWarnings("ReferenceEquality")
-    boolean contains(Configuration one) {
-        for (UnknownUsage usage : paths.getOrDefault(one.state(), List.of())) {
-            if (usage == one.usage()) {
+    boolean contains(Configuration configuration) {
+        for (UnknownUsage usage : paths.getOrDefault(configuration.state(), List.of())) {
+            if (usage == configuration.usage()) {
                 return true;
             }
         }

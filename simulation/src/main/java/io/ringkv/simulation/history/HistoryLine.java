@@ -34,32 +34,32 @@ final class HistoryLine {
         this.fields = fields;
     }
 
-    static void write(Operation one, JsonGenerator json) throws IOException {
+    static void write(Operation operation, JsonGenerator json) throws IOException {
         json.writeStartObject();
-        json.writeNumberField("client", one.client());
-        json.writeStringField("op", one.kind().name().toLowerCase(Locale.ROOT));
-        json.writeStringField("key", one.key());
+        json.writeNumberField("client", operation.client());
+        json.writeStringField("op", operation.kind().name().toLowerCase(Locale.ROOT));
+        json.writeStringField("key", operation.key());
         json.writeFieldName("input");
-        if (one.kind() == Kind.CAS) {
+        if (operation.kind() == Kind.CAS) {
             json.writeStartObject();
-            json.writeStringField(EXPECT, one.expect());
-            json.writeStringField(NEW, one.input());
+            json.writeStringField(EXPECT, operation.expect());
+            json.writeStringField(NEW, operation.input());
             json.writeEndObject();
         } else {
-            json.writeString(one.input());
+            json.writeString(operation.input());
         }
-        if (one.status() == Status.CONFLICT && one.output() == null) {
+        if (operation.status() == Status.CONFLICT && operation.output() == null) {
             json.writeBooleanField("output", false);
         } else {
-            json.writeStringField("output", one.output());
+            json.writeStringField("output", operation.output());
         }
-        json.writeNumberField("call_ns", one.called());
-        if (one.status() == Status.UNKNOWN) {
+        json.writeNumberField("call_ns", operation.called());
+        if (operation.status() == Status.UNKNOWN) {
             json.writeNullField("return_ns");
         } else {
-            json.writeNumberField("return_ns", one.returned());
+            json.writeNumberField("return_ns", operation.returned());
         }
-        String status = switch (one.status()) {
+        String status = switch (operation.status()) {
             case OK -> "ok";
             case CONFLICT, FAIL -> "fail";
             case UNKNOWN -> "info";

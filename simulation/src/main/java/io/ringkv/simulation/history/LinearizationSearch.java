@@ -121,7 +121,7 @@ final class LinearizationSearch {
     /** Returns the access whose return cannot be linearized, or null if the history is linearizable. */
     @Nullable
     RegisterAccess findViolation() {
-        int[][] ends = values.retirements();
+        int[][] retirements = values.retirements();
         for (int at = 0; at < timeline.length; at++) {
             RegisterAccess access = timeline[at];
             if (access.called() != at) {
@@ -134,7 +134,7 @@ final class LinearizationSearch {
             } else {
                 unknowns.called(access);
             }
-            for (int value : ends[at]) {
+            for (int value : retirements[at]) {
                 retireValue(value);
             }
         }
@@ -149,15 +149,15 @@ final class LinearizationSearch {
 
     private void retireValue(int value) {
         values.end(value);
-        List<Unknowns.EquivalenceClass> groups = unknowns.retireValue(value);
-        if (groups.isEmpty() && configurations.stream().noneMatch(one -> one.value() == value)) {
+        List<Unknowns.EquivalenceClass> retiredClasses = unknowns.retireValue(value);
+        if (retiredClasses.isEmpty() && configurations.stream().noneMatch(candidate -> candidate.value() == value)) {
             return;
         }
         Frontier after = new Frontier(effort.counting, effort.pathsMax, budget);
-        for (Configuration one : configurations) {
+        for (Configuration candidate : configurations) {
             SearchState state =
-                    one.value() == value ? one.state().withValue(Values.UNOBSERVED) : one.state();
-            after.add(new Configuration(state, unknowns.after(one.usage(), groups)));
+                    candidate.value() == value ? candidate.state().withValue(Values.UNOBSERVED) : candidate.state();
+            after.add(new Configuration(state, unknowns.after(candidate.usage(), retiredClasses)));
         }
         configurations = after.all();
     }
@@ -177,10 +177,10 @@ final class LinearizationSearch {
         transitions.close(slot);
         configurations = after.all();
         if (configurations.size() > 1) {
-            configurations = best(configurations);
+            configurations = nonDominated(configurations);
         }
-        if (configurations.size() > effort.heldMax) {
-            configurations = new ArrayList<>(configurations.subList(0, effort.heldMax));
+        if (configurations.size() > effort.beamWidth) {
+            configurations = new ArrayList<>(configurations.subList(0, effort.beamWidth));
         }
     }
 
@@ -192,9 +192,9 @@ final class LinearizationSearch {
         Frontier after = new Frontier(effort.counting, effort.pathsMax, budget);
         Frontier seen = new Frontier(effort.counting, effort.pathsMax, budget);
         Deque<Step> open = new ArrayDeque<>();
-        for (Configuration one : configurations) {
-            seen.add(one);
-            open.add(new Step(one, false));
+        for (Configuration candidate : configurations) {
+            seen.add(candidate);
+            open.add(new Step(candidate, false));
         }
         while (!open.isEmpty()) {
             Step step = open.remove();
@@ -229,27 +229,27 @@ final class LinearizationSearch {
     }
 
     /** Removes the configurations that another one dominates. */
-    private List<Configuration> best(List<Configuration> all) {
+    private List<Configuration> nonDominated(List<Configuration> all) {
         long[] writes = transitions.slotsOf(RegisterAccess.Kind.WRITE);
         long[] swaps = transitions.slotsOf(RegisterAccess.Kind.SWAP);
-        all.sort(Comparator.comparingLong(one -> one.usage().weight()));
-        List<Configuration> best = new ArrayList<>();
-        for (Configuration one : all) {
-            int compared = Math.min(best.size(), COMPARED_MAX);
-            boolean worse = false;
-            for (int i = 0; i < compared && !worse; i++) {
-                worse = dominates(best.get(i), one, writes, swaps);
+        all.sort(Comparator.comparingLong(candidate -> candidate.usage().weight()));
+        List<Configuration> nonDominated = new ArrayList<>();
+        for (Configuration candidate : all) {
+            int compared = Math.min(nonDominated.size(), COMPARED_MAX);
+            boolean dominated = false;
+            for (int i = 0; i < compared && !dominated; i++) {
+                dominated = dominates(nonDominated.get(i), candidate, writes, swaps);
             }
-            if (!worse) {
-                best.removeIf(other -> dominates(one, other, writes, swaps));
-                best.add(one);
+            if (!dominated) {
+                nonDominated.removeIf(other -> dominates(candidate, other, writes, swaps));
+                nonDominated.add(candidate);
             }
         }
-        return best;
+        return nonDominated;
     }
 
-    private boolean dominates(Configuration one, Configuration other, long[] writes, long[] swaps) {
-        return one.state().dominates(other.state(), writes, swaps)
-                && effort.counting.dominates(one.usage(), other.usage());
+    private boolean dominates(Configuration candidate, Configuration other, long[] writes, long[] swaps) {
+        return candidate.state().dominates(other.state(), writes, swaps)
+                && effort.counting.dominates(candidate.usage(), other.usage());
     }
 }

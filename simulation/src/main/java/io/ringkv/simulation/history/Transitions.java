@@ -19,7 +19,7 @@ final class Transitions {
     private final Values values;
     private final Unknowns unknowns;
     private final List<@Nullable RegisterAccess> slots = new ArrayList<>();
-    private final AwaitedValues needs = new AwaitedValues();
+    private final AwaitedValues awaitedValues = new AwaitedValues();
 
     private final int words;
 
@@ -128,7 +128,7 @@ final class Transitions {
      */
     List<Configuration> next(
             Configuration current, RegisterAccess returning, boolean usesUnknowns) {
-        findNeeds(current);
+        collectAwaitedValues(current);
         List<Configuration> next = new ArrayList<>();
         for (int slot = 0; slot < slots.size(); slot++) {
             RegisterAccess access = slots.get(slot);
@@ -143,36 +143,36 @@ final class Transitions {
                 }
             }
         }
-        for (Unknowns.EquivalenceClass group :
+        for (Unknowns.EquivalenceClass unknownClass :
                 usesUnknowns ? unknowns.live() : List.<Unknowns.EquivalenceClass>of()) {
-            RegisterAccess access = group.access();
+            RegisterAccess access = unknownClass.access();
             if (access.isEnabledBy(current.value())
                     && useful(current, access)
-                    && group.isAvailable(current)) {
-                add(next, applyWrite(group.use(current), access));
+                    && unknownClass.isAvailable(current)) {
+                add(next, applyWrite(unknownClass.use(current), access));
             }
         }
         return next;
     }
 
-    private static void add(List<Configuration> all, @Nullable Configuration one) {
-        if (one != null) {
-            all.add(one);
+    private static void add(List<Configuration> all, @Nullable Configuration successor) {
+        if (successor != null) {
+            all.add(successor);
         }
     }
 
-    private void findNeeds(Configuration current) {
-        needs.clear();
+    private void collectAwaitedValues(Configuration current) {
+        awaitedValues.clear();
         for (int slot = 0; slot < slots.size(); slot++) {
             RegisterAccess open = slots.get(slot);
             if (open != null && !current.done(slot)) {
-                needs.add(open);
+                awaitedValues.add(open);
             }
         }
-        for (Unknowns.EquivalenceClass group : unknowns.live()) {
-            RegisterAccess access = group.access();
-            if (access.kind() == Kind.SWAP && group.isAvailable(current)) {
-                needs.add(access);
+        for (Unknowns.EquivalenceClass unknownClass : unknowns.live()) {
+            RegisterAccess access = unknownClass.access();
+            if (access.kind() == Kind.SWAP && unknownClass.isAvailable(current)) {
+                awaitedValues.add(access);
             }
         }
     }
@@ -185,9 +185,9 @@ final class Transitions {
         int value = values.canonical(access.writes());
         return value == current.value()
                 ? access.kind() == Kind.WRITE
-                        && needs.isAwaitedBySwap(value)
+                        && awaitedValues.isAwaitedBySwap(value)
                         && hasUncoveredWrite(current)
-                : needs.includes(value);
+                : awaitedValues.includes(value);
     }
 
     private boolean hasUncoveredWrite(Configuration current) {

@@ -80,25 +80,25 @@ final class Unknowns {
     }
 
     void called(RegisterAccess access) {
-        EquivalenceClass group = group(access);
-        if (group.mergedInto != null) {
-            group = group.mergedInto;
+        EquivalenceClass equivalenceClass = equivalenceClass(access);
+        if (equivalenceClass.mergedInto != null) {
+            equivalenceClass = equivalenceClass.mergedInto;
         }
-        calledWeight += group.weight;
-        if (group.called++ == 0) {
-            live.add(group);
+        calledWeight += equivalenceClass.weight;
+        if (equivalenceClass.called++ == 0) {
+            live.add(equivalenceClass);
         }
     }
 
-    private EquivalenceClass group(RegisterAccess access) {
+    private EquivalenceClass equivalenceClass(RegisterAccess access) {
         return all.computeIfAbsent(
                 new EffectKey(access.kind(), access.observes(), access.writes()), key -> {
-                    EquivalenceClass group = new EquivalenceClass(all.size(), access);
+                    EquivalenceClass equivalenceClass = new EquivalenceClass(all.size(), access);
                     int value = access.kind() == RegisterAccess.Kind.WRITE
                             ? access.writes()
                             : access.observes();
-                    byValue.computeIfAbsent(value, any -> new ArrayList<>()).add(group);
-                    return group;
+                    byValue.computeIfAbsent(value, any -> new ArrayList<>()).add(equivalenceClass);
+                    return equivalenceClass;
                 });
     }
 
@@ -107,24 +107,24 @@ final class Unknowns {
      * and the accesses that require it can no longer take effect.
      */
     List<EquivalenceClass> retireValue(int value) {
-        List<EquivalenceClass> groups = byValue.getOrDefault(value, List.of());
-        for (EquivalenceClass group : groups) {
-            if (group.access.kind() == RegisterAccess.Kind.WRITE) {
+        List<EquivalenceClass> retiredClasses = byValue.getOrDefault(value, List.of());
+        for (EquivalenceClass equivalenceClass : retiredClasses) {
+            if (equivalenceClass.access.kind() == RegisterAccess.Kind.WRITE) {
                 EquivalenceClass unobserved =
-                        group(group.access.withValues(RegisterAccess.NONE, Values.UNOBSERVED));
-                if (unobserved.called == 0 && group.called > 0) {
+                        equivalenceClass(equivalenceClass.access.withValues(RegisterAccess.NONE, Values.UNOBSERVED));
+                if (unobserved.called == 0 && equivalenceClass.called > 0) {
                     live.add(unobserved);
                 }
-                unobserved.called += group.called;
-                group.mergedInto = unobserved;
+                unobserved.called += equivalenceClass.called;
+                equivalenceClass.mergedInto = unobserved;
             }
         }
         for (Iterator<EquivalenceClass> each = live.iterator(); each.hasNext(); ) {
-            if (groups.contains(each.next())) {
+            if (retiredClasses.contains(each.next())) {
                 each.remove();
             }
         }
-        return groups;
+        return retiredClasses;
     }
 
     /**
@@ -134,13 +134,13 @@ final class Unknowns {
     UnknownUsage after(UnknownUsage before, List<EquivalenceClass> retired) {
         UnknownUsage after = before;
         boolean each = counting == Counting.EACH;
-        for (EquivalenceClass group : retired) {
-            long weight = each ? group.weight : 0;
-            EquivalenceClass mergedInto = group.mergedInto;
+        for (EquivalenceClass equivalenceClass : retired) {
+            long weight = each ? equivalenceClass.weight : 0;
+            EquivalenceClass mergedInto = equivalenceClass.mergedInto;
             after = mergedInto == null
-                    ? after.withoutClass(group.number, weight)
+                    ? after.withoutClass(equivalenceClass.number, weight)
                     : after.withClassMerged(
-                            group.number, weight, mergedInto.number, each ? mergedInto.weight : 0);
+                            equivalenceClass.number, weight, mergedInto.number, each ? mergedInto.weight : 0);
         }
         return after;
     }

@@ -39,7 +39,7 @@ final class Values {
 
     private final List<Span> spans = new ArrayList<>();
     private final @Nullable Span[] current;
-    private final int[] replacedAfter;
+    private final int[] overwrittenAt;
     private final int[] requiredLater;
     private final boolean[] retired;
     private final List<RegisterAccess> accesses;
@@ -48,11 +48,11 @@ final class Values {
 
     Values(KeyHistory history) {
         current = new @Nullable Span[history.valueCount() + 1];
-        replacedAfter = replacedAfter(history.timeline());
+        overwrittenAt = overwrittenAt(history.timeline());
         spans.add(new Span(UNOBSERVED));
-        Span initial = span(KeyHistory.ABSENT, RegisterAccess.NONE, replacedAfter[0]);
+        Span initial = span(KeyHistory.ABSENT, RegisterAccess.NONE, overwrittenAt[0]);
         initial.writers++;
-        initial.lastHeld = replacedAfter[0];
+        initial.lastHeld = overwrittenAt[0];
         List<RegisterAccess> renumbered = new ArrayList<>(history.accesses());
         renumbered.replaceAll(this::renumbered);
         renumbered.replaceAll(
@@ -73,7 +73,7 @@ final class Values {
     }
 
     /** Returns, for each timeline index, the first return of a known write that is called there or later. */
-    private static int[] replacedAfter(RegisterAccess[] line) {
+    private static int[] overwrittenAt(RegisterAccess[] line) {
         int[] after = new int[line.length + 1];
         after[line.length] = RegisterAccess.NEVER;
         for (int at = line.length - 1; at >= 0; at--) {
@@ -96,7 +96,7 @@ final class Values {
             observes = span.number;
         }
         if (access.writesValue()) {
-            int held = access.known() ? replacedAfter[access.returned() + 1] : RegisterAccess.NEVER;
+            int held = access.known() ? overwrittenAt[access.returned() + 1] : RegisterAccess.NEVER;
             Span span = span(access.writes(), access.called(), held);
             span.writers++;
             span.lastHeld = Math.max(span.lastHeld, held);
