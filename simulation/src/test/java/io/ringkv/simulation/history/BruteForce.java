@@ -16,19 +16,19 @@ final class BruteForce {
 
     /** Checks the operations of one key. */
     static boolean linearizable(List<Operation> operations) {
-        return ordered(new ArrayList<>(operations), null);
+        return hasLinearization(new ArrayList<>(operations), null);
     }
 
-    private static boolean ordered(List<Operation> remaining, String value) {
+    private static boolean hasLinearization(List<Operation> remaining, String value) {
         if (remaining.stream()
-                .allMatch(one -> one.status() == Status.UNKNOWN || hasNoEffect(one))) {
+                .allMatch(operation -> operation.status() == Status.UNKNOWN || hasNoEffect(operation))) {
             return true;
         }
         for (Operation next : List.copyOf(remaining)) {
             boolean first = remaining.stream().noneMatch(other -> before(other, next));
             if (first && !hasNoEffect(next) && isLegal(next, value)) {
                 remaining.remove(next);
-                boolean explained = ordered(remaining, after(next, value));
+                boolean explained = hasLinearization(remaining, after(next, value));
                 remaining.add(next);
                 if (explained) {
                     return true;
@@ -38,30 +38,30 @@ final class BruteForce {
         return false;
     }
 
-    private static boolean before(Operation one, Operation other) {
-        boolean returned = one.status() != Status.UNKNOWN && !hasNoEffect(one);
-        return returned && one.returned() < other.called();
+    private static boolean before(Operation operation, Operation other) {
+        boolean returned = operation.status() != Status.UNKNOWN && !hasNoEffect(operation);
+        return returned && operation.returned() < other.called();
     }
 
-    private static boolean hasNoEffect(Operation one) {
-        return one.status() == Status.FAIL
-                || one.kind() == Kind.GET && one.status() == Status.UNKNOWN;
+    private static boolean hasNoEffect(Operation operation) {
+        return operation.status() == Status.FAIL
+                || operation.kind() == Kind.GET && operation.status() == Status.UNKNOWN;
     }
 
-    private static boolean isLegal(Operation one, String value) {
-        return switch (one.kind()) {
+    private static boolean isLegal(Operation operation, String value) {
+        return switch (operation.kind()) {
             case PUT, DELETE -> true;
-            case GET -> Objects.equals(one.output(), value);
+            case GET -> Objects.equals(operation.output(), value);
             case CAS ->
-                one.status() == Status.CONFLICT
-                        ? !Objects.equals(one.expect(), value)
-                                && (one.output() == null || one.output().equals(value))
-                        : Objects.equals(one.expect(), value);
+                operation.status() == Status.CONFLICT
+                        ? !Objects.equals(operation.expect(), value)
+                                && (operation.output() == null || operation.output().equals(value))
+                        : Objects.equals(operation.expect(), value);
         };
     }
 
-    private static String after(Operation one, String value) {
-        boolean writes = one.kind() != Kind.GET && one.status() != Status.CONFLICT;
-        return writes ? one.input() : value;
+    private static String after(Operation operation, String value) {
+        boolean writes = operation.kind() != Kind.GET && operation.status() != Status.CONFLICT;
+        return writes ? operation.input() : value;
     }
 }

@@ -23,7 +23,7 @@ import java.util.Random;
  *     to 220
  */
 record BusyHistories(
-        int clients, int values, int unknownPercent, int writePercent, int casPercent, int late) {
+        int clients, int values, int unknownPercent, int writePercent, int casPercent, int unknownDelayMax) {
 
     /** A client becomes free, or an operation takes effect. */
     private record Event(
@@ -98,7 +98,7 @@ record BusyHistories(
                 Pending next = call(random, event.client, event.time);
                 all.add(next);
                 if (!next.unknown || random.nextBoolean()) {
-                    long span = next.unknown ? late : next.returned - next.called;
+                    long span = next.unknown ? unknownDelayMax : next.returned - next.called;
                     long happens = next.called + random.nextLong(span);
                     events.add(new Event(happens, order++, next.client, next));
                 }
@@ -107,7 +107,7 @@ record BusyHistories(
             }
         }
         List<Operation> history = new ArrayList<>();
-        all.forEach(one -> history.add(one.toOperation()));
+        all.forEach(pending -> history.add(pending.toOperation()));
         return history;
     }
 

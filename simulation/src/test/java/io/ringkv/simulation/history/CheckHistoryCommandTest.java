@@ -30,14 +30,14 @@ class CheckHistoryCommandTest {
     @ParameterizedTest
     @MethodSource("io.ringkv.simulation.history.HandMadeHistoriesTest#good")
     void a_good_history_exits_with_0(Path file) {
-        CommandRun ran = check(file);
-        assertThat(ran.output()).startsWith("linearizable: ");
-        assertThat(ran.exitCode()).isZero();
+        CommandRun result = check(file);
+        assertThat(result.output()).startsWith("linearizable: ");
+        assertThat(result.exitCode()).isZero();
     }
 
     /** Programs parse the output, whatever the locale is. */
     @Test
-    void numbers_have_the_digits_0_to_9_in_every_language() throws Exception {
+    void numbers_use_ascii_digits_in_every_locale() throws Exception {
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
         try {
@@ -52,19 +52,19 @@ class CheckHistoryCommandTest {
     @ParameterizedTest
     @MethodSource("io.ringkv.simulation.history.HandMadeHistoriesTest#bad")
     void a_bad_history_exits_with_9_and_its_key_is_named(Path file) {
-        CommandRun ran = check(file);
-        assertThat(ran.output())
+        CommandRun result = check(file);
+        assertThat(result.output())
                 .startsWith("key \"k\" is not linearizable")
                 .contains("\nNOT linearizable: ");
-        assertThat(ran.exitCode()).isEqualTo(9);
+        assertThat(result.exitCode()).isEqualTo(9);
     }
 
     @Test
     void a_malformed_file_exits_with_2() throws Exception {
         Path broken = Files.writeString(dir.resolve("broken.jsonl"), "{\"client\":1}\n");
-        CommandRun ran = check(broken);
-        assertThat(ran.output()).startsWith("kv check-history: " + broken + ":1: ");
-        assertThat(ran.exitCode()).isEqualTo(2);
+        CommandRun result = check(broken);
+        assertThat(result.output()).startsWith("kv check-history: " + broken + ":1: ");
+        assertThat(result.exitCode()).isEqualTo(2);
     }
 
     /**
@@ -83,8 +83,8 @@ class CheckHistoryCommandTest {
         }
         Path file = dir.resolve("large.jsonl");
         HistoryFile.write(history, file);
-        CommandRun ran = check(file);
-        assertThat(ran.output()).contains("there is no verdict");
-        assertThat(ran.exitCode()).isEqualTo(2);
+        CommandRun result = check(file);
+        assertThat(result.output()).contains("there is no verdict");
+        assertThat(result.exitCode()).isEqualTo(2);
     }
 }

@@ -34,7 +34,7 @@ class HandMadeHistoriesTest {
     }
 
     @Test
-    void there_are_thirty_or_more() throws IOException {
+    void there_are_at_least_twenty_good_and_twenty_bad_histories() throws IOException {
         assertThat(good()).hasSizeGreaterThanOrEqualTo(20);
         assertThat(bad()).hasSizeGreaterThanOrEqualTo(20);
     }

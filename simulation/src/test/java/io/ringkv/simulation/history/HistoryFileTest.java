@@ -54,14 +54,14 @@ class HistoryFileTest {
         assertThat(read("\n" + GET.replace("'output':null", "'output':7,'host':{'a':[1]}")
                         + "\n\n"))
                 .singleElement()
-                .satisfies(one -> assertThat(one.output()).isEqualTo("7"));
+                .satisfies(operation -> assertThat(operation.output()).isEqualTo("7"));
     }
 
     @Test
     void an_unknown_outcome_needs_no_return_time() throws Exception {
         assertThat(read("{'client':1,'op':'delete','key':'k','call_ns':5,'status':'info'}"))
                 .singleElement()
-                .satisfies(one -> assertThat(one.returned()).isEqualTo(Long.MAX_VALUE));
+                .satisfies(operation -> assertThat(operation.returned()).isEqualTo(Long.MAX_VALUE));
     }
 
     @ParameterizedTest

@@ -34,18 +34,18 @@ record RandomHistories(int clients, int values, int unknownPercent, int writePer
             long called = Math.max(free[client] + 1, now - random.nextInt(3 * clients));
             long returned = now + random.nextInt(3 * clients);
             free[client] = returned;
-            Operation one = one(random, client, key, value, i, called, returned);
-            history.add(one);
-            boolean happens = one.status() == Status.OK
-                    || one.status() == Status.UNKNOWN
+            Operation operation = operation(random, client, key, value, i, called, returned);
+            history.add(operation);
+            boolean happens = operation.status() == Status.OK
+                    || operation.status() == Status.UNKNOWN
                             && random.nextBoolean()
-                            && (one.kind() != Kind.CAS || Objects.equals(one.expect(), value));
-            value = happens && one.kind() != Kind.GET ? one.input() : value;
+                            && (operation.kind() != Kind.CAS || Objects.equals(operation.expect(), value));
+            value = happens && operation.kind() != Kind.GET ? operation.input() : value;
         }
         return history;
     }
 
-    private Operation one(
+    private Operation operation(
             Random random,
             int client,
             String key,
@@ -84,25 +84,25 @@ record RandomHistories(int clients, int values, int unknownPercent, int writePer
     static List<Operation> mutated(Random random, List<Operation> history) {
         List<Operation> changed = new ArrayList<>(history);
         int at = random.nextInt(history.size());
-        Operation one = history.get(at);
+        Operation operation = history.get(at);
         String other = history.get(random.nextInt(history.size())).input();
-        boolean refused = one.status() == Status.CONFLICT;
+        boolean refused = operation.status() == Status.CONFLICT;
         Status status =
-                one.kind() == Kind.CAS && one.status() != Status.UNKNOWN && random.nextBoolean()
+                operation.kind() == Kind.CAS && operation.status() != Status.UNKNOWN && random.nextBoolean()
                         ? refused ? Status.OK : Status.CONFLICT
-                        : one.status();
+                        : operation.status();
         changed.set(
                 at,
                 new Operation(
-                        one.client(),
-                        one.kind(),
-                        one.key(),
-                        one.kind() == Kind.PUT && other != null ? other : one.input(),
-                        one.kind() == Kind.CAS && status == one.status() ? other : one.expect(),
-                        one.kind() == Kind.GET ? other : null,
+                        operation.client(),
+                        operation.kind(),
+                        operation.key(),
+                        operation.kind() == Kind.PUT && other != null ? other : operation.input(),
+                        operation.kind() == Kind.CAS && status == operation.status() ? other : operation.expect(),
+                        operation.kind() == Kind.GET ? other : null,
                         status,
-                        one.called(),
-                        one.returned()));
+                        operation.called(),
+                        operation.returned()));
         return changed;
     }
 }

@@ -124,19 +124,19 @@ class RandomHistoriesTest {
     /** Returns the history as it was known at a moment. */
     private static List<Operation> until(List<Operation> history, long moment) {
         List<Operation> part = new ArrayList<>();
-        for (Operation one : history) {
-            if (one.returned() <= moment) {
-                part.add(one);
-            } else if (one.called() <= moment && one.status() != Status.CONFLICT) {
+        for (Operation operation : history) {
+            if (operation.returned() <= moment) {
+                part.add(operation);
+            } else if (operation.called() <= moment && operation.status() != Status.CONFLICT) {
                 part.add(new Operation(
-                        one.client(),
-                        one.kind(),
-                        one.key(),
-                        one.input(),
-                        one.expect(),
+                        operation.client(),
+                        operation.kind(),
+                        operation.key(),
+                        operation.input(),
+                        operation.expect(),
                         null,
                         Status.UNKNOWN,
-                        one.called(),
+                        operation.called(),
                         Long.MAX_VALUE));
             }
         }
@@ -170,7 +170,7 @@ class RandomHistoriesTest {
                 null,
                 null,
                 all.stream()
-                        .filter(one -> one.kind() == Kind.PUT)
+                        .filter(operation -> operation.kind() == Kind.PUT)
                         .findFirst()
                         .orElseThrow()
                         .input(),
@@ -180,7 +180,7 @@ class RandomHistoriesTest {
         all.add(stale);
         assertThat(Linearizability.check(all))
                 .singleElement()
-                .satisfies(one -> assertThat(one.unexplained()).isSameAs(stale));
+                .satisfies(operation -> assertThat(operation.unexplained()).isSameAs(stale));
     }
 
     @Test
@@ -209,7 +209,7 @@ class RandomHistoriesTest {
     }
 
     @Test
-    void where_it_would_take_too_long_there_is_no_verdict() {
+    void an_exhausted_budget_gives_no_verdict() {
         Random random = new Random(3);
         List<Operation> history = new RandomHistories(20, 2, 10, 90).draw(random, "k", 500);
         assertThatThrownBy(() -> new LinearizationSearch(
