@@ -35,7 +35,7 @@ final class ScriptedNodes implements Network {
     private final CountingLog log = new CountingLog();
     private final Deque<Runnable> arrived = new ArrayDeque<>();
     private final List<Integer> pushes = new ArrayList<>();
-    private final Map<Integer, Boolean> gone = new LinkedHashMap<>();
+    private final Map<Integer, Boolean> deadNodes = new LinkedHashMap<>();
     private long now = 1_000 * SECOND;
     private long sequences;
     private long nextConnection = 1_000_000;
@@ -123,7 +123,7 @@ final class ScriptedNodes implements Network {
     /** Sends a heartbeat from each running node. */
     void heartbeats() {
         for (int node = 1; node <= size; node++) {
-            if (!gone.containsKey(node)) {
+            if (!deadNodes.containsKey(node)) {
                 request(node, heartbeat(node));
             }
         }
@@ -132,10 +132,10 @@ final class ScriptedNodes implements Network {
     /** Lets every primary report that it is active in its slots. */
     void reportActive() {
         Map<String, SlotTerms> byPrimary = new LinkedHashMap<>();
-        for (View.AssignedSlots share : view().assignedSlots()) {
+        for (View.AssignedSlots assignedSlots : view().assignedSlots()) {
             SlotTerms terms =
-                    byPrimary.computeIfAbsent(share.assignment().primary(), id -> new SlotTerms());
-            share.slots().forEach(slot -> terms.add(slot, share.assignment().term()));
+                    byPrimary.computeIfAbsent(assignedSlots.assignment().primary(), id -> new SlotTerms());
+            assignedSlots.slots().forEach(slot -> terms.add(slot, assignedSlots.assignment().term()));
         }
         byPrimary.forEach((id, terms) -> request(
                 Integer.parseInt(id.substring(1)),
@@ -148,7 +148,7 @@ final class ScriptedNodes implements Network {
 
     /** Stops a node's heartbeats. The others continue until the coordinator has declared the node DOWN. */
     void die(int node) {
-        gone.put(node, true);
+        deadNodes.put(node, true);
         for (int i = 0; i < 8; i++) {
             now += SECOND / 2;
             heartbeats();
