@@ -19,11 +19,11 @@ class MutationSettingsTest {
     @ParameterizedTest
     @EnumSource
     void hunt_settings_vary_between_seeds_and_are_deterministic_for_a_seed(Rule rule) {
-        assertThat(hunting(7, rule)).hasToString(hunting(7, rule).toString());
-        assertThat(LongStream.range(0, 20).mapToObj(seed -> hunting(seed, rule).workload()))
+        assertThat(huntSettings(7, rule)).hasToString(huntSettings(7, rule).toString());
+        assertThat(LongStream.range(0, 20).mapToObj(seed -> huntSettings(seed, rule).workload()))
                 .doesNotHaveDuplicates();
         assertThat(LongStream.range(0, 20)
-                        .mapToObj(seed -> hunting(seed, rule).faults())
+                        .mapToObj(seed -> huntSettings(seed, rule).faults())
                         .distinct())
                 .hasSizeGreaterThan(5);
     }
@@ -32,7 +32,7 @@ class MutationSettingsTest {
     @EnumSource
     void the_operation_mix_of_a_hunt_does_not_exceed_100_percent(Rule rule) {
         assertThat(LongStream.range(0, 1_000)
-                        .map(seed -> hunting(seed, rule).workload().deletePercent()))
+                        .map(seed -> huntSettings(seed, rule).workload().deletePercent()))
                 .allMatch(deletes -> deletes >= 0);
     }
 
@@ -56,7 +56,7 @@ class MutationSettingsTest {
                 .allMatch(settings -> settings.cluster().replicas() >= 3);
     }
 
-    private static SimSettings hunting(long seed, Rule rule) {
+    private static SimSettings huntSettings(long seed, Rule rule) {
         return SimSettings.draw(seed, 60, Rules.without(rule));
     }
 }
