@@ -106,7 +106,7 @@ class RuleScheduleTest {
             return quiet.cluster(MutationSettings.withOneClockBehind(quiet.cluster()));
         }
         return rule == Rule.D1 || rule == Rule.D2
-                ? quiet.cluster(quiet.cluster().withSessionLife(4 * PURGE_NANOS))
+                ? quiet.cluster(quiet.cluster().withSessionLifetime(4 * PURGE_NANOS))
                 : quiet;
     }
 

@@ -156,7 +156,7 @@ public final class SimClient implements RequestSender.Outcome {
         kind = Operation.Kind.GET;
         usesExists = rareRandom.nextInt(10) == 0;
         Request.Builder request = Request.builder(usesExists ? Verb.EXISTS : Verb.GET);
-        if (workload.allPercent() > 0 && random.nextInt(100) < workload.allPercent()) {
+        if (workload.levelAllPercent() > 0 && random.nextInt(100) < workload.levelAllPercent()) {
             request.option(Option.LEVEL, "all");
         }
         send(request.argument(key), false);

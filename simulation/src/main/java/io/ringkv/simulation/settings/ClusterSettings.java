@@ -27,7 +27,7 @@ public record ClusterSettings(
         int nodes,
         int replicas,
         Durability durability,
-        int copyChunkBytes,
+        int transferChunkBytes,
         long sessionLifeNanos,
         long syncNanosMax,
         int driftPpm,
@@ -86,7 +86,7 @@ public record ClusterSettings(
         return with(nodes, replicas, sessionLifeNanos, coordinators, nanos, slots, storeLimit);
     }
 
-    public ClusterSettings withSessionLife(long lifeNanos) {
+    public ClusterSettings withSessionLifetime(long lifeNanos) {
         return with(nodes, replicas, lifeNanos, coordinators, leaseNanos, slots, storeLimit);
     }
 
@@ -101,7 +101,7 @@ public record ClusterSettings(
                 nodes,
                 replicas,
                 durability,
-                copyChunkBytes,
+                transferChunkBytes,
                 sessionLifeNanos,
                 syncNanosMax,
                 driftPpm,
@@ -125,7 +125,7 @@ public record ClusterSettings(
                 newNodes,
                 newReplicas,
                 durability,
-                copyChunkBytes,
+                transferChunkBytes,
                 newSessionLifeNanos,
                 syncNanosMax,
                 driftPpm,
@@ -152,8 +152,8 @@ public record ClusterSettings(
 
     /** Returns small limits, so that runs reach them. */
     public NodeBounds bounds() {
-        return new NodeBounds(1 << 12, 1 << 20, copyChunkBytes, 1 << 12, 1 << 20, 10_000, 2_000)
-                .withSingleChunkBytes(copyChunkBytes);
+        return new NodeBounds(1 << 12, 1 << 20, transferChunkBytes, 1 << 12, 1 << 20, 10_000, 2_000)
+                .withSingleChunkBytes(transferChunkBytes);
     }
 
     /** Returns how far the cluster clock can drift ahead in a minute without readings of other nodes' clocks. */
@@ -172,7 +172,7 @@ public record ClusterSettings(
                 + replicas + " replicas, " + slots + " slots, durability " + durability
                 + ", syncs of up to "
                 + syncNanosMax / MS + " ms, sessions of " + sessionLifeNanos / SECOND
-                + " s, slot transfers in chunks of " + copyChunkBytes + " B, clocks off by up to "
+                + " s, slot transfers in chunks of " + transferChunkBytes + " B, clocks off by up to "
                 + driftPpm
                 + " ppm and " + clockAheadMs + " ms"
                 + (leaseNanos == 0 ? "" : ", leases of " + leaseNanos / MS + " ms")

@@ -41,30 +41,30 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
      * Adds the rare faults, each in one of six runs. A disk is lost permanently only if the other disks are a majority.
      */
     FaultSettings withRare(SplittableRandom random, int replicas) {
-        Map<Fault, Long> more = new EnumMap<>(Fault.class);
-        more.putAll(meanNanos);
+        Map<Fault, Long> extended = new EnumMap<>(Fault.class);
+        extended.putAll(meanNanos);
         for (Fault fault : Fault.values()) {
             if (fault.isRare() && random.nextInt(6) == 0) {
                 long mean = random.nextInt(fault.fromSeconds, fault.toSeconds) * SECOND;
                 if (isSurvivable(fault, replicas, true)) {
-                    more.put(fault, mean);
+                    extended.put(fault, mean);
                 }
             }
         }
-        return new FaultSettings(more, appendPercent);
+        return new FaultSettings(extended, appendPercent);
     }
 
     /** Adds the faults that need several coordinators, each in two of three runs. */
     FaultSettings withGroupFaults(SplittableRandom random) {
-        Map<Fault, Long> more = new EnumMap<>(Fault.class);
-        more.putAll(meanNanos);
+        Map<Fault, Long> extended = new EnumMap<>(Fault.class);
+        extended.putAll(meanNanos);
         for (Fault fault : List.of(Fault.COORDINATOR_CUT, Fault.COORDINATOR_MEMBERS)) {
             boolean happens = random.nextInt(3) != 0;
             if (happens) {
-                more.put(fault, random.nextInt(fault.fromSeconds, fault.toSeconds) * SECOND);
+                extended.put(fault, random.nextInt(fault.fromSeconds, fault.toSeconds) * SECOND);
             }
         }
-        return new FaultSettings(more, appendPercent);
+        return new FaultSettings(extended, appendPercent);
     }
 
     /** Returns the settings without faults that need several coordinators. */
@@ -91,13 +91,13 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
 
     /** Keeps only these of the present faults. */
     FaultSettings only(Collection<Fault> kept) {
-        Map<Fault, Long> fewer = new EnumMap<>(Fault.class);
+        Map<Fault, Long> filtered = new EnumMap<>(Fault.class);
         meanNanos.forEach((fault, mean) -> {
             if (kept.contains(fault)) {
-                fewer.put(fault, mean);
+                filtered.put(fault, mean);
             }
         });
-        return new FaultSettings(fewer, appendPercent);
+        return new FaultSettings(filtered, appendPercent);
     }
 
     /** Returns settings with exactly these kinds of faults, at nearly their highest rates. */
@@ -123,7 +123,7 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
     }
 
     /** Returns the percentage of faulty appends to the log. */
-    public int appendFaults() {
+    public int appendFaultPercent() {
         return has(Fault.APPEND) ? appendPercent : 0;
     }
 

@@ -62,10 +62,10 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
             // while that row is kept.
             case T8 ->
                 onThreeNodes(Fault.CUT, Fault.APART)
-                        .workload(drawn.workload().ids(100))
+                        .workload(drawn.workload().withIdPercent(100))
                         .cluster(drawn.cluster()
                                 .sized(3, 3)
-                                .withSessionLife(ClusterSettings.LONGER_THAN_A_RUN));
+                                .withSessionLifetime(ClusterSettings.LONGER_THAN_A_RUN));
         };
     }
 
@@ -75,7 +75,7 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
      */
     public static ClusterSettings withOneClockBehind(ClusterSettings cluster) {
         return cluster.sized(2, 2)
-                .withSessionLife(4 * CLOCK_BEHIND_MS * 1_000_000)
+                .withSessionLifetime(4 * CLOCK_BEHIND_MS * 1_000_000)
                 .withClockBehind(CLOCK_BEHIND_MS);
     }
 
@@ -87,6 +87,6 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
     private WorkloadSettings mostConditionsFail() {
         return drawn.workload()
                 .mix(10 + random.nextInt(20), 10 + random.nextInt(10), 40 + random.nextInt(10))
-                .ids(random.nextInt(30));
+                .withIdPercent(random.nextInt(30));
     }
 }

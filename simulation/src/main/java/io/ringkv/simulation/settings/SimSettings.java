@@ -40,15 +40,15 @@ public record SimSettings(
                 FaultSettings.draw(random.split(), cluster.replicas(), cluster.survivesPowerCut());
         SimSettings drawn =
                 new SimSettings(seed, cluster, network, workload, faults, seconds, rules);
-        Rule leftOut = rules.disabled();
+        Rule disabledRule = rules.disabled();
         long leaseNanos =
                 separateStream(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
-        return leftOut == null
+        return disabledRule == null
                 ? drawn.cluster(cluster.withLeases(leaseNanos).withStoreLimit(storeLimit(seed)))
                         .faults(faults.withRare(separateStream(seed, 3), cluster.replicas()))
                         .coordinators(COORDINATOR_COUNTS[
                                 coordinatorStream(seed).nextInt(COORDINATOR_COUNTS.length)])
-                : new MutationSettings(drawn, random.split()).without(leftOut);
+                : new MutationSettings(drawn, random.split()).without(disabledRule);
     }
 
     /** In one run of six, the store limit is too small for all keys. */
@@ -152,7 +152,7 @@ public record SimSettings(
      * Returns the clients' settings. With a disabled rule, no read triggers a replica comparison, for the same reason.
      */
     public WorkloadSettings effectiveWorkload() {
-        return comparesReplicas() ? workload : workload.withoutReadsAtAll();
+        return comparesReplicas() ? workload : workload.withoutReadsAtLevelAll();
     }
 
     /** Whether replicas are compared: if no rule is disabled, or if the disabled rule is about that comparison. */

@@ -20,7 +20,7 @@ public record WorkloadSettings(
         int casPercent,
         int idPercent,
         int duplicatePercent,
-        int allPercent) {
+        int levelAllPercent) {
     static WorkloadSettings draw(SplittableRandom random) {
         int get = 20 + random.nextInt(40);
         int put = 10 + random.nextInt(70 - get);
@@ -48,7 +48,7 @@ public record WorkloadSettings(
                 casPercent,
                 idPercent,
                 duplicatePercent,
-                allPercent);
+                levelAllPercent);
     }
 
     /** Sets the shares of the operations. The rest are deletes. */
@@ -63,11 +63,11 @@ public record WorkloadSettings(
                 newCasPercent,
                 idPercent,
                 duplicatePercent,
-                allPercent);
+                levelAllPercent);
     }
 
     /** Sets the percentage of writes with a request id. */
-    WorkloadSettings ids(int newIdPercent) {
+    WorkloadSettings withIdPercent(int newIdPercent) {
         return new WorkloadSettings(
                 clients,
                 keys,
@@ -78,11 +78,11 @@ public record WorkloadSettings(
                 casPercent,
                 newIdPercent,
                 duplicatePercent,
-                allPercent);
+                levelAllPercent);
     }
 
     /** Returns settings without reads at level {@code all}, which make the primary compare the slot's replicas. */
-    WorkloadSettings withoutReadsAtAll() {
+    WorkloadSettings withoutReadsAtLevelAll() {
         return new WorkloadSettings(
                 clients,
                 keys,
@@ -109,6 +109,6 @@ public record WorkloadSettings(
                 + casPercent + " %, delete " + deletePercent() + " %; " + idPercent
                 + " % of writes with a request id, " + duplicatePercent
                 + " % of those delivered again; "
-                + allPercent + " % of gets at level all";
+                + levelAllPercent + " % of gets at level all";
     }
 }

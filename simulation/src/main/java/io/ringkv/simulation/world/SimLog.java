@@ -48,7 +48,7 @@ public final class SimLog {
         this.settings = settings;
         this.cut = cut;
         this.outcomes =
-                entry -> AppendOutcome.draw(world.machines(), settings.faults().appendFaults());
+                entry -> AppendOutcome.draw(world.machines(), settings.faults().appendFaultPercent());
     }
 
     /** Adds a member for the process on this host. The second member starts the periodic failure detection. */
