@@ -133,7 +133,7 @@ public final class SimDisk implements NodeDisk {
             if (host.generation() == generation && syncFails.getAsBoolean()) {
                 syncFails = () -> false;
             } else if (host.generation() == generation) {
-                keepView(next);
+                persistView(next);
                 host.deliver(actor -> ((DiskEvents) actor).viewSaved(host.clock(), next.epoch()));
             }
         });
@@ -157,7 +157,7 @@ public final class SimDisk implements NodeDisk {
     }
 
     /** With rule E3 disabled, promises need not survive a crash: the disk lags one view behind. */
-    private void keepView(View next) {
+    private void persistView(View next) {
         view = settings.rules().isEnabled(Rule.E3) ? next : delayedView;
         delayedView = next;
     }
@@ -224,12 +224,12 @@ public final class SimDisk implements NodeDisk {
     }
 
     @Override
-    public void registered(long incarnation, boolean doubtful) {
+    public void registered(long incarnation, boolean suspect) {
         long generation = host.generation();
         world.after(settings.syncNanos(world.network()), () -> {
             if (host.generation() == generation) {
                 lastRegistered = incarnation;
-                markedSuspect |= doubtful;
+                markedSuspect |= suspect;
             }
         });
     }

@@ -56,14 +56,14 @@ public final class SimLog {
         SimLogMember member = new SimLogMember(this, host);
         members.add(member);
         if (members.size() == 2) {
-            watch();
+            scheduleFailureDetection();
         }
         return member;
     }
 
     /** Sets the outcomes of later appends, which are random otherwise. */
-    public void setOutcomes(Function<byte[], AppendOutcome> decided) {
-        outcomes = decided;
+    public void setOutcomes(Function<byte[], AppendOutcome> outcomeOf) {
+        outcomes = outcomeOf;
     }
 
     /**
@@ -95,7 +95,7 @@ public final class SimLog {
         return committed.isEmpty();
     }
 
-    private boolean isAlone() {
+    private boolean hasSingleMember() {
         return members.size() == 1;
     }
 
@@ -112,10 +112,10 @@ public final class SimLog {
 
     /** Records that a process of this member has started. */
     void started(SimLogMember member) {
-        if (isAlone() || leader == member) {
+        if (hasSingleMember() || leader == member) {
             depose();
         }
-        if (isAlone()) {
+        if (hasSingleMember()) {
             elect();
         }
     }
@@ -126,8 +126,8 @@ public final class SimLog {
     }
 
     private LeaderTerm currentTerm() {
-        SimLogMember now = leader == null && isAlone() ? members.get(0) : leader;
-        return new LeaderTerm(termNumber, now, now == null ? 0 : now.host().generation());
+        SimLogMember termLeader = leader == null && hasSingleMember() ? members.get(0) : leader;
+        return new LeaderTerm(termNumber, termLeader, termLeader == null ? 0 : termLeader.host().generation());
     }
 
     private void elect() {
@@ -146,10 +146,10 @@ public final class SimLog {
     }
 
     private @Nullable SimLogMember candidate() {
-        List<SimLogMember> able = group().stream().filter(this::reachesMajority).toList();
-        return able.size() < 2
-                ? able.stream().findFirst().orElse(null)
-                : able.get(world.network().nextInt(able.size()));
+        List<SimLogMember> eligible = group().stream().filter(this::reachesMajority).toList();
+        return eligible.size() < 2
+                ? eligible.stream().findFirst().orElse(null)
+                : eligible.get(world.network().nextInt(eligible.size()));
     }
 
     /**
@@ -172,7 +172,7 @@ public final class SimLog {
     }
 
     /** Periodically detects a leader without a majority, starts elections, and updates the members. */
-    private void watch() {
+    private void scheduleFailureDetection() {
         world.after(CHECK_INTERVAL_NANOS + world.network().nextLong(CHECK_INTERVAL_NANOS), () -> {
             SimLogMember currentLeader = leader;
             if (currentLeader != null && !reachesMajority(currentLeader)) {
@@ -183,7 +183,7 @@ public final class SimLog {
                 elect();
             }
             members.forEach(this::informOfLeader);
-            watch();
+            scheduleFailureDetection();
         });
     }
 
@@ -216,17 +216,17 @@ public final class SimLog {
         SimLogMember currentLeader = leader;
         boolean known =
                 currentLeader != null && member.inGroup() && canReach(member, currentLeader);
-        String who = member.isLeading()
+        String leaderName = member.isLeading()
                 ? member.name()
                 : known && currentLeader != null ? currentLeader.name() : "";
-        List<Coordinator> all = isAlone()
+        List<Coordinator> all = hasSingleMember()
                 ? List.of()
                 : group().stream().map(SimLogMember::address).toList();
         List<String> unreachable = group().stream()
                 .filter(other -> member.isLeading() && !canReach(member, other))
                 .map(SimLogMember::name)
                 .toList();
-        return new LogGroup(member.name(), who, all, unreachable);
+        return new LogGroup(member.name(), leaderName, all, unreachable);
     }
 
     // ---- members
@@ -238,12 +238,12 @@ public final class SimLog {
             SimLogMember proposer, long number, String id, Predicate<SimLogMember> modification) {
         long delay = settings.syncNanos(world.network()) + world.network().nextLong(LAG_NANOS_MAX);
         world.after(delay, () -> {
-            boolean able = proposer == leader && proposer.isLeading() && reachesMajority(proposer);
+            boolean eligible = proposer == leader && proposer.isLeading() && reachesMajority(proposer);
             SimLogMember changed = members.stream()
                     .filter(member -> member.name().equals(id))
                     .findFirst()
                     .orElse(null);
-            boolean isApplied = able && changed != null && modification.test(changed);
+            boolean isApplied = eligible && changed != null && modification.test(changed);
             boolean isReported = isApplied && world.machines().nextInt(8) != 0;
             proposer.changed(number, isReported ? "" : "it was not agreed");
         });
@@ -279,7 +279,7 @@ public final class SimLog {
         }
         SimLogMember currentLeader = leader;
         if (currentLeader != null
-                && !isAlone()
+                && !hasSingleMember()
                 && proposerTerm.equals(currentTerm())
                 && !reachesMajority(currentLeader)) {
             depose();
