@@ -64,7 +64,7 @@ class SimLogTest extends MetadataLogContract {
     }
 
     /** Returns a leading core that has appended one entry with this outcome, and then one that is committed. */
-    private RecordingCore afterOneOf(AppendOutcome outcome) {
+    private RecordingCore coreAfterAppend(AppendOutcome outcome) {
         SimProcess process = start(member);
         seconds(1);
         log.setOutcomes(entry -> outcome);
@@ -82,31 +82,31 @@ class SimLogTest extends MetadataLogContract {
 
     @Test
     void anAppendWhoseReplyWasLostIsStillCommitted() {
-        assertThat(afterOneOf(AppendOutcome.FAILED_BUT_COMMITTED).events())
+        assertThat(coreAfterAppend(AppendOutcome.FAILED_BUT_COMMITTED).events())
                 .containsExactly("leading", "failed", "first", "second");
     }
 
     @Test
     void aLateAppendIsCommittedAfterItsProposersNextAppend() {
-        assertThat(afterOneOf(AppendOutcome.FAILED_AND_COMMITTED_LATER).events())
+        assertThat(coreAfterAppend(AppendOutcome.FAILED_AND_COMMITTED_LATER).events())
                 .containsExactly("leading", "failed", "second", "first");
     }
 
     @Test
     void aLostAppendIsReportedAndNeverSeen() {
-        assertThat(afterOneOf(AppendOutcome.FAILED_AND_LOST).events())
+        assertThat(coreAfterAppend(AppendOutcome.FAILED_AND_LOST).events())
                 .containsExactly("leading", "failed", "second");
     }
 
     @Test
     void anEntryThatALowerLayerRetriedIsDeliveredTwice() {
-        assertThat(afterOneOf(AppendOutcome.COMMITTED_TWICE).events())
+        assertThat(coreAfterAppend(AppendOutcome.COMMITTED_TWICE).events())
                 .containsExactly("leading", "first", "first", "second");
     }
 
     @Test
     void aLeaderDeposedDuringAnAppendIsNotifiedAndRejectedUntilItLeadsAgain() {
-        List<String> events = afterOneOf(AppendOutcome.LEADER_LOST).events();
+        List<String> events = coreAfterAppend(AppendOutcome.LEADER_LOST).events();
         assertThat(events).startsWith("leading", "lost");
         assertThat(events.subList(2, events.size())).contains("failed", "leading");
         assertThat(events).doesNotContain("second");
@@ -167,7 +167,7 @@ class SimLogTest extends MetadataLogContract {
                 assertThat(core.state()).as("seed %d", seed).isSubsetOf(appended);
                 assertSameOrder(history, core.state());
                 history = core.state();
-                assertSilenceMeansCommitted(core, appended, starts);
+                assertCommittedOrFailureReported(core, appended, starts);
                 seen.addAll(outcomes);
                 machine.kill();
             }
@@ -182,7 +182,7 @@ class SimLogTest extends MetadataLogContract {
     }
 
     /** Every append of this process was committed, or its proposer was notified of a failure or that it was deposed. */
-    private static void assertSilenceMeansCommitted(
+    private static void assertCommittedOrFailureReported(
             RecordingCore core, List<String> appended, int starts) {
         long missing = appended.stream()
                 .filter(entry -> entry.startsWith(starts + "."))
