@@ -27,8 +27,8 @@ final class GracefulShutdown {
     }
 
     private final PrimaryHandoff handoff;
-    private final DataRequests data;
-    private final OperationReplies answers;
+    private final DataRequests dataRequests;
+    private final OperationReplies replies;
     private final Subscriptions subscriptions;
     private final CoordinatorLink coordinator;
     private @Nullable Runnable onFinished;
@@ -37,13 +37,13 @@ final class GracefulShutdown {
 
     GracefulShutdown(
             PrimaryHandoff handoff,
-            DataRequests data,
-            OperationReplies answers,
+            DataRequests dataRequests,
+            OperationReplies replies,
             Subscriptions subscriptions,
             CoordinatorLink coordinator) {
         this.handoff = handoff;
-        this.data = data;
-        this.answers = answers;
+        this.dataRequests = dataRequests;
+        this.replies = replies;
         this.subscriptions = subscriptions;
         this.coordinator = coordinator;
     }
@@ -66,7 +66,7 @@ final class GracefulShutdown {
         switch (step) {
             case HANDOFF -> {
                 if (handoff.termSwitch().done() || waited > HANDOFF_TIMEOUT_NANOS) {
-                    data.stopAdmitting();
+                    dataRequests.stopAdmitting();
                     advance(now, Step.DRAINING_REQUESTS);
                 }
             }
@@ -74,7 +74,7 @@ final class GracefulShutdown {
                 boolean registrationResolved =
                         !coordinator.registrationInFlight() || waited > REGISTRATION_TIMEOUT_NANOS;
                 if (registrationResolved
-                        && (answers.inFlight() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
+                        && (replies.inFlight() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
                     unregister(now);
                 }
             }

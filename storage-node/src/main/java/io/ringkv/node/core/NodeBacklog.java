@@ -24,7 +24,7 @@ public record NodeBacklog(
         long transferBytes) {
 
     static NodeBacklog of(
-            OperationReplies answers, ReadConfirmation reads, ReplicaReports reports, Peers peers) {
+            OperationReplies replies, ReadConfirmation reads, ReplicaReports reports, Peers peers) {
         long peerBytes = 0;
         long transferBytes = 0;
         for (Peer peer : peers.all()) {
@@ -32,7 +32,7 @@ public record NodeBacklog(
             transferBytes = Math.max(transferBytes, peer.transferBytes());
         }
         return new NodeBacklog(
-                answers.inFlight(),
+                replies.inFlight(),
                 reads.heldBytes(),
                 reports.earlyBytes(),
                 peerBytes,

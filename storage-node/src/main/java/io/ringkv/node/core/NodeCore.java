@@ -234,7 +234,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.gossip.tick(now);
         parts.moveThrottle.tick(now, parts.data.served());
         parts.catchUp.queryFollowers(now);
-        parts.roleKeeper.expire(now);
+        parts.primaryRoles.expire(now);
         parts.data.expire(now);
         parts.sessionFloors.tick(now);
         parts.purges.tick(now);

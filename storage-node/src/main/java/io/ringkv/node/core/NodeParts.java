@@ -75,7 +75,7 @@ final class NodeParts {
     final CoordinatorLink coordinator;
     final UserSync users;
     final DurableEffects durableEffects;
-    final PrimaryRoles roleKeeper;
+    final PrimaryRoles primaryRoles;
     final CatchUp catchUp;
     final StagedTransfers stagedTransfers;
     final TransferInstaller transferInstaller;
@@ -151,7 +151,7 @@ final class NodeParts {
                 new TransferInstaller(slots, rows, writer, config.bounds().transferChunkBytes());
         moveThrottle = new MoveThrottle(ports.random());
         catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle);
-        roleKeeper = new PrimaryRoles(
+        primaryRoles = new PrimaryRoles(
                 config,
                 slots,
                 roleTable,
@@ -175,7 +175,7 @@ final class NodeParts {
                 catchUp,
                 this::activated);
         leases.whenExpired(termRecovery::recheck);
-        roleKeeper.setRecovery(termRecovery);
+        primaryRoles.setRecovery(termRecovery);
         Fence fence = new Fence(views, config.rules());
         stream = new ReplicaStream(
                 slots,
@@ -204,17 +204,17 @@ final class NodeParts {
         peerRequests = new PeerRequests(network, handshakes, stream, reports, chunkRequests);
         probes = new Probes(network);
         viewFetch = new ViewFetch(views);
-        peerReplies = new PeerReplies(peers, roleKeeper, termRecovery, data.reads(), viewFetch);
+        peerReplies = new PeerReplies(peers, primaryRoles, termRecovery, data.reads(), viewFetch);
         gossip = new GossipLink(config, ports.random(), peers, views, viewFetch, clock);
-        sessionFloors = new SessionFloors(roleKeeper, data.writes(), clock, config.timing());
-        purges = new Purges(roleKeeper, rows, data.writes(), config);
-        expiries = new Expiries(roleKeeper, rows, data.writes(), clock, config);
+        sessionFloors = new SessionFloors(primaryRoles, data.writes(), clock, config.timing());
+        purges = new Purges(primaryRoles, rows, data.writes(), config);
+        expiries = new Expiries(primaryRoles, rows, data.writes(), clock, config);
         scans = new Scans(
                 config,
                 network,
                 views,
                 peers,
-                roleKeeper,
+                primaryRoles,
                 roleTable,
                 rows,
                 data,
@@ -226,7 +226,7 @@ final class NodeParts {
                 slots,
                 rows,
                 accessTimes,
-                roleKeeper,
+                primaryRoles,
                 peers,
                 data.writes(),
                 purges,
@@ -241,7 +241,7 @@ final class NodeParts {
                 suspectSlots,
                 ports.disk(),
                 List.of(
-                        roleKeeper,
+                        primaryRoles,
                         termRecovery,
                         suspectSlots,
                         data,
@@ -263,7 +263,7 @@ final class NodeParts {
                 network,
                 views,
                 peers,
-                roleKeeper,
+                primaryRoles,
                 roleTable,
                 rows,
                 data,
@@ -271,7 +271,7 @@ final class NodeParts {
                 ports.random(),
                 users::users);
         subscriptions = new Subscriptions(
-                config, network, views, peers, roleKeeper, roleTable, rows, data, ports.random());
+                config, network, views, peers, primaryRoles, roleTable, rows, data, ports.random());
         coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());
         status = new NodeStatus(config, views, peers, coordinator);
         coordinator.whenAdmitted(suspectSlots::admitted);
@@ -280,15 +280,15 @@ final class NodeParts {
         heartbeat.addOption(Option.UNCONNECTED, peers::unconnected);
         handoff = new PrimaryHandoff(
                 config,
-                roleKeeper,
+                primaryRoles,
                 views,
                 moveThrottle,
                 () -> data.writes().admission().full(),
                 coordinator);
-        promotion = new Promotion(config, roleKeeper, views, moveThrottle, coordinator);
+        promotion = new Promotion(config, primaryRoles, views, moveThrottle, coordinator);
         movedSlotCleanup = new MovedSlotCleanup(
                 config, slots, roleTable, rows, views, moveThrottle, coordinator);
-        sizeReport = new SizeReport(roleKeeper, coordinator);
+        sizeReport = new SizeReport(primaryRoles, coordinator);
         shutdown = new GracefulShutdown(handoff, data, replies, subscriptions, coordinator);
         data.reads()
                 .leases()
@@ -299,13 +299,13 @@ final class NodeParts {
         views.listen(leases);
         views.listen(suspectSlots);
         views.listen(peers);
-        views.listen(roleKeeper);
+        views.listen(primaryRoles);
         views.listen((now, before, view) -> termRecovery.recheck());
         views.listen((now, before, view) -> reports.viewAdopted());
         views.listen((now, before, view) -> data.viewAdopted(now));
         views.listen(accessTimes::adopted);
         peers.listen(frameSender);
-        peers.listen(roleKeeper);
+        peers.listen(primaryRoles);
         peers.listen(data.scripts());
     }
 
@@ -320,7 +320,7 @@ final class NodeParts {
     private void registered() {
         suspectSlots.clearForced();
         termRecovery.recheck();
-        for (PrimaryRole role : roleKeeper.all()) {
+        for (PrimaryRole role : primaryRoles.all()) {
             if (role.active()) {
                 coordinator.active(role.slot().number(), role.term());
             }

@@ -12,19 +12,19 @@ import io.ringkv.protocol.Reply;
 /** Dispatches the replies of other nodes by tag: stream acknowledgements, read confirmations, and other replies. */
 final class PeerReplies {
     private final Peers peers;
-    private final PrimaryRoles roleKeeper;
+    private final PrimaryRoles primaryRoles;
     private final TermRecovery recovery;
     private final ReadConfirmation reads;
     private final ViewFetch fetch;
 
     PeerReplies(
             Peers peers,
-            PrimaryRoles roleKeeper,
+            PrimaryRoles primaryRoles,
             TermRecovery recovery,
             ReadConfirmation reads,
             ViewFetch fetch) {
         this.peers = peers;
-        this.roleKeeper = roleKeeper;
+        this.primaryRoles = primaryRoles;
         this.recovery = recovery;
         this.reads = reads;
         this.fetch = fetch;
@@ -52,7 +52,7 @@ final class PeerReplies {
             return;
         }
         for (Item item : reply.items()) {
-            roleKeeper.refused(
+            primaryRoles.refused(
                     now, peer, (int) item.longField("slot", -1), item.longField("pos", -1));
         }
         peer.storeOverLimit().update(reply);
