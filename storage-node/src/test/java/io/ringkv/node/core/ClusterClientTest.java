@@ -84,7 +84,7 @@ class ClusterClientTest {
     }
 
     @Test
-    void the_view_comes_with_the_name_of_the_node_that_answers() {
+    void the_view_reply_names_the_replying_node() {
         ScriptedNode node = ScriptedNode.in(view(5, "n2", 15_000));
         Reply reply = node.send(9, Request.of(Verb.GET_VIEW));
         assertThat(reply.field("node")).isEqualTo("n1");

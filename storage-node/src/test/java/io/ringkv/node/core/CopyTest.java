@@ -85,7 +85,7 @@ class CopyTest {
             apply(KEY, row(sequence, id), version, kept);
         }
 
-        void note(long sequence, long sessionMs) {
+        void storeRequestId(long sequence, long sessionMs) {
             RequestId id = new RequestId(sessionMs, 1, sequence);
             Version version = new Version(5, sequence);
             apply(
@@ -95,7 +95,7 @@ class CopyTest {
                     new StoredRequestId(id, version, RequestResult.CONFLICT));
         }
 
-        void floor(long sequence, long floorMs) {
+        void raiseSessionFloor(long sequence, long floorMs) {
             byte[] none = new byte[0];
             apply(
                     new Key(SLOT, none),
@@ -115,7 +115,7 @@ class CopyTest {
         }
 
         @Nullable
-        StoredRequestId remembered(RequestId id) {
+        StoredRequestId findRequestId(RequestId id) {
             return new RequestIds(rows, new ClusterClock(() -> 0)).find(slot, KEY, null, id);
         }
 
@@ -148,21 +148,21 @@ class CopyTest {
     @Test
     void a_transfer_gives_the_target_the_same_content_and_session_floor() {
         source.put(1, null);
-        source.note(2, 3000);
-        source.floor(3, 2000);
-        target.note(9, 1000);
+        source.storeRequestId(2, 3000);
+        source.raiseSessionFloor(3, 2000);
+        target.storeRequestId(9, 1000);
         assertThat(applyChunk(readChunk(null))).isTrue();
         assertSameContent();
         assertThat(target.slot.watermarks().floorMs()).isEqualTo(2000);
-        assertThat(target.remembered(new RequestId(1000, 1, 9))).isNull();
+        assertThat(target.findRequestId(new RequestId(1000, 1, 9))).isNull();
     }
 
     @Test
     void the_request_id_of_a_key_without_a_row_is_transferred_too() {
-        source.note(1, 3000);
+        source.storeRequestId(1, 3000);
         assertThat(applyChunk(readChunk(null))).isTrue();
         assertSameContent();
-        assertThat(target.remembered(new RequestId(3000, 1, 1))).isNotNull();
+        assertThat(target.findRequestId(new RequestId(3000, 1, 1))).isNotNull();
     }
 
     @Test
@@ -181,7 +181,7 @@ class CopyTest {
     void an_incremental_transfer_has_only_the_keys_with_newer_data() {
         source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
         source.put(2, FIRST);
-        source.note(3, 1000);
+        source.storeRequestId(3, 1000);
         assertThat(readChunk(new Version(5, 2)).keys()).hasSize(1);
         assertThat(readChunk(new Version(5, 3)).keys()).isEmpty();
     }
@@ -194,10 +194,10 @@ class CopyTest {
         target.put(1, FIRST);
         source.apply(KEY, Replica.row(2, SECOND), new Version(5, 1), null);
         if (othersAreKept) {
-            source.note(3, 1000);
+            source.storeRequestId(3, 1000);
         }
         assertThat(applyChunk(readChunk(new Version(5, 1)))).isTrue();
-        assertThat(target.remembered(FIRST)).isNull();
+        assertThat(target.findRequestId(FIRST)).isNull();
         assertSameContent();
     }
 
@@ -240,16 +240,16 @@ class CopyTest {
         source.overwrite(2, null, FIRST);
         target.put(9, leftover);
         applyChunk(readChunk(null));
-        assertThat(target.remembered(leftover)).isNull();
+        assertThat(target.findRequestId(leftover)).isNull();
     }
 
     @Test
     void a_partial_transfer_already_applies_the_session_floor_of_the_source() {
-        target.note(1, 1000);
+        target.storeRequestId(1, 1000);
         target.rows.flush();
         source.apply(OTHER_KEY, Replica.row(OTHER_KEY, 1, null), Version.NONE, null);
-        source.note(2, 3000);
-        source.floor(7, 2000);
+        source.storeRequestId(2, 3000);
+        source.raiseSessionFloor(7, 2000);
         TransferChunk firstChunk =
                 TestChunks.read(new TransferReader(source.rows, 1, 1), source.slot, null, null);
         assertThat(firstChunk.last()).isFalse();
@@ -282,12 +282,12 @@ class CopyTest {
     /** After a crash within the turn, storing only one of them would make this replica differ from the others. */
     @Test
     void a_floor_and_the_deletions_that_it_causes_are_stored_atomically() {
-        source.note(1, 1000);
+        source.storeRequestId(1, 1000);
         Row tombstone = Row.tombstone(SLOT, OTHER_KEY.bytes(), new Version(5, 2), null);
         source.apply(OTHER_KEY, tombstone, Version.NONE, null);
         source.rows.flush();
         long before = source.slot.digest();
-        source.floor(3, 2000);
+        source.raiseSessionFloor(3, 2000);
         assertThat(stored().digest()).isEqualTo(before);
         source.rows.flush();
         assertThat(stored().watermarks().floorMs()).isEqualTo(2000);
@@ -319,8 +319,8 @@ class CopyTest {
     @Test
     void a_transfer_repairs_a_corrupt_row() {
         source.put(1, null);
-        TransferChunk whole = readChunk(null);
-        applyChunk(whole);
+        TransferChunk fullChunk = readChunk(null);
+        applyChunk(fullChunk);
         target.rows.flush();
         byte[] row = target.rows.find(SLOT, KEY).bytes().clone();
         row[row.length - 5] ^= 1;
@@ -330,7 +330,7 @@ class CopyTest {
         }
         assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected())
                 .isFalse();
-        assertThat(applyChunk(whole)).isTrue();
+        assertThat(applyChunk(fullChunk)).isTrue();
         assertSameContent();
     }
 
@@ -340,7 +340,7 @@ class CopyTest {
         KeyValueStore recordingScans = recordingScans(source.store, scanned);
         Row tombstone = Row.tombstone(SLOT, OTHER_KEY.bytes(), new Version(5, 2), SECOND);
         source.apply(OTHER_KEY, tombstone, Version.NONE, null);
-        source.note(3, 400);
+        source.storeRequestId(3, 400);
         source.rows.flush();
         WatermarkCleanup.raise(
                 new Rows(recordingScans, 1 << 20), source.slot, SlotWatermarks.NONE.withFloor(500));

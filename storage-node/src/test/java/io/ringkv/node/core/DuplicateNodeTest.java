@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 /** A copy of n2's data directory was started elsewhere, and identifies itself as n2. */
 class DuplicateNodeTest {
-    private static final long STRAY = 900;
+    private static final long DUPLICATE_CONNECTION = 900;
 
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
 
-    private Reply helloFromCopy() {
-        node.turn(() -> node.core.accepted(node.now(), STRAY, true));
-        return node.send(STRAY, Messages.hello("n2", 77));
+    private Reply helloFromDuplicate() {
+        node.turn(() -> node.core.accepted(node.now(), DUPLICATE_CONNECTION, true));
+        return node.send(DUPLICATE_CONNECTION, Messages.hello("n2", 77));
     }
 
     private boolean confirmsToN2() {
@@ -25,8 +25,8 @@ class DuplicateNodeTest {
     }
 
     @Test
-    void a_copy_is_refused_while_the_original_node_is_connected() {
-        Reply refusal = helloFromCopy();
+    void a_duplicate_is_refused_while_the_original_node_is_connected() {
+        Reply refusal = helloFromDuplicate();
         assertThat(refusal.errorCode()).isEqualTo("STARTING");
         assertThat(refusal.text()).contains("n2 runs at n2:5000").contains("copy");
         assertThat(confirmsToN2()).isTrue();
@@ -35,11 +35,11 @@ class DuplicateNodeTest {
     @Test
     void a_restarted_node_is_admitted_once_its_previous_incarnation_is_disconnected() {
         node.disconnect(node.to("n2"));
-        assertThat(helloFromCopy().isOk()).isTrue();
+        assertThat(helloFromDuplicate().isOk()).isTrue();
     }
 
     @Test
-    void a_node_that_is_refused_as_a_copy_logs_the_reason() {
+    void a_node_that_is_refused_as_a_duplicate_logs_the_reason() {
         long to = node.to("n3");
         node.disconnect(to);
         node.seconds(1);

@@ -48,7 +48,7 @@ class InterruptedCopyTest {
     private List<String> transferredKeys() {
         return chunks().stream()
                 .flatMap(chunk -> chunk.keys().stream())
-                .map(one -> new String(one.key(), StandardCharsets.UTF_8))
+                .map(storedKey -> new String(storedKey.key(), StandardCharsets.UTF_8))
                 .map(key -> key.substring(key.length() - 1))
                 .toList();
     }

@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 /** n1 becomes the primary of every slot at once. */
 class ManySlotsTest {
     private static View everySlot() {
-        View one = view(5, 5, "n1", "n1");
+        View singleSlotView = view(5, 5, "n1", "n1");
         SlotSet all = SlotSet.parse("0-" + (SlotSet.SLOTS - 1));
-        View.AssignedSlots share = new View.AssignedSlots(one.assignedSlots().get(0).assignment(), all);
-        return new View("c", "", 5, 3, 100, one.members(), List.of(share), EpochGaps.NONE);
+        View.AssignedSlots assignedSlots = new View.AssignedSlots(singleSlotView.assignedSlots().get(0).assignment(), all);
+        return new View("c", "", 5, 3, 100, singleSlotView.members(), List.of(assignedSlots), EpochGaps.NONE);
     }
 
     private static SlotReport[] reportsForAllSlots(long syncedTerm, long position) {

@@ -72,11 +72,11 @@ class RandomCopiesTest {
             return new KeyState(row == null ? Version.NONE : row.version(), results);
         }
 
-        void assertConsistent(String which) {
+        void assertConsistent(String description) {
             assertThat(new SlotScan(rows, slot).readAll().matchesExpected())
-                    .as(which)
+                    .as(description)
                     .isTrue();
-            assertThat(indexedTombstones()).as(which).isEqualTo(tombstones());
+            assertThat(indexedTombstones()).as(description).isEqualTo(tombstones());
         }
 
         private Map<String, Version> tombstones() {
@@ -106,9 +106,9 @@ class RandomCopiesTest {
     private record KeyState(Version version, Map<String, StoredRequestId> results) {
         /** Requests of sessions before the floor are refused, so their remaining ids do not matter. */
         KeyState above(long floorMs) {
-            Map<String, StoredRequestId> left = new TreeMap<>(results);
-            left.values().removeIf(result -> result.id().sessionCreatedMs() < floorMs);
-            return new KeyState(version, left);
+            Map<String, StoredRequestId> remaining = new TreeMap<>(results);
+            remaining.values().removeIf(result -> result.id().sessionCreatedMs() < floorMs);
+            return new KeyState(version, remaining);
         }
     }
 
@@ -172,12 +172,12 @@ class RandomCopiesTest {
         }
 
         private ReplicatedRecord writeAtSource() {
-            ReplicatedRecord record = random.nextInt(12) == 0 ? floor() : write(source);
+            ReplicatedRecord record = random.nextInt(12) == 0 ? sessionFloorRecord() : write(source);
             source.apply(record);
             return record;
         }
 
-        private ReplicatedRecord floor() {
+        private ReplicatedRecord sessionFloorRecord() {
             long floorMs = source.slot.watermarks().floorMs();
             long next = Math.max(floorMs, SESSIONS_BEGIN_MS) + random.nextInt(3);
             byte[] none = new byte[0];
@@ -222,8 +222,8 @@ class RandomCopiesTest {
         private RequestId newId(Replica primary) {
             long sessionMs =
                     Math.max(SESSIONS_BEGIN_MS, primary.slot.watermarks().floorMs());
-            long random48 = primary == target ? 2 : term;
-            RequestId id = new RequestId(sessionMs + random.nextInt(6), random48, sequence);
+            long clientId = primary == target ? 2 : term;
+            RequestId id = new RequestId(sessionMs + random.nextInt(6), clientId, sequence);
             requests.add(id);
             return id;
         }
@@ -246,9 +246,9 @@ class RandomCopiesTest {
             byte[] after = null;
             for (int chunks = 0; chunks < chunksMax; chunks++) {
                 TransferChunk chunk = read(reader, after, synced);
-                boolean same =
+                boolean applied =
                         writer.apply(target.slot, term, TransferChunk.decode(chunk.encode()));
-                assertThat(same).as(name + ", chunk " + chunks).isTrue();
+                assertThat(applied).as(name + ", chunk " + chunks).isTrue();
                 assertThatEachKeyIsOldOrNew();
                 if (chunk.last()) {
                     assertThat(target.slot.digest()).as(name).isEqualTo(source.slot.digest());

@@ -79,10 +79,10 @@ class ReplicaTest {
         TransferChunk first =
                 TransferChunk.decode(node.requestFrom("n2", everything).block());
         assertThat(first.digest()).isNotEqualTo(emptyDigest);
-        TransferChunk copy =
+        TransferChunk second =
                 TransferChunk.decode(node.requestFrom("n2", everything).block());
-        assertThat(copy.keys()).isEmpty();
-        assertThat(copy.digest()).isEqualTo(emptyDigest);
+        assertThat(second.keys()).isEmpty();
+        assertThat(second.digest()).isEqualTo(emptyDigest);
     }
 
     @Test
@@ -143,7 +143,7 @@ class ReplicaTest {
     }
 
     @Test
-    void the_hand_typed_form_of_replicate_is_unsupported() {
+    void a_manually_typed_replicate_request_is_unsupported() {
         Reply reply = node.requestFrom(
                 "n2",
                 Request.builder(Verb.REPLICATE)

@@ -81,7 +81,7 @@ class SlotContentTest {
         return new ReplicatedRecord(SLOT, 5, Version.NONE, false, KEY.bytes(), note, id);
     }
 
-    private static ReplicatedRecord floor(long sequence, long floorMs) {
+    private static ReplicatedRecord sessionFloorRecord(long sequence, long floorMs) {
         byte[] none = new byte[0];
         Row row = Row.floor(SLOT, none, new Version(5, sequence), floorMs);
         return new ReplicatedRecord(SLOT, 5, Version.NONE, false, none, row, null);
@@ -102,7 +102,7 @@ class SlotContentTest {
         inSyncInTerm5();
         apply(requestIdRecord(1, 1000));
         apply(requestIdRecord(2, 3000));
-        apply(floor(3, 2000));
+        apply(sessionFloorRecord(3, 2000));
         rows.flush();
         RequestIds ids = new RequestIds(rows, new ClusterClock(() -> 0));
         assertThat(ids.find(slot, KEY, null, new RequestId(1000, 1, 1))).isNull();
@@ -147,7 +147,7 @@ class SlotContentTest {
     }
 
     @Test
-    void a_purge_drops_tombstones_through_its_mark_and_leaves_later_ones_and_values() {
+    void a_purge_drops_tombstones_up_to_its_watermark_and_leaves_later_ones_and_values() {
         inSyncInTerm5();
         apply(record(5, 1, "a"));
         delete(OTHER_KEY, 2, null);
@@ -173,7 +173,7 @@ class SlotContentTest {
         assertThat(slot.counts().unpurged()).isZero();
         assertThat(slot.sessions().oldestMs()).isEqualTo(1000);
         assertThat(afterRestart().sessions().oldestMs()).isEqualTo(1000);
-        apply(floor(3, 2000));
+        apply(sessionFloorRecord(3, 2000));
         assertThat(isStored(OTHER_KEY)).isFalse();
         assertThat(slot.counts().tombstones()).isZero();
         assertSameAfterRestart();
@@ -193,7 +193,7 @@ class SlotContentTest {
     @Test
     void slot_metadata_from_before_purges_existed_is_read() {
         inSyncInTerm5();
-        apply(floor(1, 2000));
+        apply(sessionFloorRecord(1, 2000));
         byte[] metadata = slot.encodeMetadata();
         Slot read = new Slot(SLOT, new DirtySlots(), new StoredBytes());
         read.restoreMetadata(Arrays.copyOf(metadata, 25));

@@ -88,7 +88,7 @@ class TermContinuationTest {
     }
 
     @Test
-    void a_write_ends_unknown_if_another_node_leads() {
+    void a_write_fails_as_unknown_if_another_node_becomes_primary() {
         node.client(put("new"));
         node.push(view(6, 6, "n2", "n1"));
         assertThat(reply(2).errorCode()).isEqualTo("TERM_ENDED");

@@ -31,7 +31,7 @@ public final class TestViews {
     }
 
     /** The replica set of an earlier term. */
-    public static TermReplicaSet list(long term, String... ids) {
+    public static TermReplicaSet replicaSet(long term, String... ids) {
         return new TermReplicaSet(term, voters(ids));
     }
 
@@ -39,10 +39,10 @@ public final class TestViews {
      * Returns a view of the test slot with this primary and the replica set n1, n2 and n3, the preferred primary first.
      */
     public static View view(long epoch, long term, String primary, String preferred) {
-        List<String> list = new ArrayList<>(List.of("n1", "n2", "n3"));
-        list.remove(preferred);
-        list.add(0, preferred);
-        return view(epoch, term, primary, voters(list.toArray(String[]::new)), List.of());
+        List<String> replicaSet = new ArrayList<>(List.of("n1", "n2", "n3"));
+        replicaSet.remove(preferred);
+        replicaSet.add(0, preferred);
+        return view(epoch, term, primary, voters(replicaSet.toArray(String[]::new)), List.of());
     }
 
     /** The slot is assigned to an earlier incarnation of n1. */
@@ -66,11 +66,11 @@ public final class TestViews {
                 3,
                 100,
                 source.members(),
-                List.of(share(source, 0), share(view(epoch, epoch, "n3", "n3"), 1)),
+                List.of(assignedSlots(source, 0), assignedSlots(view(epoch, epoch, "n3", "n3"), 1)),
                 EpochGaps.NONE);
     }
 
-    private static View.AssignedSlots share(View source, int slot) {
+    private static View.AssignedSlots assignedSlots(View source, int slot) {
         return new View.AssignedSlots(
                 source.assignedSlots().get(0).assignment(), SlotSet.parse("" + slot));
     }

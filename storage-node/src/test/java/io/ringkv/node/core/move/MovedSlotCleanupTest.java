@@ -5,7 +5,7 @@ import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
 import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
-import static io.ringkv.node.core.TestViews.list;
+import static io.ringkv.node.core.TestViews.replicaSet;
 import static io.ringkv.node.core.TestViews.view;
 import static io.ringkv.node.core.TestViews.voters;
 
@@ -33,7 +33,7 @@ class MovedSlotCleanupTest {
         node.joined(view(5, 5, "n2", voters("n1", "n2", "n3"), List.of()));
         node.requestFrom("n2", termBump(0, 5, 0, 0));
         node.requestFrom("n2", replicate(1, record(5, 1, "a")));
-        node.push(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2", "n3"))));
+        node.push(view(6, 6, "n2", voters("n2", "n3"), List.of(replicaSet(5, "n1", "n2", "n3"))));
         node.seconds(1.5);
     }
 
@@ -87,7 +87,7 @@ class MovedSlotCleanupTest {
 
     @Test
     void a_release_for_another_term_is_ignored() {
-        node.push(view(7, 7, "n2", voters("n1", "n2"), List.of(list(6, "n2", "n3"))));
+        node.push(view(7, 7, "n2", voters("n1", "n2"), List.of(replicaSet(6, "n2", "n3"))));
         grantRelease("6 " + SLOT + "\n");
         assertThat(isStored()).isTrue();
     }
@@ -95,7 +95,7 @@ class MovedSlotCleanupTest {
     @Test
     void an_empty_slot_is_no_longer_suspect_once_its_prior_replica_set_is_released() {
         ScriptedNode suspect = new ScriptedNode(StoreHealth.SUSPECT);
-        suspect.joined(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2", "n3"))));
+        suspect.joined(view(6, 6, "n2", voters("n2", "n3"), List.of(replicaSet(5, "n1", "n2", "n3"))));
         suspect.seconds(1.5);
         assertThat(suspect.core.suspectSlotCount()).isPositive();
         suspect.coordinatorReplies(

@@ -3,7 +3,7 @@ package io.ringkv.node.core.replica;
 import static io.ringkv.node.core.Messages.confirm;
 import static io.ringkv.node.core.Messages.termBump;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
-import static io.ringkv.node.core.TestViews.list;
+import static io.ringkv.node.core.TestViews.replicaSet;
 import static io.ringkv.node.core.TestViews.view;
 import static io.ringkv.node.core.TestViews.voters;
 
@@ -96,12 +96,12 @@ class SuspectSlotsTest {
 
     @Test
     void a_slot_only_in_a_prior_replica_set_is_suspect_and_blocks_no_confirmation() {
-        View view = view(5, 5, "n2", voters("n2", "n3"), List.of(list(4, "n1", "n2")));
+        View view = view(5, 5, "n2", voters("n2", "n3"), List.of(replicaSet(4, "n1", "n2")));
         node.joined(view);
         assertThat(node.core.suspectSlotCount()).isEqualTo(1);
         assertThat(reportedStoreState()).isEqualTo("doubtful-before");
         assertThat(confirms()).isTrue();
-        node.push(forced(view(6, 6, "n2", voters("n2", "n3"), List.of(list(5, "n1", "n2")))));
+        node.push(forced(view(6, 6, "n2", voters("n2", "n3"), List.of(replicaSet(5, "n1", "n2")))));
         assertThat(node.core.suspectSlotCount()).isZero();
         assertThat(reportedStoreState()).isEqualTo("whole");
     }
@@ -163,7 +163,7 @@ class SuspectSlotsTest {
 
     @Test
     void in_a_forced_term_voters_of_prior_replica_sets_are_waited_for_too() {
-        node.joined(forced(view(5, 5, "n1", voters("n1"), List.of(list(4, "n1", "n2", "n3")))));
+        node.joined(forced(view(5, 5, "n1", voters("n1"), List.of(replicaSet(4, "n1", "n2", "n3")))));
         node.promiseFrom("n2", report(4, 7));
         assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("it waits for n3, which may have newer writes").isEmpty();
         node.promiseFrom("n3", report(4, 9));

@@ -3,7 +3,7 @@ package io.ringkv.node.core.takeover;
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
-import static io.ringkv.node.core.TestViews.list;
+import static io.ringkv.node.core.TestViews.replicaSet;
 import static io.ringkv.node.core.TestViews.view;
 import static io.ringkv.node.core.TestViews.voters;
 
@@ -31,7 +31,7 @@ class TermRecoveryTest {
     /** The previous replica set was n2 and n3 alone. */
     private static ScriptedNode afterAMove() {
         return ScriptedNode.in(
-                view(5, 5, "n1", voters("n1", "n2", "n3"), List.of(list(4, "n2", "n3"))));
+                view(5, 5, "n1", voters("n1", "n2", "n3"), List.of(replicaSet(4, "n2", "n3"))));
     }
 
     private long counter(String name) {
@@ -165,11 +165,11 @@ class TermRecoveryTest {
     @Test
     void a_prior_replica_set_is_superseded_once_a_replica_was_in_sync_in_a_newer_term() {
         ScriptedNode moved = ScriptedNode.in(
-                view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(list(6, "n4", "n5", "n6"))));
+                view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(replicaSet(6, "n4", "n5", "n6"))));
         moved.promiseFrom("n2", report(6, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
         ScriptedNode later = ScriptedNode.in(
-                view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(list(6, "n4", "n5", "n6"))));
+                view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(replicaSet(6, "n4", "n5", "n6"))));
         later.promiseFrom("n2", report(7, 3, 33));
         assertThat(later.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }
