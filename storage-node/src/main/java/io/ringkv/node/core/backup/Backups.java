@@ -40,7 +40,7 @@ public final class Backups implements StatsSource {
     private final ClusterClock clock;
     private final RandomGenerator random;
     private final Supplier<Users> users;
-    private final MultiSlotReadBarrier unconfirmed;
+    private final MultiSlotReadBarrier readBarrier;
     private final NodeSnapshots snapshots = new NodeSnapshots();
     private final SnapshotParticipant participant;
     private final Primaries primaries;
@@ -66,9 +66,9 @@ public final class Backups implements StatsSource {
         this.clock = clock;
         this.random = random;
         this.users = users;
-        unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
+        readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
         participant = new SnapshotParticipant(
-                config.rules(), views, roles, rows, data, unconfirmed, snapshots);
+                config.rules(), views, roles, rows, data, readBarrier, snapshots);
         primaries = new Primaries(config, views, peers, participant::request);
     }
 
@@ -132,7 +132,7 @@ public final class Backups implements StatsSource {
 
     /** Sends the replies that are confirmed. */
     public void endTurn(long now) {
-        unconfirmed.endTurn(now);
+        readBarrier.endTurn(now);
         for (Iterator<PendingBackup> all = pending.iterator(); all.hasNext(); ) {
             PendingBackup backup = all.next();
             Reply result = backup.snapshot.result();

@@ -32,7 +32,7 @@ final class SnapshotParticipant {
     private final PrimaryRoles roles;
     private final Rows rows;
     private final DataRequests data;
-    private final MultiSlotReadBarrier unconfirmed;
+    private final MultiSlotReadBarrier readBarrier;
     private final NodeSnapshots snapshots;
     /** The id of the backup for which writes are paused. */
     private String pausedForBackup = NONE;
@@ -45,14 +45,14 @@ final class SnapshotParticipant {
             PrimaryRoles roles,
             Rows rows,
             DataRequests data,
-            MultiSlotReadBarrier unconfirmed,
+            MultiSlotReadBarrier readBarrier,
             NodeSnapshots snapshots) {
         this.rules = rules;
         this.views = views;
         this.roles = roles;
         this.rows = rows;
         this.data = data;
-        this.unconfirmed = unconfirmed;
+        this.readBarrier = readBarrier;
         this.snapshots = snapshots;
     }
 
@@ -97,7 +97,7 @@ final class SnapshotParticipant {
                     ErrorCode.BAD_ARGUMENT, "this step is internal to nodes, and needs a backup id and a timestamp");
         }
         return request.longOption(Option.EPOCH, -1) == views.epoch()
-                ? unconfirmed.refusal()
+                ? readBarrier.refusal()
                 : Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
                         .with("epoch", views.epoch());
     }
@@ -125,7 +125,7 @@ final class SnapshotParticipant {
         roles.all().forEach(role -> primarySlots.set(role.slot().number()));
         snapshots.add(now, id, new NodeSnapshot(rows.freeze(SlotSet.of(primarySlots)), atMs));
         Reply frozen = Reply.ok().with("held-us", (now - pausedAt) / 1_000);
-        unconfirmed.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
+        readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
         resumeWrites(now);
     }
 
