@@ -77,7 +77,7 @@ public final class ClusterClock {
      * time before which request ids are forgotten), which never falls and so must not rise too early. Returns 0 until a
      * coordinator has replied.
      */
-    public long floorMillis(long now) {
+    public long millisForSessionFloor(long now) {
         return coordinatorSampleMillis == 0 ? 0 : Math.min(millis(now), coordinatorMillis(now));
     }
 

@@ -134,9 +134,9 @@ public final class Handshakes {
 
     private @Nullable Reply refusal(long connection, Request request) {
         String cluster = request.option(Option.CLUSTER);
-        String ours = views.epoch() > 0 ? views.view().clusterId() : config.clusterId();
-        if (cluster != null && !ours.isEmpty() && !cluster.equals(ours)) {
-            return Reply.error(ErrorCode.WRONG_CLUSTER, "this node belongs to cluster " + ours);
+        String ownCluster = views.epoch() > 0 ? views.view().clusterId() : config.clusterId();
+        if (cluster != null && !ownCluster.isEmpty() && !cluster.equals(ownCluster)) {
+            return Reply.error(ErrorCode.WRONG_CLUSTER, "this node belongs to cluster " + ownCluster);
         }
         String to = request.option(Option.TO);
         if (to != null && !to.equals(config.id()) && !redirect.isForCoordinator(request)) {

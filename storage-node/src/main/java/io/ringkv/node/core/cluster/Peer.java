@@ -24,8 +24,8 @@ import java.util.Map;
  */
 public final class Peer {
     private static final int MESSAGE_BYTES_MAX = 16 << 20;
-    private static final int RECORDS_BYTES = 8 << 10;
-    private static final int RECORDS_BYTES_KEPT = 1 << 20;
+    private static final int RECORD_BUFFER_INITIAL_BYTES = 8 << 10;
+    private static final int RECORD_BUFFER_RETAINED_BYTES_MAX = 1 << 20;
     /** Receives the result of one request to a peer. */
     public interface ReplyHandler {
         void reply(Reply reply);
@@ -77,7 +77,7 @@ public final class Peer {
     private long inFlightBytes;
     private long transferBytes;
     private int transferChunks;
-    private byte[] records = new byte[RECORDS_BYTES];
+    private byte[] records = new byte[RECORD_BUFFER_INITIAL_BYTES];
     private int recordsLength;
     private int recordsCount;
     private long confirmedRound;
@@ -280,8 +280,8 @@ public final class Peer {
         if (recordsLength < taken.length) {
             taken = Arrays.copyOf(records, recordsLength);
         }
-        if (records.length > RECORDS_BYTES_KEPT || taken == records) {
-            records = new byte[RECORDS_BYTES];
+        if (records.length > RECORD_BUFFER_RETAINED_BYTES_MAX || taken == records) {
+            records = new byte[RECORD_BUFFER_INITIAL_BYTES];
         }
         return taken;
     }

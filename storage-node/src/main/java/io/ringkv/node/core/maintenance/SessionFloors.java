@@ -29,7 +29,7 @@ public final class SessionFloors {
     }
 
     public void tick(long now) {
-        long floor = clock.floorMillis(now) - lifetimeMs;
+        long floor = clock.millisForSessionFloor(now) - lifetimeMs;
         for (PrimaryRole role : passes.due(now)) {
             // The floor must only rise. oldestSessionMs may still reflect ids that were already
             // dropped, and the coordinators' clock may go back a little.

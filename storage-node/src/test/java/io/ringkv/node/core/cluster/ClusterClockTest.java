@@ -21,7 +21,7 @@ class ClusterClockTest {
     @Test
     void without_other_clocks_a_node_uses_its_own_and_raises_no_session_floor() {
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(NOW)).isZero();
+        assertThat(clock.millisForSessionFloor(NOW)).isZero();
     }
 
     @Test
@@ -30,7 +30,7 @@ class ClusterClockTest {
         assertThat(clock.millis(NOW)).isEqualTo(NOON - HOUR);
         clock.onCoordinatorClock(NOW, NOON + HOUR);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
+        assertThat(clock.millisForSessionFloor(NOW)).isEqualTo(NOON);
     }
 
     @Test
@@ -39,7 +39,7 @@ class ClusterClockTest {
         for (long wrong : new long[] {NOON + 25 * HOUR, NOON - 48 * HOUR}) {
             peerClocks(NOON, wrong);
             assertThat(clock.millis(NOW)).isEqualTo(NOON);
-            assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
+            assertThat(clock.millisForSessionFloor(NOW)).isEqualTo(NOON);
             peerClocks(NOON, NOON);
             localMs = wrong;
             assertThat(clock.millis(NOW)).isEqualTo(NOON);
@@ -53,10 +53,10 @@ class ClusterClockTest {
         peerClocks(NOON, NOON);
         clock.onCoordinatorClock(NOW, NOON + 48 * HOUR);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
+        assertThat(clock.millisForSessionFloor(NOW)).isEqualTo(NOON);
         clock.onCoordinatorClock(NOW, NOON - 48 * HOUR);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(NOW)).isEqualTo(NOON - 48 * HOUR);
+        assertThat(clock.millisForSessionFloor(NOW)).isEqualTo(NOON - 48 * HOUR);
     }
 
     @Test
@@ -65,7 +65,7 @@ class ClusterClockTest {
         localMs = NOON + 48 * HOUR;
         peerClocks(NOON, NOON);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
-        assertThat(clock.floorMillis(NOW)).isEqualTo(NOON);
+        assertThat(clock.millisForSessionFloor(NOW)).isEqualTo(NOON);
     }
 
     @Test
