@@ -20,7 +20,7 @@ class DurableViewTest {
     private final List<Long> saving = new ArrayList<>();
     private final List<Long> adopted = new ArrayList<>();
 
-    private DurableView keeper(long savedEpoch) {
+    private DurableView durableView(long savedEpoch) {
         NodeDisk disk = new NodeDisk() {
             @Override
             public void registered(long incarnation, boolean doubtful) {
@@ -47,35 +47,35 @@ class DurableViewTest {
                 throw new AssertionError("a view is saved, not synced");
             }
         };
-        DurableView keeper = new DurableView(disk, "", savedEpoch, Rules.ALL);
-        keeper.listen((now, before, view) -> adopted.add(view.epoch()));
-        return keeper;
+        DurableView durableView = new DurableView(disk, "", savedEpoch, Rules.ALL);
+        durableView.listen((now, before, view) -> adopted.add(view.epoch()));
+        return durableView;
     }
 
-    private static void offer(DurableView keeper, View view) {
-        keeper.offer(view);
+    private static void offer(DurableView durableView, View view) {
+        durableView.offer(view);
     }
 
     @Test
     void a_view_is_adopted_only_once_it_is_on_the_disk() {
-        DurableView keeper = keeper(0);
-        offer(keeper, view(5, 5, "n1", "n1"));
-        assertThat(keeper.epoch()).isZero();
+        DurableView durableView = durableView(0);
+        offer(durableView, view(5, 5, "n1", "n1"));
+        assertThat(durableView.epoch()).isZero();
         assertThat(saving).containsExactly(5L);
-        keeper.saved(0, 5);
-        assertThat(keeper.epoch()).isEqualTo(5);
+        durableView.saved(0, 5);
+        assertThat(durableView.epoch()).isEqualTo(5);
         assertThat(adopted).containsExactly(5L);
     }
 
     @Test
-    void older_views_and_the_same_again_are_ignored() {
-        DurableView keeper = keeper(0);
-        offer(keeper, view(5, 5, "n1", "n1"));
-        offer(keeper, view(5, 5, "n1", "n1"));
-        offer(keeper, view(4, 4, "n1", "n1"));
+    void older_and_duplicate_views_are_ignored() {
+        DurableView durableView = durableView(0);
+        offer(durableView, view(5, 5, "n1", "n1"));
+        offer(durableView, view(5, 5, "n1", "n1"));
+        offer(durableView, view(4, 4, "n1", "n1"));
         assertThat(saving).containsExactly(5L);
-        assertThat(keeper.needsEpoch(5)).isFalse();
-        assertThat(keeper.needsEpoch(6)).isTrue();
+        assertThat(durableView.needsEpoch(5)).isFalse();
+        assertThat(durableView.needsEpoch(6)).isTrue();
     }
 
     private static View withGap(View view, long from, long to) {
@@ -93,47 +93,47 @@ class DurableViewTest {
     @Test
     void a_view_whose_history_lacks_an_epoch_seen_here_is_refused_however_new() {
         View outdated = withGap(view(900, 900, "n1", "n1"), 5, 899);
-        DurableView keeper = keeper(0);
-        offer(keeper, view(6, 6, "n1", "n1"));
-        assertThat(keeper.isOutdated(outdated)).isTrue();
-        offer(keeper, outdated);
-        assertThat(keeper.needsEpoch(900)).as("a refused view is not requested again").isFalse();
-        assertThat(keeper(6).isOutdated(outdated)).as("after a restart").isTrue();
-        assertThat(keeper(4).isOutdated(outdated)).isFalse();
-        offer(keeper, withGap(view(901, 901, "n1", "n1"), 7, 900));
+        DurableView durableView = durableView(0);
+        offer(durableView, view(6, 6, "n1", "n1"));
+        assertThat(durableView.isOutdated(outdated)).isTrue();
+        offer(durableView, outdated);
+        assertThat(durableView.needsEpoch(900)).as("a refused view is not requested again").isFalse();
+        assertThat(durableView(6).isOutdated(outdated)).as("after a restart").isTrue();
+        assertThat(durableView(4).isOutdated(outdated)).isFalse();
+        offer(durableView, withGap(view(901, 901, "n1", "n1"), 7, 900));
         assertThat(saving).containsExactly(6L, 901L);
     }
 
     @Test
     void views_are_adopted_one_after_the_other() {
-        DurableView keeper = keeper(0);
-        offer(keeper, view(5, 5, "n1", "n1"));
-        offer(keeper, view(6, 6, "n1", "n1"));
-        keeper.saved(0, 6);
+        DurableView durableView = durableView(0);
+        offer(durableView, view(5, 5, "n1", "n1"));
+        offer(durableView, view(6, 6, "n1", "n1"));
+        durableView.saved(0, 6);
         assertThat(adopted).containsExactly(5L, 6L);
     }
 
     @Test
     void requests_are_accepted_only_after_registration_and_with_the_promised_epoch() {
-        DurableView keeper = keeper(6);
-        offer(keeper, view(5, 5, "n1", "n1"));
-        keeper.saved(0, 5);
-        assertThat(keeper.accepting()).as("not registered").isFalse();
-        keeper.registered(5);
-        assertThat(keeper.accepting())
+        DurableView durableView = durableView(6);
+        offer(durableView, view(5, 5, "n1", "n1"));
+        durableView.saved(0, 5);
+        assertThat(durableView.accepting()).as("not registered").isFalse();
+        durableView.registered(5);
+        assertThat(durableView.accepting())
                 .as("epoch 6 was promised before the restart")
                 .isFalse();
-        offer(keeper, view(6, 6, "n1", "n1"));
-        keeper.saved(0, 6);
-        assertThat(keeper.accepting()).isTrue();
+        offer(durableView, view(6, 6, "n1", "n1"));
+        durableView.saved(0, 6);
+        assertThat(durableView.accepting()).isTrue();
     }
 
     @Test
     void the_epoch_of_the_registration_must_be_held_too() {
-        DurableView keeper = keeper(0);
-        keeper.registered(7);
-        offer(keeper, view(6, 6, "n1", "n1"));
-        keeper.saved(0, 6);
-        assertThat(keeper.accepting()).isFalse();
+        DurableView durableView = durableView(0);
+        durableView.registered(7);
+        offer(durableView, view(6, 6, "n1", "n1"));
+        durableView.saved(0, 6);
+        assertThat(durableView.accepting()).isFalse();
     }
 }
