@@ -101,17 +101,17 @@ public record NodeBounds(
      *     data, and a larger one gives a quarter of its surplus to the row cache
      */
     public NodeBounds scaledTo(Limits configured, long heapBytes) {
-        double share = Math.min(1, (double) heapBytes / DEFAULT_HEAP_BYTES);
+        double scale = Math.min(1, (double) heapBytes / DEFAULT_HEAP_BYTES);
         long surplus = Math.max(0, heapBytes - DEFAULT_HEAP_BYTES);
         return new NodeBounds(
                 Math.min(
-                        (long) (rowCacheBytes * share) + surplus / 4,
+                        (long) (rowCacheBytes * scale) + surplus / 4,
                         heapForCache(configured, heapBytes)),
-                Math.max((long) (peerBacklogBytes * share), 2L * configured.valueBytesMax()),
+                Math.max((long) (peerBacklogBytes * scale), 2L * configured.valueBytesMax()),
                 transferChunkBytes,
                 singleChunkBytes,
                 transferInFlightBytes,
-                (long) (heldValuesBytes * share),
+                (long) (heldValuesBytes * scale),
                 openOperationsMax,
                 slotRequestIdsMax,
                 storeReserveBytes,
