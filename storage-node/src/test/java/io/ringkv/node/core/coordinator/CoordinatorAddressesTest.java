@@ -85,7 +85,7 @@ class CoordinatorAddressesTest {
     }
 
     @Test
-    void all_are_silent_once_each_was_tried_without_a_reply() {
+    void all_are_unresponsive_once_each_was_tried_without_a_reply() {
         failAttempt();
         assertThat(addresses.allUnresponsive()).isFalse();
         failAttempt();

@@ -87,13 +87,13 @@ class CoordinatorLinkTest {
                 () -> subject.core.reply(subject.now(), newest, refusal.withTag(register.tag())));
     }
 
-    private static ScriptedNode ofTwoCoordinators() {
+    private static ScriptedNode nodeWithTwoCoordinators() {
         return new ScriptedNode(TestConfigs.of(List.of("c1", "c2"), "", Durability.OS));
     }
 
     @Test
     void unreachable_coordinators_are_logged_once_all_were_tried() {
-        ScriptedNode subject = ofTwoCoordinators();
+        ScriptedNode subject = nodeWithTwoCoordinators();
         subject.disconnect(subject.network.opened());
         subject.seconds(1);
         assertThat(subject.journal).isEmpty();
@@ -105,7 +105,7 @@ class CoordinatorLinkTest {
 
     @Test
     void a_lost_coordinator_is_not_logged_while_another_may_respond() {
-        ScriptedNode subject = ofTwoCoordinators();
+        ScriptedNode subject = nodeWithTwoCoordinators();
         replyToRegistration(subject, Reply.ok().with("epoch", 0));
         subject.disconnect(subject.network.opened());
         subject.seconds(1);
@@ -114,7 +114,7 @@ class CoordinatorLinkTest {
 
     @Test
     void alternating_refusals_are_logged_once_each() {
-        ScriptedNode subject = ofTwoCoordinators();
+        ScriptedNode subject = nodeWithTwoCoordinators();
         for (int i = 0; i < 20; i++) {
             replyToRegistration(
                     subject, Reply.error(ErrorCode.STARTING, i % 2 == 0 ? "first" : "second"));
@@ -125,17 +125,17 @@ class CoordinatorLinkTest {
     }
 
     /** Returns a view in which every slot is assigned. */
-    private static View formed() {
-        View one = TestViews.view(7, 1, "n1", "n1");
+    private static View viewWithAllSlots() {
+        View singleSlotView = TestViews.view(7, 1, "n1", "n1");
         View.AssignedSlots all =
-                new View.AssignedSlots(one.assignedSlots().get(0).assignment(), SlotSet.parse("0-16383"));
-        return new View("c", "", 7, 3, 100, one.members(), List.of(all), EpochGaps.NONE);
+                new View.AssignedSlots(singleSlotView.assignedSlots().get(0).assignment(), SlotSet.parse("0-16383"));
+        return new View("c", "", 7, 3, 100, singleSlotView.members(), List.of(all), EpochGaps.NONE);
     }
 
     @Test
     void the_status_explains_a_redirect_loop() {
         node.register(7);
-        node.push(formed());
+        node.push(viewWithAllSlots());
         node.disconnect(node.coordinator());
         node.seconds(0.5);
         for (int i = 0; i < 4; i++) {

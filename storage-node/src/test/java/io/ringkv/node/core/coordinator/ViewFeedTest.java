@@ -21,7 +21,7 @@ class ViewFeedTest {
 
     private final ScriptedNode node = new ScriptedNode();
 
-    private static Push change(View before, View view) {
+    private static Push delta(View before, View view) {
         return Push.of("VIEW")
                 .with("base", Long.toString(before.epoch()))
                 .withBlock(ViewCodec.encodeChange(before, view));
@@ -32,22 +32,22 @@ class ViewFeedTest {
     }
 
     @Test
-    void each_change_continues_the_one_before() {
+    void each_delta_applies_to_the_previous_view() {
         node.register(FIRST);
-        pushed(change(FIRST, SECOND));
-        pushed(change(SECOND, THIRD));
+        pushed(delta(FIRST, SECOND));
+        pushed(delta(SECOND, THIRD));
         assertThat(node.core.epoch()).isEqualTo(7);
     }
 
     @Test
-    void a_missing_change_triggers_a_fetch_of_the_full_view() {
+    void a_missed_delta_triggers_a_fetch_of_the_full_view() {
         node.register(FIRST);
-        pushed(change(SECOND, THIRD));
+        pushed(delta(SECOND, THIRD));
         assertThat(node.core.epoch()).isEqualTo(5);
         node.coordinatorReplies(node.toCoordinator(Verb.GET_VIEW), ViewReplies.view(THIRD, 0));
         assertThat(node.core.epoch()).isEqualTo(7);
         View fourth = view(8, 8, "n1", "n1");
-        pushed(change(THIRD, fourth));
+        pushed(delta(THIRD, fourth));
         assertThat(node.core.epoch()).isEqualTo(8);
     }
 
