@@ -41,7 +41,7 @@ public final class CoordinatorLink {
     private final NodeConfig config;
     private final Network network;
     private final DurableView views;
-    private final HeartbeatContent content;
+    private final HeartbeatContent heartbeatContent;
     private final ClusterClock clock;
     private final MoveThrottle throttle;
     private final Journal journal;
@@ -68,14 +68,14 @@ public final class CoordinatorLink {
             NodeConfig config,
             Network network,
             DurableView views,
-            HeartbeatContent content,
+            HeartbeatContent heartbeatContent,
             ClusterClock clock,
             MoveThrottle throttle,
             Journal journal) {
         this.config = config;
         this.network = network;
         this.views = views;
-        this.content = content;
+        this.heartbeatContent = heartbeatContent;
         this.clock = clock;
         this.throttle = throttle;
         this.journal = journal;
@@ -142,7 +142,7 @@ public final class CoordinatorLink {
      */
     public void trackUsersVersion(LongConsumer onVersion, LongSupplier enforced) {
         onUsersVersion = onVersion;
-        content.reportUsersVersion(enforced);
+        heartbeatContent.reportUsersVersion(enforced);
     }
 
     /** Makes the next tick send a heartbeat. */
@@ -230,7 +230,7 @@ public final class CoordinatorLink {
             clock.onCoordinatorClock(now, reply.longField("clock", 0));
             registered = true;
             admitted = true;
-            content.onCoordinatorReply(reply);
+            heartbeatContent.onCoordinatorReply(reply);
             addresses.leaderFound();
             lastProblem = "";
             logFilter.reset();
@@ -247,7 +247,7 @@ public final class CoordinatorLink {
 
     private void onHeartbeatReply(long now, Reply reply) {
         clock.onCoordinatorClock(now, reply.longField("clock", 0));
-        content.onCoordinatorReply(reply);
+        heartbeatContent.onCoordinatorReply(reply);
         if (!reply.isOk()) {
             drop(now);
             return;
@@ -344,7 +344,7 @@ public final class CoordinatorLink {
         } else if (registered
                 && !unregistered
                 && (now - lastHeartbeat >= config.timing().heartbeatNanos()
-                        || content.hasUnreportedFirstWrite())) {
+                        || heartbeatContent.hasUnreportedFirstWrite())) {
             heartbeat(now);
         }
         reportActive();
@@ -352,7 +352,7 @@ public final class CoordinatorLink {
 
     /** Notifies the coordinator at once that this node is shutting down and must not be given more slots. */
     public void leave(long now) {
-        content.reportLeaving();
+        heartbeatContent.reportLeaving();
         if (registered) {
             heartbeat(now);
         }
@@ -377,7 +377,7 @@ public final class CoordinatorLink {
 
     private void heartbeat(long now) {
         lastHeartbeat = now;
-        send(content.next(), this::onHeartbeatReply);
+        send(heartbeatContent.next(), this::onHeartbeatReply);
     }
 
     /** Reports the terms that became active since the last report. */
