@@ -12,18 +12,18 @@ import java.util.stream.LongStream;
 class MoveThrottleTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final MoveThrottle limiter = new MoveThrottle(new SplittableRandom(1));
+    private final MoveThrottle moveThrottle = new MoveThrottle(new SplittableRandom(1));
 
     private void configure(String moves, long throttle) {
-        limiter.onHeartbeatReply(Reply.ok().with("moves", moves).with("throttle", throttle));
+        moveThrottle.onHeartbeatReply(Reply.ok().with("moves", moves).with("throttle", throttle));
     }
 
     /** Returns the bytes sent in this many seconds, in chunks of this size. */
     private long sentIn(int seconds, int chunkBytes) {
         long sent = 0;
         for (int i = 0; i < seconds * 100; i++) {
-            while (limiter.allows(i * SECOND / 100) && sent < 1_000_000) {
-                limiter.sent(chunkBytes, true);
+            while (moveThrottle.allows(i * SECOND / 100) && sent < 1_000_000) {
+                moveThrottle.sent(chunkBytes, true);
                 sent += chunkBytes;
             }
         }
@@ -32,7 +32,7 @@ class MoveThrottleTest {
 
     @Test
     void without_a_throttle_everything_is_sent_at_once() {
-        assertThat(limiter.allows(0)).isTrue();
+        assertThat(moveThrottle.allows(0)).isTrue();
         configure("running", 0);
         assertThat(sentIn(1, 1_000)).isEqualTo(1_000_000);
     }
@@ -55,9 +55,9 @@ class MoveThrottleTest {
         sentIn(1, 1_000_000);
         configure("running", 1_000);
         assertThat(sentIn(10, 100)).isBetween(9_000L, 11_000L);
-        limiter.sent(1_000_000, true);
+        moveThrottle.sent(1_000_000, true);
         configure("running", 10_000);
-        assertThat(limiter.allows(60 * SECOND)).isTrue();
+        assertThat(moveThrottle.allows(60 * SECOND)).isTrue();
     }
 
     private void serve(int opsPerSecond) {
@@ -67,7 +67,7 @@ class MoveThrottleTest {
     /** Serves client requests at this rate for ten seconds. */
     private void serve(int opsPerSecond, long tick) {
         for (long now = 0; now < 10 * SECOND; now += tick) {
-            limiter.tick(now, now * opsPerSecond / SECOND);
+            moveThrottle.tick(now, now * opsPerSecond / SECOND);
         }
     }
 
@@ -75,7 +75,7 @@ class MoveThrottleTest {
     void while_clients_are_served_a_hundred_small_slots_move_per_second() {
         configure("running", 0);
         serve(1_000);
-        assertThat(limiter.batchSize(1_000)).as("one batch covers three seconds").isEqualTo(384);
+        assertThat(moveThrottle.batchSize(1_000)).as("one batch covers three seconds").isEqualTo(384);
         assertThat(sentIn(10, 100) / 100).isBetween(1_000L, 1_700L);
     }
 
@@ -83,7 +83,7 @@ class MoveThrottleTest {
     void when_ticks_are_late_only_a_few_slots_move() {
         configure("running", 0);
         serve(1_000, SECOND / 10);
-        assertThat(limiter.batchSize(1_000)).isEqualTo(48);
+        assertThat(moveThrottle.batchSize(1_000)).isEqualTo(48);
         assertThat(sentIn(10, 100) / 100).isBetween(140L, 190L);
     }
 
@@ -91,15 +91,15 @@ class MoveThrottleTest {
     void a_late_tick_halves_the_rate() {
         configure("running", 0);
         serve(1_000);
-        limiter.tick(11 * SECOND, 11_000);
-        assertThat(limiter.batchSize(1_000)).isEqualTo(192);
+        moveThrottle.tick(11 * SECOND, 11_000);
+        assertThat(moveThrottle.batchSize(1_000)).isEqualTo(192);
     }
 
     @Test
     void pauses_are_jittered_so_that_nodes_do_not_switch_slots_together() {
         configure("running", 0);
         serve(1_000);
-        assertThat(LongStream.range(0, 100).map(i -> limiter.pauseNanos(1)).distinct())
+        assertThat(LongStream.range(0, 100).map(i -> moveThrottle.pauseNanos(1)).distinct())
                 .hasSizeGreaterThan(90)
                 .allMatch(pause -> pause >= 3 * SECOND / 2 && pause < 9 * SECOND / 2);
     }
@@ -115,16 +115,16 @@ class MoveThrottleTest {
     void a_low_request_rate_does_not_throttle_moves() {
         configure("running", 0);
         serve(50);
-        assertThat(limiter.batchSize(1_000)).isEqualTo(1_000);
-        assertThat(limiter.pauseNanos(1)).isEqualTo(1);
+        assertThat(moveThrottle.batchSize(1_000)).isEqualTo(1_000);
+        assertThat(moveThrottle.pauseNanos(1)).isEqualTo(1);
         assertThat(sentIn(1, 1_000)).isEqualTo(1_000_000);
     }
 
     @Test
     void nothing_is_sent_while_moves_are_paused() {
         configure("paused", 0);
-        assertThat(limiter.allows(5 * SECOND)).isFalse();
+        assertThat(moveThrottle.allows(5 * SECOND)).isFalse();
         configure("running", 0);
-        assertThat(limiter.allows(5 * SECOND)).isTrue();
+        assertThat(moveThrottle.allows(5 * SECOND)).isTrue();
     }
 }

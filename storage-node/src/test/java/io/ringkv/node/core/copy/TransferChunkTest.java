@@ -55,13 +55,13 @@ class TransferChunkTest {
 
     @Test
     void a_truncated_chunk_is_rejected() {
-        byte[] whole = CHUNK.encode();
-        int secondKeyAt = whole.length - TransferChunk.bytes(CHUNK.keys().get(1));
+        byte[] encoded = CHUNK.encode();
+        int secondKeyAt = encoded.length - TransferChunk.bytes(CHUNK.keys().get(1));
         int firstKeyAt = secondKeyAt - TransferChunk.bytes(CHUNK.keys().get(0));
-        for (int length = 0; length < whole.length; length++) {
+        for (int length = 0; length < encoded.length; length++) {
             if (length != firstKeyAt && length != secondKeyAt) {
-                byte[] cut = Arrays.copyOf(whole, length);
-                assertThatThrownBy(() -> TransferChunk.decode(cut))
+                byte[] truncated = Arrays.copyOf(encoded, length);
+                assertThatThrownBy(() -> TransferChunk.decode(truncated))
                         .as("%d bytes", length)
                         .isInstanceOf(IllegalArgumentException.class);
             }
@@ -78,14 +78,14 @@ class TransferChunkTest {
 
     @Test
     void equal_digests_mean_equal_content_except_during_a_transfer() {
-        SlotReport one = new SlotReport(1, 5, 10, false, false, 100);
-        assertThat(one.sameContentAs(new SlotReport(1, 5, 10, false, false, 999)))
+        SlotReport report = new SlotReport(1, 5, 10, false, false, 100);
+        assertThat(report.sameContentAs(new SlotReport(1, 5, 10, false, false, 999)))
                 .isFalse();
-        assertThat(one.sameContentAs(new SlotReport(1, 4, 99, false, false, 100)))
+        assertThat(report.sameContentAs(new SlotReport(1, 4, 99, false, false, 100)))
                 .isTrue();
-        assertThat(one.sameContentAs(new SlotReport(1, 5, 11, false, false, 101)))
+        assertThat(report.sameContentAs(new SlotReport(1, 5, 11, false, false, 101)))
                 .isFalse();
-        assertThat(one.sameContentAs(new SlotReport(1, 5, 10, true, false, 100)))
+        assertThat(report.sameContentAs(new SlotReport(1, 5, 10, true, false, 100)))
                 .isFalse();
     }
 }
