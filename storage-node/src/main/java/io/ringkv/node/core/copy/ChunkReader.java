@@ -31,7 +31,7 @@ public final class ChunkReader implements AutoCloseable {
     private final @Nullable Version newerThan;
     private final byte @Nullable [] last;
     private final int bytesMax;
-    private final SlotWatermarks marks;
+    private final SlotWatermarks watermarksAtStart;
     private final StoredKeys keys;
     private final Set<Key> changed;
     private final List<StoredKey> read = new ArrayList<>();
@@ -57,7 +57,7 @@ public final class ChunkReader implements AutoCloseable {
         this.newerThan = within == null ? null : within.version();
         this.last = within == null ? null : within.through();
         this.bytesMax = bytesMax;
-        this.marks = slot.watermarks();
+        this.watermarksAtStart = slot.watermarks();
         this.keys = new StoredKeys(rows, slot.number(), after);
         this.changed = slot.collectChanges();
         this.next = keys.next();
@@ -98,7 +98,7 @@ public final class ChunkReader implements AutoCloseable {
     /** Returns the chunk with the current state of its keys. Call only once {@link #done} is true. */
     public TransferChunk chunk() {
         List<StoredKey> current =
-                changed.isEmpty() && marks.equals(slot.watermarks()) ? read : rereadChanged();
+                changed.isEmpty() && watermarksAtStart.equals(slot.watermarks()) ? read : rereadChanged();
         // Fail here, because the receiver would reject a corrupt row on every retry.
         current.forEach(stored -> Rows.requireIntact(slot.number(), stored));
         return new TransferChunk(
@@ -114,10 +114,10 @@ public final class ChunkReader implements AutoCloseable {
     private List<StoredKey> rereadChanged() {
         TreeMap<byte[], StoredKey> current = new TreeMap<>(Arrays::compareUnsigned);
         TreeSet<byte[]> keysToReread = new TreeSet<>(Arrays::compareUnsigned);
-        boolean areMarksRaised = !marks.equals(slot.watermarks());
+        boolean areWatermarksRaised = !watermarksAtStart.equals(slot.watermarks());
         for (StoredKey stored : read) {
             current.put(stored.key(), stored);
-            if (areMarksRaised && mayBePurged(stored)) {
+            if (areWatermarksRaised && mayBePurged(stored)) {
                 keysToReread.add(stored.key());
             }
         }

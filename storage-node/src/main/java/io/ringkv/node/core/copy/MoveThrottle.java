@@ -30,7 +30,7 @@ public final class MoveThrottle {
     private static final int BUSY_PAUSE_SECONDS = 3;
 
     private final RandomGenerator random;
-    private final TransferRateEstimator headroom = new TransferRateEstimator();
+    private final TransferRateEstimator rateEstimator = new TransferRateEstimator();
     private boolean paused;
     private long configuredRate;
     private boolean busy;
@@ -56,7 +56,7 @@ public final class MoveThrottle {
 
     /** @param servedSoFar client requests since the process started */
     public void tick(long now, long servedSoFar) {
-        headroom.tick(now);
+        rateEstimator.tick(now);
         if (now - countedAt >= SECOND_NANOS) {
             boolean nowBusy = servedSoFar - served >= BUSY_OPS_PER_SECOND;
             if (nowBusy != busy) {
@@ -87,7 +87,7 @@ public final class MoveThrottle {
         if (!busy) {
             return idleValue;
         }
-        long sustainable = BUSY_PAUSE_SECONDS * headroom.bytesPerSecond() / SLOT_BYTES_MIN;
+        long sustainable = BUSY_PAUSE_SECONDS * rateEstimator.bytesPerSecond() / SLOT_BYTES_MIN;
         return (int) Math.min(sustainable, idleValue);
     }
 
@@ -107,7 +107,7 @@ public final class MoveThrottle {
         if (!busy) {
             return configuredRate;
         }
-        long spare = headroom.bytesPerSecond();
+        long spare = rateEstimator.bytesPerSecond();
         return configuredRate == 0 ? spare : Math.min(configuredRate, spare);
     }
 
@@ -128,7 +128,7 @@ public final class MoveThrottle {
      * @param lastChunk whether this was the last chunk of its slot
      */
     public void sent(int bytes, boolean lastChunk) {
-        headroom.recordTransfer();
+        rateEstimator.recordTransfer();
         if (bytesPerSecond() > 0) {
             tokens -= busy && lastChunk ? Math.max(bytes, SLOT_BYTES_MIN) : bytes;
         }

@@ -16,12 +16,12 @@ public final class TransferReader {
 
     private final Rows rows;
     private final int chunkBytes;
-    private final int wholeBytes;
+    private final int singleChunkBytes;
 
-    public TransferReader(Rows rows, int chunkBytes, int wholeBytes) {
+    public TransferReader(Rows rows, int chunkBytes, int singleChunkBytes) {
         this.rows = rows;
         this.chunkBytes = chunkBytes;
-        this.wholeBytes = wholeBytes;
+        this.singleChunkBytes = singleChunkBytes;
     }
 
     /**
@@ -36,7 +36,7 @@ public final class TransferReader {
 
     /** Starts reading a chunk with the whole slot, unless the slot is very large (rule G3). */
     public ChunkReader beginSingleChunk(Slot slot, @Nullable SyncedRange synced) {
-        return begin(slot, null, synced, wholeBytes);
+        return begin(slot, null, synced, singleChunkBytes);
     }
 
     private ChunkReader begin(

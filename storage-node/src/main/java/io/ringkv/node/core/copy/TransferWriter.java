@@ -61,7 +61,7 @@ public final class TransferWriter {
             slot.startTransfer(term);
             rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         }
-        raiseFloor(slot, chunk.marks().floorMs());
+        raiseSessionFloor(slot, chunk.marks().floorMs());
         if (replaces) {
             dropOldContent(slot, chunk);
         }
@@ -70,7 +70,7 @@ public final class TransferWriter {
         if (!chunk.last()) {
             return true;
         }
-        raiseMarks(slot, chunk.marks());
+        adoptWatermarks(slot, chunk.marks());
         if (slot.digest() != chunk.digest()) {
             // The incrementally maintained digest may not match the rows on disk, so recompute it.
             recount(slot);
@@ -109,7 +109,7 @@ public final class TransferWriter {
      * Raises the session floor before deleting the request ids that the sender has dropped, so that a retry of such an
      * id never looks like a new request (rule I2).
      */
-    private void raiseFloor(Slot slot, long floorMs) {
+    private void raiseSessionFloor(Slot slot, long floorMs) {
         if (floorMs > slot.watermarks().floorMs()) {
             WatermarkCleanup.raise(rows, slot, slot.watermarks().withFloor(floorMs));
         }
@@ -119,7 +119,7 @@ public final class TransferWriter {
      * Sets the slot's watermarks to the sender's. This replica may have applied a higher watermark that no recovery
      * found.
      */
-    private void raiseMarks(Slot slot, SlotWatermarks marks) {
+    private void adoptWatermarks(Slot slot, SlotWatermarks marks) {
         if (marks.equals(slot.watermarks())) {
             return;
         }
@@ -150,17 +150,17 @@ public final class TransferWriter {
     }
 
     private void dropRange(Slot slot, TransferChunk chunk) {
-        Iterator<StoredKey> copied = chunk.keys().iterator();
-        StoredKey copy = copied.hasNext() ? copied.next() : null;
+        Iterator<StoredKey> incoming = chunk.keys().iterator();
+        StoredKey incomingKey = incoming.hasNext() ? incoming.next() : null;
         try (StoredKeys stored = new StoredKeys(rows, slot.number(), chunk.after())) {
             StoredKey local = stored.next();
             while (local != null && isWithin(chunk, local.key())) {
-                while (copy != null && Arrays.compareUnsigned(copy.key(), local.key()) < 0) {
-                    copy = copied.hasNext() ? copied.next() : null;
+                while (incomingKey != null && Arrays.compareUnsigned(incomingKey.key(), local.key()) < 0) {
+                    incomingKey = incoming.hasNext() ? incoming.next() : null;
                 }
-                boolean isCopied = copy != null && Arrays.equals(copy.key(), local.key());
-                if (isCopied || !chunk.incremental()) {
-                    drop(slot, local, isCopied ? copy : null);
+                boolean isInChunk = incomingKey != null && Arrays.equals(incomingKey.key(), local.key());
+                if (isInChunk || !chunk.incremental()) {
+                    drop(slot, local, isInChunk ? incomingKey : null);
                 }
                 local = stored.next();
             }
@@ -171,15 +171,15 @@ public final class TransferWriter {
         return chunk.through() == null || Arrays.compareUnsigned(key, chunk.through()) <= 0;
     }
 
-    private void drop(Slot slot, StoredKey local, @Nullable StoredKey copy) {
-        byte[] copiedRow = copy == null ? null : copy.row();
+    private void drop(Slot slot, StoredKey local, @Nullable StoredKey incomingKey) {
+        byte[] incomingRow = incomingKey == null ? null : incomingKey.row();
         Key key = new Key(slot.number(), local.key());
         TransferAccounting.removed(slot, key, local);
         if (local.row() != null && Row.of(local.row()).isTombstone()) {
             rows.indexTombstone(slot.number(), key, Row.of(local.row()).version(), false);
         }
-        if (local.row() != null && copiedRow != null) {
-            requireSameContent(slot, local.key(), local.row(), copiedRow);
+        if (local.row() != null && incomingRow != null) {
+            requireSameContent(slot, local.key(), local.row(), incomingRow);
         } else if (local.row() != null) {
             rows.batch().delete(RowSpace.DATA, slot.number(), local.key());
             rows.setListed(slot.number(), key, false);
@@ -194,12 +194,12 @@ public final class TransferWriter {
     }
 
     /** Checks rule W1. A corrupt row has no version, and the transfer repairs it. */
-    private static void requireSameContent(Slot slot, byte[] key, byte[] local, byte[] copied) {
+    private static void requireSameContent(Slot slot, byte[] key, byte[] local, byte[] incoming) {
         Row row = Row.of(local);
         if (row.intactFor(slot.number(), key)
-                && row.version().equals(Row.of(copied).version())) {
+                && row.version().equals(Row.of(incoming).version())) {
             InvariantViolation.require(
-                    Arrays.equals(local, copied),
+                    Arrays.equals(local, incoming),
                     "slot " + slot.number() + " has two contents of version " + row.version());
         }
     }
