@@ -82,10 +82,10 @@ class ChangeScanTest {
         put("b", 2);
         put("c", 3);
         apply("c", Row.tombstone(SLOT, "c".getBytes(US_ASCII), version(4), null), version(3));
-        ChangeScan reading = new ChangeScan(rows, role, new Scope(0, new byte[0]), version(1));
-        assertThat(words(reading.read(2))).containsExactly("CHANGED b");
+        ChangeScan scan = new ChangeScan(rows, role, new Scope(0, new byte[0]), version(1));
+        assertThat(words(scan.read(2))).containsExactly("CHANGED b");
         WatermarkCleanup.raise(rows, slot, SlotWatermarks.NONE.withPurged(version(4)));
-        SlotChangeBatch rest = reading.read(10);
+        SlotChangeBatch rest = scan.read(10);
         assertThat(rest.isAfterGap()).isTrue();
         assertThat(words(rest)).containsExactly("CHANGED a", "CHANGED b");
     }

@@ -224,7 +224,7 @@ class SubscriptionsTest {
     }
 
     @Test
-    void a_client_is_told_when_the_node_stops() {
+    void a_subscriber_is_notified_when_the_node_shuts_down() {
         follow();
         primary.node.turn(() -> primary.node.core.shutDown(primary.node.now(), () -> {}));
         primary.runFor(10);
