@@ -90,11 +90,11 @@ final class ChangeFeed {
         }
         epoch = view.epoch();
         Map<String, BitSet> slotsByPrimary = new TreeMap<>();
-        for (View.AssignedSlots share : view.assignedSlots()) {
-            SlotSet slots = share.slots().intersection(scope.slots());
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
+            SlotSet slots = assigned.slots().intersection(scope.slots());
             if (!slots.isEmpty()) {
                 slots.addTo(slotsByPrimary.computeIfAbsent(
-                        share.assignment().primary(), node -> new BitSet(SlotSet.SLOTS)));
+                        assigned.assignment().primary(), node -> new BitSet(SlotSet.SLOTS)));
             }
         }
         slotsByPrimary.forEach(
@@ -141,8 +141,8 @@ final class ChangeFeed {
             return;
         }
         upstream.polling = false;
-        byte[] reached = reply.block();
-        if (reply.isError() || reached == null) {
+        byte[] encodedPositions = reply.block();
+        if (reply.isError() || encodedPositions == null) {
             upstream.started = false;
             upstream.nextPollAt = sentAt + RETRY_NANOS;
             return;
@@ -153,7 +153,7 @@ final class ChangeFeed {
         for (Item item : reply.items()) {
             client.accept(new Push(item.line()));
         }
-        cursorChanged |= !positions.update(reached).isEmpty();
+        cursorChanged |= !positions.update(encodedPositions).isEmpty();
     }
 
     /** Pushes the cursor to the client about once a second, and when it has caught up. */

@@ -80,7 +80,7 @@ final class PrimaryFeed {
     private int gaps;
     private @Nullable ChangeScan scan;
     private boolean budgetExhausted;
-    private long readAt;
+    private long nextReadAt;
     private @Nullable Consumer<Reply> pendingPoll;
     private long polledAt;
 
@@ -146,7 +146,7 @@ final class PrimaryFeed {
         if (pendingPoll == null) {
             return;
         }
-        if (now >= readAt || budgetExhausted) {
+        if (now >= nextReadAt || budgetExhausted) {
             read(now);
         }
         List<SlotChangeBatch> ready = takeCommitted();
@@ -177,12 +177,12 @@ final class PrimaryFeed {
 
     private Reply reply(List<SlotChangeBatch> ready) {
         List<Item> items = new ArrayList<>();
-        BitSet missing = new BitSet(SlotSet.SLOTS);
+        BitSet gapSlots = new BitSet(SlotSet.SLOTS);
         Map<Integer, Version> reached = new TreeMap<>();
         for (SlotChangeBatch item : ready) {
             items.addAll(item.items());
             if (item.isAfterGap()) {
-                missing.set(item.slot());
+                gapSlots.set(item.slot());
             }
             Version through = item.through();
             if (through != null) {
@@ -190,8 +190,8 @@ final class PrimaryFeed {
                 lagging.clear(item.slot());
             }
         }
-        if (!missing.isEmpty()) {
-            items.add(0, Item.of("GAP").with("slots", SlotSet.of(missing).toString()));
+        if (!gapSlots.isEmpty()) {
+            items.add(0, Item.of("GAP").with("slots", SlotSet.of(gapSlots).toString()));
         }
         SlotVersions positions = new SlotVersions();
         reached.forEach(positions::add);
@@ -206,7 +206,7 @@ final class PrimaryFeed {
      * allows.
      */
     private void read(long now) {
-        readAt = now + PAUSE_NANOS;
+        nextReadAt = now + PAUSE_NANOS;
         int rowBudget = ROWS_PER_TURN;
         int bytesMax = Math.min(readBytes + BYTES_MAX, WAITING_BYTES_MAX);
         for (Iterator<Map.Entry<Integer, Version>> all = unread.entrySet().iterator();
@@ -216,7 +216,7 @@ final class PrimaryFeed {
             if (role == null || !canBeRead(role) || isOfLaterView(now, role, next.getValue())) {
                 continue;
             }
-            Map<Key, Long> keys = recent(role, next.getValue());
+            Map<Key, Long> keys = keysWrittenSince(role, next.getValue());
             if (keys != null) {
                 Version through = readNewest(role, keys);
                 rowBudget -= SLOT_COST_IN_ROWS + keys.size();
@@ -260,7 +260,7 @@ final class PrimaryFeed {
     }
 
     /** Returns the keys that were written after this position; null if finding them needs a scan of the slot. */
-    private @Nullable Map<Key, Long> recent(PrimaryRole role, Version position) {
+    private @Nullable Map<Key, Long> keysWrittenSince(PrimaryRole role, Version position) {
         if (position.term() == role.term()) {
             return position.sequence() > role.lastSequence()
                     ? null

@@ -50,7 +50,7 @@ final class PrimaryFeeds implements AppendListener {
     private final RoleTable table;
     private final Rows rows;
     private final DataRequests data;
-    private final MultiSlotReadBarrier unconfirmed;
+    private final MultiSlotReadBarrier readBarrier;
     private final Map<String, PrimaryFeed> open = new LinkedHashMap<>();
     private long epoch = -1;
     /** Null while there are no subscribers, so that writes have no extra cost. */
@@ -71,7 +71,7 @@ final class PrimaryFeeds implements AppendListener {
         this.table = table;
         this.rows = rows;
         this.data = data;
-        unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, table, data.reads());
+        readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, table, data.reads());
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be read by no primary. */
@@ -113,7 +113,7 @@ final class PrimaryFeeds implements AppendListener {
      * they are committed and majorities have confirmed the terms.
      */
     private void start(long now, String id, Request request, Consumer<Reply> onReply) {
-        Reply refusal = unconfirmed.refusal();
+        Reply refusal = readBarrier.refusal();
         if (refusal != null) {
             onReply.accept(refusal);
             return;
@@ -127,7 +127,7 @@ final class PrimaryFeeds implements AppendListener {
             }
         });
         Reply started = Reply.ok().withBlock(positions.encode());
-        unconfirmed.add(now, now + CONFIRM_TIMEOUT_NANOS, started, onReply);
+        readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, started, onReply);
     }
 
     private static Scope scopeOf(Request request) {
@@ -193,7 +193,7 @@ final class PrimaryFeeds implements AppendListener {
     }
 
     void endTurn(long now) {
-        unconfirmed.endTurn(now);
+        readBarrier.endTurn(now);
         endIfViewChanged();
         open.values().forEach(feed -> feed.endTurn(now));
     }
