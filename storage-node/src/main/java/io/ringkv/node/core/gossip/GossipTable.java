@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 final class GossipTable {
     private static final int UPDATES_MAX = 12;
     private static final int OTHERS_MAX = 4;
-    private static final int SENDS_PER_DOUBLING = 3;
+    private static final int RETRANSMIT_MULTIPLIER = 3;
 
     private final String self;
     private Map<String, GossipRow> rows = new TreeMap<>();
@@ -132,7 +132,7 @@ final class GossipTable {
 
     private void addUpdate(long now, GossipRow row) {
         row.updatedAt = now;
-        row.retransmitsLeft = SENDS_PER_DOUBLING * (32 - Integer.numberOfLeadingZeros(rows.size()));
+        row.retransmitsLeft = RETRANSMIT_MULTIPLIER * (32 - Integer.numberOfLeadingZeros(rows.size()));
         if (!updates.contains(row)) {
             updates.add(row);
         }
