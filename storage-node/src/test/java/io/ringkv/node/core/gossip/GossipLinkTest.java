@@ -20,7 +20,7 @@ import java.util.List;
 
 /** Gossip on the wire, between node n1 and its peers n2 and n3. */
 class GossipLinkTest {
-    private static final long STRANGER = 900;
+    private static final long CLIENT_CONNECTION = 900;
 
     private final ScriptedNode node = ScriptedNode.in(TestViews.view(17, 17, "n2", "n2"));
 
@@ -37,7 +37,7 @@ class GossipLinkTest {
     }
 
     /** Lets time pass while all peers but the silent one reply to gossip. */
-    private void secondsWithout(String silent, double seconds) {
+    private void runWithSilentPeer(String silent, double seconds) {
         for (int i = 0; i < seconds * 100; i++) {
             int n2 = node.sentTo("n2", Verb.GOSSIP).size();
             int n3 = node.sentTo("n3", Verb.GOSSIP).size();
@@ -57,7 +57,7 @@ class GossipLinkTest {
     }
 
     @Test
-    void peers_are_told_the_epoch_and_the_members() {
+    void gossip_carries_the_epoch_and_the_members() {
         node.seconds(1.1);
         Request sent = node.newestTo("n2", Verb.GOSSIP);
         assertThat(sent.option(Option.NODE)).isEqualTo("n1");
@@ -101,7 +101,7 @@ class GossipLinkTest {
 
     @Test
     void a_node_that_fails_direct_and_indirect_probes_is_reported_in_the_heartbeat() {
-        secondsWithout("n3", 1.7);
+        runWithSilentPeer("n3", 1.7);
         Request probe = node.newestTo("n2", Verb.PROBE);
         assertThat(probe.arguments()).hasSize(2);
         assertThat(probe.argument(0)).isEqualTo("n3");
@@ -120,7 +120,7 @@ class GossipLinkTest {
                     .argument(port)
                     .build();
             assertThat(node.requestFrom("n2", probe).errorCode()).isEqualTo("BAD_ARGUMENT");
-            assertThat(node.send(STRANGER, probe).errorCode()).isEqualTo("NOT_AUTHORIZED");
+            assertThat(node.send(CLIENT_CONNECTION, probe).errorCode()).isEqualTo("NOT_AUTHORIZED");
         }
     }
 
@@ -132,7 +132,7 @@ class GossipLinkTest {
             node.replies(peer, node.newestTo(peer, Verb.GOSSIP), answer);
         }
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
-        assertThat(node.send(STRANGER, hello).field("session")).startsWith("5000000-");
+        assertThat(node.send(CLIENT_CONNECTION, hello).field("session")).startsWith("5000000-");
         assertThat(node.requestFrom("n2", gossip("n2", 17, "")).field("clock")).isNotNull();
     }
 
@@ -140,8 +140,8 @@ class GossipLinkTest {
     void a_peer_with_a_malformed_reply_still_counts_as_alive() {
         node.seconds(1.1);
         for (String peer : List.of("n2", "n3")) {
-            byte[] nothing = "n9 is well".getBytes(StandardCharsets.UTF_8);
-            node.replies(peer, node.newestTo(peer, Verb.GOSSIP), Reply.ok().withBlock(nothing));
+            byte[] malformed = "n9 is well".getBytes(StandardCharsets.UTF_8);
+            node.replies(peer, node.newestTo(peer, Verb.GOSSIP), Reply.ok().withBlock(malformed));
         }
         node.seconds(0.6);
         assertThat(node.sentTo("n2", Verb.PROBE)).isEmpty();
@@ -151,7 +151,7 @@ class GossipLinkTest {
     void anybody_may_see_the_table() {
         node.requestFrom("n2", gossip("n2", 17, "n3 start=3 inc=2 addr=x:1 state=suspect by=n2"));
         node.seconds(0.5);
-        Reply table = node.send(STRANGER, Request.of(Verb.GOSSIP));
+        Reply table = node.send(CLIENT_CONNECTION, Request.of(Verb.GOSSIP));
         assertThat(table.field("node")).isEqualTo("n1");
         assertThat(table.items())
                 .extracting(item -> item.word(0))
@@ -162,8 +162,8 @@ class GossipLinkTest {
 
     @Test
     void only_a_node_may_send_gossip() {
-        Request told = gossip("n2", 17, "n3 start=3 inc=0 addr=x:1 state=suspect by=n2");
-        assertThat(node.send(STRANGER, told).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
+        Request message = gossip("n2", 17, "n3 start=3 inc=0 addr=x:1 state=suspect by=n2");
+        assertThat(node.send(CLIENT_CONNECTION, message).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
     }
 
     @Test

@@ -62,7 +62,7 @@ class GossipTest implements Gossip.Transport {
     }
 
     /** Lets time pass while all nodes but the silent ones reply. */
-    private void secondsWithout(double seconds, String... silent) {
+    private void runWithSilentNodes(double seconds, String... silent) {
         for (int i = 0; i < seconds * 100; i++) {
             int before = contacted.size();
             seconds(0.01);
@@ -98,9 +98,9 @@ class GossipTest implements Gossip.Transport {
 
     @Test
     void a_round_contacts_the_fanout_and_every_member_is_contacted_in_turn() {
-        secondsWithout(1);
+        runWithSilentNodes(1);
         assertThat(contacted).hasSize(3).doesNotHaveDuplicates();
-        secondsWithout(3);
+        runWithSilentNodes(3);
         assertThat(new TreeSet<>(contacted)).containsExactly("n2", "n3", "n4", "n5");
         assertThat(contacted).hasSize(12);
     }
@@ -135,7 +135,7 @@ class GossipTest implements Gossip.Transport {
     @Test
     void a_silent_node_is_probed_indirectly_first() {
         String silent = firstContacted();
-        secondsWithout(0.55, silent);
+        runWithSilentNodes(0.55, silent);
         assertThat(probes).hasSize(3).allMatch(probe -> probe.endsWith(">" + silent));
         assertThat(gossip.isSuspected(silent)).isFalse();
     }
@@ -143,7 +143,7 @@ class GossipTest implements Gossip.Transport {
     @Test
     void a_node_that_a_helper_reaches_is_not_suspected() {
         String silent = firstContacted();
-        secondsWithout(0.55, silent);
+        runWithSilentNodes(0.55, silent);
         gossip.probed(now, silent, false);
         gossip.probed(now, silent, true);
         gossip.probed(now, silent, false);
@@ -154,7 +154,7 @@ class GossipTest implements Gossip.Transport {
     @Test
     void a_node_that_no_helper_reaches_is_suspected_and_gossiped() {
         String silent = firstContacted();
-        secondsWithout(0.55, silent);
+        runWithSilentNodes(0.55, silent);
         for (int i = 0; i < 3; i++) {
             gossip.probed(now, silent, false);
         }
@@ -165,17 +165,17 @@ class GossipTest implements Gossip.Transport {
     @Test
     void silent_helpers_cause_no_suspicion() {
         String silent = firstContacted();
-        secondsWithout(2.5, "n2", "n3", "n4", "n5");
+        runWithSilentNodes(2.5, "n2", "n3", "n4", "n5");
         assertThat(gossip.isSuspected(silent)).isFalse();
     }
 
     @Test
-    void one_helper_that_does_not_reach_it_is_enough_where_the_others_are_silent() {
+    void one_failed_indirect_probe_suffices_if_the_other_helpers_are_silent() {
         String silent = firstContacted();
-        secondsWithout(0.55, silent);
+        runWithSilentNodes(0.55, silent);
         gossip.probed(now, silent, false);
         assertThat(gossip.isSuspected(silent)).isFalse();
-        secondsWithout(1.6, silent);
+        runWithSilentNodes(1.6, silent);
         assertThat(gossip.isSuspected(silent)).isTrue();
     }
 
@@ -275,7 +275,7 @@ class GossipTest implements Gossip.Transport {
     }
 
     @Test
-    void an_entry_about_another_process_start_is_ignored() {
+    void an_entry_about_another_process_incarnation_is_ignored() {
         gossip.onMessage(
                 now, from("n2", 17, new GossipEntry("n3", 99, 7, "n3:5000", List.of("n2"))));
         assertThat(gossip.isSuspected("n3")).isFalse();
