@@ -120,7 +120,7 @@ final class EvictionCandidates {
     }
 
     private void addToPool(Candidate candidate) {
-        pool.removeIf(one -> one.key.equals(candidate.key));
+        pool.removeIf(pooled -> pooled.key.equals(candidate.key));
         int at = pool.size();
         while (at > 0 && pool.get(at - 1).rank < candidate.rank) {
             at--;

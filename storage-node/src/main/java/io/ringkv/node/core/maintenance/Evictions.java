@@ -36,14 +36,14 @@ public final class Evictions implements StatsSource {
     private final StoreLimit limit;
     private final StoreCapacity capacity;
     private final SlotTable slots;
-    private final PrimaryRoles roleKeeper;
+    private final PrimaryRoles roles;
     private final Peers peers;
     private final Writes writes;
     private final Purges purges;
     private final ClusterClock clock;
     private final EvictionCandidates candidates;
-    private long ledBytes;
-    private long ledBytesValidUntil;
+    private long primaryBytes;
+    private long primaryBytesValidUntil;
     private long nothingEvictableUntil;
     private long evicted;
 
@@ -53,7 +53,7 @@ public final class Evictions implements StatsSource {
             SlotTable slots,
             Rows rows,
             AccessTimes accessTimes,
-            PrimaryRoles roleKeeper,
+            PrimaryRoles roles,
             Peers peers,
             Writes writes,
             Purges purges,
@@ -61,7 +61,7 @@ public final class Evictions implements StatsSource {
         this.limit = config.storeLimit();
         this.capacity = capacity;
         this.slots = slots;
-        this.roleKeeper = roleKeeper;
+        this.roles = roles;
         this.peers = peers;
         this.writes = writes;
         this.purges = purges;
@@ -86,25 +86,25 @@ public final class Evictions implements StatsSource {
         if (!capacity.evicts()) {
             return;
         }
-        long excess = capacity.overLimit();
+        long overLimitPpm = capacity.overLimit();
         for (Peer peer : peers.all()) {
-            excess = Math.max(excess, peer.storeOverLimit().take());
+            overLimitPpm = Math.max(overLimitPpm, peer.storeOverLimit().take());
         }
-        if (excess > 0 && now >= nothingEvictableUntil) {
-            free(now, 1 + (long) ((double) ledBytes(now) * excess / MILLION));
+        if (overLimitPpm > 0 && now >= nothingEvictableUntil) {
+            free(now, 1 + (long) ((double) primaryBytes(now) * overLimitPpm / MILLION));
         }
     }
 
     /** Returns the bytes of the slots that this node leads, from a briefly cached sum. */
-    private long ledBytes(long now) {
-        if (now >= ledBytesValidUntil) {
-            ledBytesValidUntil = now + CACHE_NANOS;
-            ledBytes = 0;
-            for (PrimaryRole role : roleKeeper.all()) {
-                ledBytes += role.slot().bytes();
+    private long primaryBytes(long now) {
+        if (now >= primaryBytesValidUntil) {
+            primaryBytesValidUntil = now + CACHE_NANOS;
+            primaryBytes = 0;
+            for (PrimaryRole role : roles.all()) {
+                primaryBytes += role.slot().bytes();
             }
         }
-        return ledBytes;
+        return primaryBytes;
     }
 
     private void free(long now, long bytes) {
@@ -118,7 +118,7 @@ public final class Evictions implements StatsSource {
             int read = candidates.read(
                     now,
                     nowMs,
-                    roleKeeper.all(),
+                    roles.all(),
                     role -> isOverLimit || hasFullFollower(role),
                     ROWS_PER_SAMPLE);
             capacity.nothingEvictable(read == 0 && limit.eviction() != Eviction.ALLKEYS_LRU);

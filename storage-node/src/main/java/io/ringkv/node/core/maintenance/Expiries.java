@@ -48,14 +48,14 @@ public final class Expiries implements StatsSource {
     private boolean paused;
 
     public Expiries(
-            PrimaryRoles roleKeeper,
+            PrimaryRoles roles,
             Rows rows,
             Writes writes,
             ClusterClock clock,
             NodeConfig config) {
         this.passes =
-                new RolePasses(roleKeeper, config.timing().housekeeping().purgeIntervalNanos());
-        this.quickPasses = RolePasses.quick(roleKeeper);
+                new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
+        this.quickPasses = RolePasses.quick(roles);
         this.backlogBytesMax = config.bounds().peerBacklogBytes() / 4;
         this.rows = rows;
         this.writes = writes;

@@ -49,10 +49,10 @@ public final class Purges implements StatsSource {
     private final Rules rules;
     private long purges;
 
-    public Purges(PrimaryRoles roleKeeper, Rows rows, Writes writes, NodeConfig config) {
+    public Purges(PrimaryRoles roles, Rows rows, Writes writes, NodeConfig config) {
         this.passes =
-                new RolePasses(roleKeeper, config.timing().housekeeping().purgeIntervalNanos());
-        this.quickPasses = RolePasses.quick(roleKeeper);
+                new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
+        this.quickPasses = RolePasses.quick(roles);
         this.rules = config.rules();
         this.rows = rows;
         this.writes = writes;

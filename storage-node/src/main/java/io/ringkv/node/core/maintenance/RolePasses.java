@@ -9,20 +9,20 @@ import java.util.List;
 final class RolePasses {
     private static final int STEPS = 64;
 
-    private final PrimaryRoles roleKeeper;
+    private final PrimaryRoles roles;
     private final long stepNanos;
     private int step;
     private long nextAt;
 
     /** @param passNanos the duration of one pass over all slots */
-    RolePasses(PrimaryRoles roleKeeper, long passNanos) {
-        this.roleKeeper = roleKeeper;
+    RolePasses(PrimaryRoles roles, long passNanos) {
+        this.roles = roles;
         this.stepNanos = passNanos / STEPS;
     }
 
     /** Returns an iteration that advances on every tick, so that a pass takes a few seconds. */
-    static RolePasses quick(PrimaryRoles roleKeeper) {
-        return new RolePasses(roleKeeper, 0);
+    static RolePasses quick(PrimaryRoles roles) {
+        return new RolePasses(roles, 0);
     }
 
     /** Returns the primary roles that are due now; usually none. */
@@ -32,7 +32,7 @@ final class RolePasses {
         }
         nextAt = now + stepNanos;
         step = (step + 1) % STEPS;
-        List<PrimaryRole> all = roleKeeper.all();
+        List<PrimaryRole> all = roles.all();
         int from = (int) ((long) all.size() * step / STEPS);
         int to = (int) ((long) all.size() * (step + 1) / STEPS);
         return all.subList(from, to);

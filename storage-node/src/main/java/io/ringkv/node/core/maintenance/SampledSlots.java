@@ -87,22 +87,22 @@ final class SampledSlots {
     @Nullable
     PrimaryRole next(Predicate<PrimaryRole> relievesFullNode) {
         while (true) {
-            DatabaseShare neediest = null;
+            DatabaseShare mostUndersampled = null;
             for (DatabaseShare share : shares) {
-                if (share.rowsLeft > 0 && (neediest == null || share.deficit > neediest.deficit)) {
-                    neediest = share;
+                if (share.rowsLeft > 0 && (mostUndersampled == null || share.deficit > mostUndersampled.deficit)) {
+                    mostUndersampled = share;
                 }
             }
-            lastChosen = neediest;
-            if (neediest == null) {
+            lastChosen = mostUndersampled;
+            if (mostUndersampled == null) {
                 return null;
             }
-            PrimaryRole role = neediest.next(mayHaveEvictable.and(relievesFullNode));
+            PrimaryRole role = mostUndersampled.next(mayHaveEvictable.and(relievesFullNode));
             if (role != null) {
                 return role;
             }
-            neediest.rowsLeft = 0;
-            neediest.deficit = 0;
+            mostUndersampled.rowsLeft = 0;
+            mostUndersampled.deficit = 0;
         }
     }
 

@@ -20,9 +20,9 @@ public final class SessionFloors {
     private final long lifetimeMs;
 
     public SessionFloors(
-            PrimaryRoles roleKeeper, Writes writes, ClusterClock clock, NodeTiming timing) {
+            PrimaryRoles roles, Writes writes, ClusterClock clock, NodeTiming timing) {
         this.passes = new RolePasses(
-                roleKeeper, timing.housekeeping().sessionLifeNanos() / PASSES_PER_LIFETIME);
+                roles, timing.housekeeping().sessionLifeNanos() / PASSES_PER_LIFETIME);
         this.writes = writes;
         this.clock = clock;
         this.lifetimeMs = timing.housekeeping().sessionLifeNanos() / 1_000_000;
