@@ -88,10 +88,10 @@ public final class MovedSlotCleanup {
 
     private SlotTerms remaining() {
         SlotTerms remaining = new SlotTerms();
-        for (View.AssignedSlots share : views.view().assignedSlots()) {
-            Assignment assignment = share.assignment();
+        for (View.AssignedSlots assigned : views.view().assignedSlots()) {
+            Assignment assignment = assigned.assignment();
             if (!assignment.isVoterOrLearner(self)) {
-                share.slots().forEach(number -> {
+                assigned.slots().forEach(number -> {
                     Slot slot = slots.get(number);
                     // A suspect slot may be empty because it lost its rows. That matters as long as
                     // the earlier replica set still counts for recovery.
@@ -108,7 +108,7 @@ public final class MovedSlotCleanup {
     /**
      * Returns the slot's assignment if this disk is in neither the current nor the pending replica set; otherwise null.
      */
-    private @Nullable Assignment assignmentOfOthers(Slot slot) {
+    private @Nullable Assignment assignmentIfMovedAway(Slot slot) {
         Assignment assignment = views.view().assignment(slot.number());
         return assignment == null || assignment.isVoterOrLearner(self) ? null : assignment;
     }
@@ -129,7 +129,7 @@ public final class MovedSlotCleanup {
         int remaining = throttle.busy() ? ROWS_PER_BUSY_TICK : ROWS_PER_TICK;
         while (remaining > 0 && !released.isEmpty()) {
             ReleasedSlot next = released.element();
-            Assignment assignment = assignmentOfOthers(next.slot);
+            Assignment assignment = assignmentIfMovedAway(next.slot);
             boolean isReleased = assignment != null && assignment.term() == next.term;
             remaining -= isReleased ? drop(next.slot, remaining) : 0;
             if (!isReleased || next.slot.isEmpty()) {

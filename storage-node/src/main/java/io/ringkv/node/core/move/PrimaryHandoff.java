@@ -33,7 +33,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private final NodeConfig config;
-    private final PrimaryRoles roleKeeper;
+    private final PrimaryRoles primaryRoles;
     private final DurableView views;
     private final MoveThrottle throttle;
     private final BooleanSupplier diskFull;
@@ -43,13 +43,13 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
 
     public PrimaryHandoff(
             NodeConfig config,
-            PrimaryRoles roleKeeper,
+            PrimaryRoles primaryRoles,
             DurableView views,
             MoveThrottle throttle,
             BooleanSupplier diskFull,
             CoordinatorLink coordinator) {
         this.config = config;
-        this.roleKeeper = roleKeeper;
+        this.primaryRoles = primaryRoles;
         this.views = views;
         this.throttle = throttle;
         this.diskFull = diskFull;
@@ -70,11 +70,11 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
     @Override
     public List<PrimaryRole> candidates() {
         List<PrimaryRole> candidates = new ArrayList<>();
-        if (!isUrgent() && !preferredIsBack()) {
+        if (!isUrgent() && !hasHealthyPreferredPrimary()) {
             return candidates;
         }
         int batchMax = batchSize();
-        for (PrimaryRole role : roleKeeper.all()) {
+        for (PrimaryRole role : primaryRoles.all()) {
             // Unless the coordinator has declined a handoff, the first candidates suffice.
             if (candidates.size() >= batchMax && termSwitch.failedTries() == 0) {
                 break;
@@ -164,10 +164,10 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
      * Whether this node is the primary of slots whose preferred primary is another node that is healthy again. Usually
      * there are none.
      */
-    private boolean preferredIsBack() {
+    private boolean hasHealthyPreferredPrimary() {
         View view = views.view();
-        for (View.AssignedSlots share : view.assignedSlots()) {
-            Assignment assignment = share.assignment();
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
+            Assignment assignment = assigned.assignment();
             String preferred = assignment.voters().get(0).node();
             boolean prefersOtherNode =
                     assignment.primary().equals(config.id()) && !preferred.equals(config.id());

@@ -35,7 +35,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
     private static final long PAUSE_NANOS = 200_000_000L;
 
     private final NodeConfig config;
-    private final PrimaryRoles roleKeeper;
+    private final PrimaryRoles primaryRoles;
     private final MoveThrottle throttle;
     private final DurableView views;
     private final CoordinatorLink coordinator;
@@ -44,13 +44,13 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
 
     public Promotion(
             NodeConfig config,
-            PrimaryRoles roleKeeper,
+            PrimaryRoles primaryRoles,
             DurableView views,
             MoveThrottle throttle,
             CoordinatorLink coordinator) {
         this.config = config;
         this.views = views;
-        this.roleKeeper = roleKeeper;
+        this.primaryRoles = primaryRoles;
         this.throttle = throttle;
         this.coordinator = coordinator;
         this.termSwitch =
@@ -69,7 +69,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
             return candidates;
         }
         int batchMax = Math.min(batchSize, throttle.batchSize(BATCH_SLOTS));
-        for (PrimaryRole role : roleKeeper.all()) {
+        for (PrimaryRole role : primaryRoles.all()) {
             if (candidates.size() >= batchMax) {
                 break;
             }
@@ -100,10 +100,10 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
      */
     @Override
     public boolean changesPrimary(PrimaryRole role) {
-        Assignment now = role.assignment();
-        boolean preferredIsNew = !now.voters().contains(now.next().get(0));
+        Assignment current = role.assignment();
+        boolean preferredIsNew = !current.voters().contains(current.next().get(0));
         return preferredIsNew
-                || !now.next().contains(config.disk())
+                || !current.next().contains(config.disk())
                 || !PrimaryHandoff.isHealthy(views.view().member(config.id()));
     }
 

@@ -14,12 +14,12 @@ import io.ringkv.protocol.view.SlotSizes;
 public final class SizeReport {
     private static final long INTERVAL_NANOS = 10_000_000_000L;
 
-    private final PrimaryRoles roleKeeper;
+    private final PrimaryRoles roles;
     private final CoordinatorLink coordinator;
     private long dueAt;
 
-    public SizeReport(PrimaryRoles roleKeeper, CoordinatorLink coordinator) {
-        this.roleKeeper = roleKeeper;
+    public SizeReport(PrimaryRoles roles, CoordinatorLink coordinator) {
+        this.roles = roles;
         this.coordinator = coordinator;
     }
 
@@ -36,7 +36,7 @@ public final class SizeReport {
 
     private long[] sizes() {
         long[] sizes = new long[SlotSet.SLOTS];
-        for (PrimaryRole role : roleKeeper.all()) {
+        for (PrimaryRole role : roles.all()) {
             sizes[role.slot().number()] = role.slot().bytes();
         }
         return sizes;
