@@ -170,27 +170,27 @@ class PrimaryHandoffTest {
 
     // ---- batch size while clients are served
 
-    private static final SlotSet MANY = SlotSet.parse(SLOT + "-" + (SLOT + 399));
+    private static final SlotSet MANY_SLOTS = SlotSet.parse(SLOT + "-" + (SLOT + 399));
 
     private static Assignment assignment(long term, String primary) {
         return view(term, term, primary, "n2").assignedSlots().get(0).assignment();
     }
 
-    private static View many(long epoch, View.AssignedSlots... shares) {
+    private static View viewOf(long epoch, View.AssignedSlots... assignedSlots) {
         List<Member> members = view(epoch, 5, "n1", "n1").members();
-        return new View("c", "", epoch, 3, 100, members, List.of(shares), EpochGaps.NONE);
+        return new View("c", "", epoch, 3, 100, members, List.of(assignedSlots), EpochGaps.NONE);
     }
 
     private static ScriptedNode primaryOfManyPreferring(String preferred) {
-        return primaryPreferring(preferred, MANY);
+        return primaryPreferring(preferred, MANY_SLOTS);
     }
 
     private static ScriptedNode primaryPreferring(String preferred, SlotSet slots) {
         Assignment assignment = view(5, 5, "n1", preferred).assignedSlots().get(0).assignment();
-        ScriptedNode node = ScriptedNode.in(many(5, new View.AssignedSlots(assignment, slots)));
-        List<SlotReport> nothing = new ArrayList<>();
-        slots.forEach(slot -> nothing.add(new SlotReport(slot, 0, 0, false, false, 0)));
-        node.promiseFrom("n2", nothing.toArray(SlotReport[]::new));
+        ScriptedNode node = ScriptedNode.in(viewOf(5, new View.AssignedSlots(assignment, slots)));
+        List<SlotReport> emptyReports = new ArrayList<>();
+        slots.forEach(slot -> emptyReports.add(new SlotReport(slot, 0, 0, false, false, 0)));
+        node.promiseFrom("n2", emptyReports.toArray(SlotReport[]::new));
         node.acknowledges("n2", 1);
         return node;
     }
@@ -217,11 +217,11 @@ class PrimaryHandoffTest {
     void handoffs_to_the_preferred_primary_are_throttled_under_load() {
         ScriptedNode node = primaryOfManyPreferring("n2");
         node.seconds(0.1);
-        assertThat(requestedSlotCount(node)).isEqualTo(MANY.size());
+        assertThat(requestedSlotCount(node)).isEqualTo(MANY_SLOTS.size());
         node.coordinatorReplies(
                 node.toCoordinator(Verb.HAND_OVER), Reply.error(ErrorCode.UNAVAILABLE, "later"));
         serveClients(node);
-        assertThat(requestedSlotCount(node)).isBetween(1, MANY.size() - 1);
+        assertThat(requestedSlotCount(node)).isBetween(1, MANY_SLOTS.size() - 1);
     }
 
     @Test
@@ -245,7 +245,7 @@ class PrimaryHandoffTest {
         ScriptedNode node = primaryOfManyPreferring("n2");
         node.client(put("a"));
         node.seconds(0.02);
-        assertThat(requestedSlotCount(node)).isEqualTo(MANY.size() - 1);
+        assertThat(requestedSlotCount(node)).isEqualTo(MANY_SLOTS.size() - 1);
     }
 
     @Test
@@ -264,7 +264,7 @@ class PrimaryHandoffTest {
                         node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
             }
         }
-        assertThat(requestedSlotCount(node)).isEqualTo(MANY.size());
+        assertThat(requestedSlotCount(node)).isEqualTo(MANY_SLOTS.size());
     }
 
     @Test
@@ -278,9 +278,9 @@ class PrimaryHandoffTest {
                 .as("the write is held while the new view may still arrive")
                 .isEmpty();
         SlotSet stays = SlotSet.parse("" + SLOT);
-        node.push(many(
+        node.push(viewOf(
                 6,
-                new View.AssignedSlots(assignment(6, "n2"), MANY.without(stays)),
+                new View.AssignedSlots(assignment(6, "n2"), MANY_SLOTS.without(stays)),
                 new View.AssignedSlots(assignment(5, "n1"), stays)));
         node.seconds(0.02);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).hasSize(1);
@@ -292,7 +292,7 @@ class PrimaryHandoffTest {
         serveClients(node);
         node.turn(() -> node.core.diskFull(true));
         serveClients(node);
-        assertThat(requestedSlotCount(node)).isEqualTo(MANY.size());
+        assertThat(requestedSlotCount(node)).isEqualTo(MANY_SLOTS.size());
     }
 
     // ---- shutdown
@@ -305,7 +305,7 @@ class PrimaryHandoffTest {
         node.seconds(0.01);
         assertThat(hasRequestedHandoff(node)).isFalse();
         node.acknowledges("n2", 2);
-        assertThat(requestedSlotCount(node)).isEqualTo(MANY.size());
+        assertThat(requestedSlotCount(node)).isEqualTo(MANY_SLOTS.size());
     }
 
     @Test

@@ -36,9 +36,9 @@ class PromotionTest {
         return outgoing;
     }
 
-    private static View moving(List<Disk> now, List<Disk> next) {
-        View view = view(5, 5, "n1", now, List.of());
-        View.AssignedSlots share = view.assignedSlots().get(0);
+    private static View moving(List<Disk> current, List<Disk> next) {
+        View view = view(5, 5, "n1", current, List.of());
+        View.AssignedSlots assigned = view.assignedSlots().get(0);
         return new View(
                 "c",
                 "",
@@ -46,7 +46,7 @@ class PromotionTest {
                 3,
                 100,
                 view.members(),
-                List.of(new View.AssignedSlots(share.assignment().withNext(next), share.slots())),
+                List.of(new View.AssignedSlots(assigned.assignment().withNext(next), assigned.slots())),
                 EpochGaps.NONE);
     }
 
@@ -58,8 +58,8 @@ class PromotionTest {
     private static void learnerReportsEmpty(ScriptedNode node) {
         node.seconds(0.2);
         Request digest = node.newestTo("n3", Verb.DIGEST);
-        SlotReport nothing = new SlotReport(SLOT, 0, 0, false, false, 0);
-        node.replies("n3", digest, Reply.ok().withBlock(SlotReport.encode(List.of(nothing))));
+        SlotReport emptyReport = new SlotReport(SLOT, 0, 0, false, false, 0);
+        node.replies("n3", digest, Reply.ok().withBlock(SlotReport.encode(List.of(emptyReport))));
     }
 
     /** The learner acknowledges the transfer, and syncs it to disk. */
@@ -143,27 +143,27 @@ class PromotionTest {
 
     @Test
     void every_possible_successor_has_all_writes_including_those_at_level_one() {
-        ScriptedNode leaves = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n2", "n3")));
-        leaves.becomesPrimary();
-        learnerReportsEmpty(leaves);
-        leaves.confirms("n2");
-        leaves.acknowledges("n3", 1);
-        leaves.client(put("at once").option(Option.LEVEL, "one"));
-        assertThat(leaves.lastClientReply().isOk()).isTrue();
-        leaves.acknowledges("n2", 2);
-        leaves.seconds(0.4);
-        assertThat(promotionRequests(leaves)).as("n3 lacks the write").isZero();
-        leaves.acknowledges("n3", 2);
-        leaves.seconds(1.2);
-        assertThat(promotionRequests(leaves)).isEqualTo(1);
+        ScriptedNode leavingPrimary = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n2", "n3")));
+        leavingPrimary.becomesPrimary();
+        learnerReportsEmpty(leavingPrimary);
+        leavingPrimary.confirms("n2");
+        leavingPrimary.acknowledges("n3", 1);
+        leavingPrimary.client(put("at once").option(Option.LEVEL, "one"));
+        assertThat(leavingPrimary.lastClientReply().isOk()).isTrue();
+        leavingPrimary.acknowledges("n2", 2);
+        leavingPrimary.seconds(0.4);
+        assertThat(promotionRequests(leavingPrimary)).as("n3 lacks the write").isZero();
+        leavingPrimary.acknowledges("n3", 2);
+        leavingPrimary.seconds(1.2);
+        assertThat(promotionRequests(leavingPrimary)).isEqualTo(1);
     }
 
     @Test
     void no_replica_is_dropped_while_a_remaining_one_is_out_of_sync() {
-        ScriptedNode three = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n1", "n3")));
-        three.becomesPrimary();
-        three.seconds(1.2);
-        assertThat(promotionRequests(three))
+        ScriptedNode shrinking = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n1", "n3")));
+        shrinking.becomesPrimary();
+        shrinking.seconds(1.2);
+        assertThat(promotionRequests(shrinking))
                 .as("n3 is not in sync yet")
                 .isZero();
     }
