@@ -83,7 +83,7 @@ public final class Follower {
      * Returns whether the follower should stay in the out-of-sync list, because it is still out of sync. A follower
      * that leaves the list adds itself when it falls out of sync again.
      */
-    boolean keepListedIfOut() {
+    boolean keepListedIfOutOfSync() {
         inOutOfSyncList = state == State.OUT_OF_SYNC && !role.hasEnded();
         return inOutOfSyncList;
     }

@@ -35,15 +35,15 @@ public final class FollowersOutOfSync {
     List<Follower> due(Peer peer, long now) {
         List<Follower> due = new ArrayList<>();
         List<Follower> ofPeer = of(peer);
-        boolean anyEnded = false;
+        boolean anyToRemove = false;
         for (Follower follower : ofPeer) {
-            if (!follower.keepListedIfOut()) {
-                anyEnded = true;
+            if (!follower.keepListedIfOutOfSync()) {
+                anyToRemove = true;
             } else if (follower.retryAt() <= now && canQuery(follower)) {
                 due.add(follower);
             }
         }
-        if (anyEnded) {
+        if (anyToRemove) {
             drop(ofPeer);
         }
         return due;
@@ -59,6 +59,6 @@ public final class FollowersOutOfSync {
     }
 
     private static void drop(List<Follower> ofPeer) {
-        ofPeer.removeIf(follower -> !follower.keepListedIfOut());
+        ofPeer.removeIf(follower -> !follower.keepListedIfOutOfSync());
     }
 }

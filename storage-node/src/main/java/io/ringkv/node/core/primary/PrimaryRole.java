@@ -59,10 +59,10 @@ public final class PrimaryRole extends WriteQuorum {
             Slot slot,
             Assignment assignment,
             Disk self,
-            OperationReplies answers,
+            OperationReplies replies,
             Rules rules,
             Consumer<PrimaryRole> onBusy) {
-        super(assignment.voters().size(), assignment.voters().indexOf(self), answers, rules);
+        super(assignment.voters().size(), assignment.voters().indexOf(self), replies, rules);
         this.onBusy = onBusy;
         this.roles = roles;
         this.slot = slot;

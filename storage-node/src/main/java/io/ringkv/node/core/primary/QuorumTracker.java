@@ -12,7 +12,7 @@ import java.util.Arrays;
 final class QuorumTracker {
     static final long NOTHING = -1;
 
-    private static final String[] OF_THREE = {"0/3", "1/3", "2/3", "3/3"};
+    private static final String[] ACKS_OF_THREE = {"0/3", "1/3", "2/3", "3/3"};
 
     private final long[] matchSequence;
 
@@ -61,8 +61,8 @@ final class QuorumTracker {
     /** Returns the number of voters that have this sequence. */
     int count(long sequence) {
         int count = 0;
-        for (long h : matchSequence) {
-            count += h >= sequence ? 1 : 0;
+        for (long matched : matchSequence) {
+            count += matched >= sequence ? 1 : 0;
         }
         return count;
     }
@@ -70,7 +70,7 @@ final class QuorumTracker {
     /** Returns the {@code acks} field of a reply for this sequence, such as {@code 2/3}. */
     String acks(long sequence) {
         return matchSequence.length == 3
-                ? OF_THREE[count(sequence)]
+                ? ACKS_OF_THREE[count(sequence)]
                 : count(sequence) + "/" + matchSequence.length;
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
 public abstract sealed class WriteQuorum permits PrimaryRole {
     private final int selfIndex;
     private final QuorumTracker tracker;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
     private final Rules rules;
     private final PendingWrites pending = new PendingWrites(Operation.Level.QUORUM);
     private long lastSequence;
@@ -31,10 +31,10 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     private boolean inheritsWrites;
     private long oldestInheritedWriteAt = Long.MAX_VALUE;
 
-    WriteQuorum(int voters, int selfIndex, OperationReplies answers, Rules rules) {
+    WriteQuorum(int voters, int selfIndex, OperationReplies replies, Rules rules) {
         this.selfIndex = selfIndex;
         this.tracker = new QuorumTracker(voters);
-        this.answers = answers;
+        this.replies = replies;
         this.rules = rules;
     }
 
@@ -85,7 +85,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
             inBusyList = true;
             addToBusyList();
         }
-        answers.hold(write.success());
+        replies.hold(write.success());
         pending.add(write);
     }
 
@@ -107,7 +107,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
         for (PendingWrite write : before.pending.removeAll()) {
             oldestInheritedWriteAt =
                     Math.min(oldestInheritedWriteAt, write.operation().arrivedAt());
-            answers.release(write.success());
+            replies.release(write.success());
             add(write.inNextTerm());
         }
     }
@@ -163,7 +163,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
             for (PendingWrite next = queue.poll(through);
                     next != null;
                     next = queue.poll(through)) {
-                answers.release(next.success());
+                replies.release(next.success());
                 succeed(next);
             }
         }
@@ -172,10 +172,10 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     private void succeed(PendingWrite write) {
         String acks = tracker.acks(write.sequence());
         if (Traces.isTraced(write.operation())) {
-            answers.traces().acknowledged(write.operation(), holders(write.sequence()));
+            replies.traces().acknowledged(write.operation(), holders(write.sequence()));
         }
         Reply reply = write.success();
-        answers.complete(write.operation(), reply.isOk() ? reply.with("acks", acks) : reply);
+        replies.complete(write.operation(), reply.isOk() ? reply.with("acks", acks) : reply);
     }
 
     private List<String> holders(long sequence) {
@@ -213,9 +213,9 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     }
 
     private void failAsUnknown(PendingWrite write, ErrorCode code, String text) {
-        answers.release(write.success());
+        replies.release(write.success());
         int need = write.operation().level() == Operation.Level.ALL ? tracker.voters() : majority();
-        answers.complete(
+        replies.complete(
                 write.operation(),
                 Reply.error(rules.isEnabled(Rule.W3) ? code : ErrorCode.UNAVAILABLE, text)
                         .with("v", write.version())
