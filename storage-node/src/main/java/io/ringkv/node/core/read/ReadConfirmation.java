@@ -79,7 +79,7 @@ public final class ReadConfirmation {
     private record Round(long number, List<Read> reads) {}
 
     private final ConfirmRounds rounds;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
     private final NodeTiming timing;
     private final Leases leases;
     private final boolean enforced;
@@ -97,12 +97,12 @@ public final class ReadConfirmation {
     /** @param restart receives reads whose term ended before their confirmation; no reply was sent, so they restart */
     public ReadConfirmation(
             Peers peers,
-            OperationReplies answers,
+            OperationReplies replies,
             NodeConfig config,
             LongSupplier epoch,
             Consumer<Operation> restart) {
 
-        this.answers = answers;
+        this.replies = replies;
         this.timing = config.timing();
         this.leases = new Leases(config);
         this.rounds = new ConfirmRounds(peers, config, leases, epoch);
@@ -118,7 +118,7 @@ public final class ReadConfirmation {
      */
     public void add(Operation operation, PrimaryRole role, long sequence, Reply reply) {
         if (!enforced && sequence <= role.committed()) {
-            answers.complete(operation, reply);
+            replies.complete(operation, reply);
         } else {
             Read read = new Read(operation, role, sequence, reply);
             currentReads.add(read);
@@ -248,7 +248,7 @@ public final class ReadConfirmation {
     private boolean restartIfTermEnded(Read read) {
         boolean termEnded = checksOwnTerm && read.hasTermEnded();
         if (termEnded && read.overtaken()) {
-            answers.unavailable(
+            replies.unavailable(
                     read.operation,
                     "the key's primary is changing; nothing was applied. Try again");
         } else if (termEnded) {
@@ -289,7 +289,7 @@ public final class ReadConfirmation {
         if (role.committed() < read.sequence || enforced && !isConfirmedNow(round, role)) {
             return false;
         }
-        answers.complete(read.operation, read.reply);
+        replies.complete(read.operation, read.reply);
         return true;
     }
 
@@ -328,7 +328,7 @@ public final class ReadConfirmation {
         if (read.operation.deadline() > now) {
             return false;
         }
-        answers.unavailable(
+        replies.unavailable(
                 read.operation,
                 "too few of the key's replicas confirmed the read in time;"
                         + " nothing was changed. Bring its nodes back, then try again");
