@@ -69,7 +69,7 @@ class ConfirmRoundsTest {
     }
 
     @Test
-    void the_slower_replica_gets_its_heartbeats_while_reads_go_on() {
+    void the_slower_replica_still_gets_heartbeats_during_continuous_reads() {
         confirmInOrder("n2", "n3");
         int before = confirmCount("n3");
 

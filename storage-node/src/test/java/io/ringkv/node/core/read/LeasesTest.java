@@ -94,7 +94,7 @@ class LeasesTest {
     }
 
     @Test
-    void a_term_that_began_since_is_not_covered() {
+    void a_lease_does_not_cover_a_later_term() {
         acquireLease();
         primary.push(view(6, 6, "n1", "n1"));
         primary.promiseFrom("n2", new SlotReport(SLOT, 5, 0, false, false, 0));
