@@ -34,13 +34,13 @@ class SuspectSlotsTest {
     /** Returns the view with the slot's term forced, so that suspect stores count. */
     private static View forced(View view, MemberState stateOfN3) {
         Assignment accepted = view.assignment(SLOT).withForced(true);
-        List<View.AssignedSlots> shares =
+        List<View.AssignedSlots> assignedSlots =
                 List.of(new View.AssignedSlots(accepted, SlotSet.parse("" + SLOT)));
         List<Member> members = List.of(
                 TestViews.member("n1"),
                 TestViews.member("n2"),
                 TestViews.member("n3", stateOfN3, 0));
-        return new View("c", "", view.epoch(), 3, 100, members, shares, EpochGaps.NONE);
+        return new View("c", "", view.epoch(), 3, 100, members, assignedSlots, EpochGaps.NONE);
     }
 
     private static View forced(View view) {
