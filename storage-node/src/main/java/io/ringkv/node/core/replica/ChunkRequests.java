@@ -63,12 +63,12 @@ public final class ChunkRequests {
         if (after == null && newerThan == null) {
             recountIfRetried(slot, term);
         }
-        Version held = newerThan == null ? null : Version.parse(newerThan);
-        SyncedRange synced = held == null ? null : new SyncedRange(null, held);
-        boolean isWhole =
+        Version newerThanVersion = newerThan == null ? null : Version.parse(newerThan);
+        SyncedRange synced = newerThanVersion == null ? null : new SyncedRange(null, newerThanVersion);
+        boolean isSingleChunk =
                 after == null && TransferReader.SINGLE_CHUNK.equals(request.option(Option.MODE));
         ChunkReader chunkReader =
-                isWhole ? reader.beginSingleChunk(slot, synced) : reader.begin(slot, after, synced);
+                isSingleChunk ? reader.beginSingleChunk(slot, synced) : reader.begin(slot, after, synced);
         pending.add(new PendingFetch(from, sequence, slot, term, chunkReader));
     }
 

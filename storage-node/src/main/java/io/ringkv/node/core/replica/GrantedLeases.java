@@ -26,7 +26,7 @@ public final class GrantedLeases implements DurableView.Listener {
 
     private record Lease(long incarnation, long epoch, long until) {}
 
-    private final long nanos;
+    private final long leaseWithMarginNanos;
     private final boolean enforced;
     private final Map<String, Lease> leases = new TreeMap<>();
     private Runnable whenExpired = () -> {};
@@ -34,7 +34,7 @@ public final class GrantedLeases implements DurableView.Listener {
     private long waitsUntil;
 
     public GrantedLeases(NodeConfig config) {
-        nanos = config.timing().leaseNanos() / 100 * (100 + MARGIN_PERCENT);
+        leaseWithMarginNanos = config.timing().leaseNanos() / 100 * (100 + MARGIN_PERCENT);
         enforced = config.rules().isEnabled(Rule.E6);
     }
 
@@ -46,7 +46,7 @@ public final class GrantedLeases implements DurableView.Listener {
     /** @param grantedBefore earlier incarnations of this node may have granted leases */
     public void start(long now, boolean grantedBefore) {
         if (grantedBefore) {
-            waitUntil(now, now + nanos);
+            waitUntil(now, now + leaseWithMarginNanos);
         }
     }
 
@@ -59,7 +59,7 @@ public final class GrantedLeases implements DurableView.Listener {
      */
     void confirmed(long at, InboundPeer to, boolean leaseRequested, long epoch) {
         if (leaseRequested) {
-            leases.put(to.node(), new Lease(to.incarnation(), epoch, at + nanos));
+            leases.put(to.node(), new Lease(to.incarnation(), epoch, at + leaseWithMarginNanos));
         } else {
             leases.remove(to.node());
         }
@@ -90,7 +90,7 @@ public final class GrantedLeases implements DurableView.Listener {
     }
 
     /** Whether promises must wait for another primary's lease to expire. */
-    public boolean holdBackPromises() {
+    public boolean mustHoldBackPromises() {
         return waiting;
     }
 

@@ -123,7 +123,7 @@ public final class ReplicaReports {
             report(
                     pending.from(),
                     pending.sequence(),
-                    leases.holdBackPromises()
+                    leases.mustHoldBackPromises()
                             ? List.of()
                             : SlotTerms.decode(pending.request().requiredValue()));
         }

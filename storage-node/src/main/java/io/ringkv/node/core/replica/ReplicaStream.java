@@ -90,8 +90,8 @@ public final class ReplicaStream implements StatsSource {
      * Starts or stops refusing values because the disk is exhausted. They are refused like out-of-order records, and
      * the primary sends them again once there is space.
      */
-    public void diskExhausted(boolean now) {
-        diskExhausted = now;
+    public void diskExhausted(boolean isExhausted) {
+        diskExhausted = isExhausted;
     }
 
     /** Handles {@code REPLICATE}. */

@@ -63,15 +63,15 @@ public final class RowDigests {
                 }
             });
         }
-        work();
+        continueScans();
     }
 
     void tick() {
         stepBudget = STEPS_PER_TICK;
-        work();
+        continueScans();
     }
 
-    private void work() {
+    private void continueScans() {
         while (!pending.isEmpty()) {
             PendingDigest digestRequest = pending.element();
             for (SlotScan scan : digestRequest.scans) {

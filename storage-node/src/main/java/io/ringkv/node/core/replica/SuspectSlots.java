@@ -82,10 +82,10 @@ public final class SuspectSlots implements DurableView.Listener, StatsSource {
         if (allCleared || !views.accepting()) {
             return;
         }
-        for (View.AssignedSlots share : views.view().assignedSlots()) {
-            Assignment assignment = share.assignment();
+        for (View.AssignedSlots assigned : views.view().assignedSlots()) {
+            Assignment assignment = assigned.assignment();
             if (assignment.forced() && assignment.countsInRecovery(self)) {
-                share.slots().forEach(number -> slots.get(number).acceptSuspect());
+                assigned.slots().forEach(number -> slots.get(number).acceptSuspect());
             }
         }
         allCleared = Arrays.stream(slots.all()).noneMatch(Slot::suspect);
@@ -117,8 +117,8 @@ public final class SuspectSlots implements DurableView.Listener, StatsSource {
         }
         return views.accepting()
                 ? views.view().assignedSlots().stream()
-                        .filter(share -> share.assignment().countsInRecovery(self))
-                        .mapToInt(share -> suspect(share.slots()))
+                        .filter(assigned -> assigned.assignment().countsInRecovery(self))
+                        .mapToInt(assigned -> suspect(assigned.slots()))
                         .sum()
                 : suspect(SlotSet.ALL);
     }
@@ -128,7 +128,7 @@ public final class SuspectSlots implements DurableView.Listener, StatsSource {
     }
 
     public SuspectScope storeState() {
-        if (!views.accepting() || any()) {
+        if (!views.accepting() || anySuspectInCurrentReplicaSets()) {
             return slots() > 0 ? SuspectScope.CURRENT_REPLICA_SETS : SuspectScope.NONE;
         }
         return slots() > 0 ? SuspectScope.PRIOR_REPLICA_SETS : SuspectScope.NONE;
@@ -138,7 +138,7 @@ public final class SuspectSlots implements DurableView.Listener, StatsSource {
      * Whether any slot whose current replica set has this disk may lack writes. Within one view, slots only stop being
      * suspect, so the search resumes where it left off.
      */
-    boolean any() {
+    boolean anySuspectInCurrentReplicaSets() {
         if (allCleared) {
             return false;
         }

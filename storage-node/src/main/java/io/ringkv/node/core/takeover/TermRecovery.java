@@ -146,7 +146,7 @@ public final class TermRecovery implements StatsSource {
      * promise anything to itself either. Without its own promise, the choice would ignore the content of its disk.
      */
     private void chooseIfEnough(PrimaryRole role) {
-        if (!leases.holdBackPromises()
+        if (!leases.mustHoldBackPromises()
                 && hasMajorityOfEveryReplicaSet(role)
                 && hasAllPromisesIfForced(role)) {
             choose(role);
