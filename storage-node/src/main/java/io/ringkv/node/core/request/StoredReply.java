@@ -57,8 +57,8 @@ public final class StoredReply {
         return commands.isEmpty() ? null : Sha1.of(RespArray.encode(commands)).substring(0, 16);
     }
 
-    private static Reply decode(StoredRequestId remembered) {
-        byte[] bytes = remembered.reply();
+    private static Reply decode(StoredRequestId storedId) {
+        byte[] bytes = storedId.reply();
         try {
             if (bytes != null
                     && new ReplyDecoder(Limits.DEFAULT).next(Unpooled.wrappedBuffer(bytes))
