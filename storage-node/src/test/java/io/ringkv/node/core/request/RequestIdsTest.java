@@ -50,7 +50,7 @@ class RequestIdsTest {
     }
 
     @Test
-    void a_repeated_id_gets_the_first_version_once_that_is_committed() {
+    void a_retry_gets_the_original_version_once_it_is_committed() {
         node.client(putWithId("a", 5));
         node.client(putWithId("a", 5));
         node.confirms("n2");
@@ -76,7 +76,7 @@ class RequestIdsTest {
     }
 
     @Test
-    void a_repeated_write_that_all_hold_does_not_wait_for_a_later_one() {
+    void a_retry_of_a_fully_replicated_write_does_not_wait_for_a_later_write() {
         ScriptedNode inSync = ScrubTest.primary();
         inSync.client(putWithId("b", 5).option(Option.LEVEL, "all"));
         inSync.acknowledges("n2", 3);
@@ -109,10 +109,10 @@ class RequestIdsTest {
     }
 
     @Test
-    void a_conflict_that_cannot_be_remembered_writes_nothing() {
-        NodeBounds few = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2);
+    void a_conflict_whose_id_cannot_be_stored_writes_nothing() {
+        NodeBounds smallBounds = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2);
         ScriptedNode bounded = new ScriptedNode(TestConfigs.of(
-                        List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY, few))
+                        List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY, smallBounds))
                 .joined(view(5, 5, "n1", "n1"));
         bounded.becomesPrimary();
         bounded.client(put("a"));
@@ -128,9 +128,9 @@ class RequestIdsTest {
     }
 
     @Test
-    void a_key_that_eight_requests_write_at_once_keeps_no_more_ids_than_that() {
-        NodeBounds few = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 1_000, 20);
-        ScriptedPrimary bounded = ScriptedPrimary.withBounds(few);
+    void a_key_with_eight_concurrent_writes_does_not_accumulate_ids() {
+        NodeBounds smallBounds = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 1_000, 20);
+        ScriptedPrimary bounded = ScriptedPrimary.withBounds(smallBounds);
         for (int number = 1; number <= 200; number++) {
             Reply reply = bounded.execute("PUT --request-id=1700000000000-a-" + number
                     + " --settled=" + Math.max(0, number - 8) + " user:alice a");
@@ -140,9 +140,9 @@ class RequestIdsTest {
 
     @Test
     void the_number_of_ids_per_slot_is_limited() {
-        NodeBounds few = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2);
+        NodeBounds smallBounds = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2);
         ScriptedNode bounded = new ScriptedNode(TestConfigs.of(
-                        List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY, few))
+                        List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY, smallBounds))
                 .joined(view(5, 5, "n1", "n1"));
         bounded.becomesPrimary();
         for (int number = 1; number <= 3; number++) {
