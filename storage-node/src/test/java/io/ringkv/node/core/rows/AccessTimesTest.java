@@ -51,12 +51,12 @@ class AccessTimesTest {
     void the_keys_of_a_slot_count_as_accessed_when_this_node_becomes_its_primary() {
         accessTimes.recordAccess(SECOND, KEY);
         accessTimes.recordAccess(3 * SECOND, OTHER);
-        View led = TestViews.view(5, 5, "n1", "n1");
-        View lost = TestViews.view(6, 6, "n2", "n1");
-        accessTimes.adopted(2 * SECOND, led, lost);
+        View asPrimary = TestViews.view(5, 5, "n1", "n1");
+        View asReplica = TestViews.view(6, 6, "n2", "n1");
+        accessTimes.adopted(2 * SECOND, asPrimary, asReplica);
         assertThat(accessTimes.of(4 * SECOND, SLOT, KEY))
                 .isLessThan(accessTimes.of(4 * SECOND, SLOT, OTHER));
-        accessTimes.adopted(4 * SECOND, lost, TestViews.view(7, 7, "n1", "n1"));
+        accessTimes.adopted(4 * SECOND, asReplica, TestViews.view(7, 7, "n1", "n1"));
         assertThat(accessTimes.of(4 * SECOND, SLOT, KEY))
                 .isEqualTo(accessTimes.of(4 * SECOND, SLOT, OTHER));
     }

@@ -106,7 +106,7 @@ class DurableEffectsTest {
     }
 
     @Test
-    void left_to_the_operating_system_nothing_is_synced() {
+    void with_os_durability_nothing_is_synced() {
         DurableEffects durableEffects = durableEffects(Durability.OS);
         write(durableEffects, "a");
         durableEffects.endTurn(1000 * MS);
