@@ -123,7 +123,7 @@ final class SnapshotParticipant {
         }
         BitSet primarySlots = new BitSet(SlotSet.SLOTS);
         roles.all().forEach(role -> primarySlots.set(role.slot().number()));
-        snapshots.add(now, id, new NodeSnapshot(rows.freeze(SlotSet.of(primarySlots)), atMs));
+        snapshots.add(now, id, new NodeSnapshot(rows.snapshot(SlotSet.of(primarySlots)), atMs));
         Reply frozen = Reply.ok().with("held-us", (now - pausedAt) / 1_000);
         readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
         resumeWrites(now);

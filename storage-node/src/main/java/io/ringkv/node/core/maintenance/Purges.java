@@ -130,7 +130,7 @@ public final class Purges implements StatsSource {
         long before = role.slot().counts().unpurged();
         writes.raiseWatermark(
                 role,
-                marks.withPurged(TombstoneIndex.mark(
+                marks.withPurged(TombstoneIndex.purgeWatermark(
                         rows, slot, marks.purged(), mark, TOMBSTONES_PER_PURGE)));
         purges++;
         return (int) (before - role.slot().counts().unpurged());

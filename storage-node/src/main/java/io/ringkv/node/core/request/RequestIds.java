@@ -99,7 +99,7 @@ public final class RequestIds {
         if (newest != null && id.equals(newest.requestId())) {
             return new StoredRequestId(id, newest.version(), resultOf(newest));
         }
-        return slot.sessions().mayHave(id) ? rows.findRemembered(slot.number(), key, id) : null;
+        return slot.sessions().mayHave(id) ? rows.findRequestId(slot.number(), key, id) : null;
     }
 
     /** Returns the row that preserves the id of a record about to be overwritten; null if no retry can arrive. */
@@ -134,7 +134,7 @@ public final class RequestIds {
 
     /** Returns the row with the version that made the request's condition fail; null if there is none. */
     public @Nullable StoredRequestId findConflictRow(int slot, Key key, RequestId id) {
-        return rows.findRemembered(slot, key, id.ofRefusal());
+        return rows.findRequestId(slot, key, id.ofRefusal());
     }
 
     /** Builds the reply to a retry from the original result. */

@@ -47,9 +47,9 @@ public final class DurableEffects {
 
     public void endTurn(long now) {
         written = rows.flush();
-        effectsAfterSync = untilSynced(now, effectsAfterSync);
+        effectsAfterSync = runOrDeferUntilSync(now, effectsAfterSync);
         if (durability == Durability.FSYNC) {
-            effects = untilSynced(now, effects);
+            effects = runOrDeferUntilSync(now, effects);
             startSync(now);
             return;
         }
@@ -60,7 +60,7 @@ public final class DurableEffects {
     }
 
     /** Runs the effects, or queues them until the next sync. Returns the list for further effects. */
-    private List<Runnable> untilSynced(long now, List<Runnable> collected) {
+    private List<Runnable> runOrDeferUntilSync(long now, List<Runnable> collected) {
         if (written <= synced) {
             run(collected);
             return collected;

@@ -51,7 +51,7 @@ public final class KeyListCheck {
             Writer writer = new Writer(batch);
             // A write invalidates the cursor over the key list, so each batch opens a new one.
             for (int database = 0; database < Slots.DATABASES; database++) {
-                while (writer.unlistSome(database)) {
+                while (writer.removeBatchFromKeyList(database)) {
                     writer.write();
                 }
             }
@@ -75,7 +75,7 @@ public final class KeyListCheck {
             this.batch = batch;
         }
 
-        boolean unlistSome(int database) {
+        boolean removeBatchFromKeyList(int database) {
             try (KeyCursor listed = store.listed(database, null, false)) {
                 while (keys < KEYS_PER_BATCH && listed.next()) {
                     batch.removeFromKeyList(listed.slot(), listed.key());

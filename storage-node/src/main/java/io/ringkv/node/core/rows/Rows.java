@@ -47,7 +47,7 @@ public final class Rows {
     private final BitSet cachedSlots = new BitSet(SlotSet.SLOTS);
 
     private final UnwrittenRows writtenThisTurn = new UnwrittenRows();
-    private final Map<Key, StoredRequestId> rememberedThisTurn = new LinkedHashMap<>();
+    private final Map<Key, StoredRequestId> requestIdsThisTurn = new LinkedHashMap<>();
     /** Keys whose newest row is only in the batch. */
     private final Set<Key> onlyInBatch = new LinkedHashSet<>();
 
@@ -182,22 +182,22 @@ public final class Rows {
     }
 
     /** Keeps the request id of an overwritten record (rule I1). */
-    public void putRequestId(int slot, Key key, StoredRequestId remembered) {
-        byte[] rowKey = StoredRequestId.rowKey(key.bytes(), remembered.id());
-        batch.put(RowSpace.REQUEST, slot, rowKey, remembered.encode());
-        rememberedThisTurn.put(new Key(slot, rowKey), remembered);
+    public void putRequestId(int slot, Key key, StoredRequestId storedId) {
+        byte[] rowKey = StoredRequestId.rowKey(key.bytes(), storedId.id());
+        batch.put(RowSpace.REQUEST, slot, rowKey, storedId.encode());
+        requestIdsThisTurn.put(new Key(slot, rowKey), storedId);
     }
 
     /** Drops the row of a request id. */
-    public void dropRemembered(int slot, Key key, RequestId id) {
+    public void dropRequestId(int slot, Key key, RequestId id) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
         batch.delete(RowSpace.REQUEST, slot, rowKey);
-        rememberedThisTurn.remove(new Key(slot, rowKey));
+        requestIdsThisTurn.remove(new Key(slot, rowKey));
     }
 
-    public @Nullable StoredRequestId findRemembered(int slot, Key key, RequestId id) {
+    public @Nullable StoredRequestId findRequestId(int slot, Key key, RequestId id) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
-        StoredRequestId recent = rememberedThisTurn.get(new Key(slot, rowKey));
+        StoredRequestId recent = requestIdsThisTurn.get(new Key(slot, rowKey));
         if (recent != null) {
             return recent;
         }
@@ -276,7 +276,7 @@ public final class Rows {
     }
 
     /** Takes a snapshot of these slots' rows, this turn's included; see {@link KeyValueStore#snapshot}. */
-    public RowSnapshot freeze(SlotSet slots) {
+    public RowSnapshot snapshot(SlotSet slots) {
         flush();
         return store.snapshot(slots);
     }
@@ -299,7 +299,7 @@ public final class Rows {
             batch.clear();
             batches++;
             writtenThisTurn.clear();
-            rememberedThisTurn.clear();
+            requestIdsThisTurn.clear();
             onlyInBatch.clear();
         }
         return batches;

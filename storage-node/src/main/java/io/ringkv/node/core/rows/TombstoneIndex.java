@@ -45,14 +45,14 @@ public final class TombstoneIndex {
      *
      * @param tombstonesMax the maximum number of tombstones between the last watermark and the result
      */
-    public static Version mark(
+    public static Version purgeWatermark(
             Rows rows, int slot, Version last, Version wanted, int tombstonesMax) {
         try (RowCursor tombstones = after(rows, slot, last)) {
-            Version mark = wanted;
+            Version purgeWatermark = wanted;
             for (int i = 0; i < tombstonesMax && tombstones.next(); i++) {
-                mark = version(tombstones);
+                purgeWatermark = version(tombstones);
             }
-            return tombstones.next() && mark.compareTo(wanted) < 0 ? mark : wanted;
+            return tombstones.next() && purgeWatermark.compareTo(wanted) < 0 ? purgeWatermark : wanted;
         }
     }
 

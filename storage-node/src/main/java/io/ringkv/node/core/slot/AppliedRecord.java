@@ -32,7 +32,7 @@ public final class AppliedRecord {
         }
         for (int i = 0; i < record.droppedIds().size(); i++) {
             StoredRequestId forgotten = record.droppedIds().get(i);
-            rows.dropRemembered(slot.number(), key, forgotten.id());
+            rows.dropRequestId(slot.number(), key, forgotten.id());
             slot.sessions().removedId();
             slot.changeDigest(SlotDigest.of(key, forgotten), 0);
         }

@@ -70,13 +70,13 @@ class TombstoneIndexTest {
         }
         Rows rows = restart();
         Version replicated = new Version(5, 15);
-        assertThat(TombstoneIndex.mark(rows, SLOT, Version.NONE, replicated, 3))
+        assertThat(TombstoneIndex.purgeWatermark(rows, SLOT, Version.NONE, replicated, 3))
                 .isEqualTo(new Version(5, 6));
-        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 6), replicated, 3))
+        assertThat(TombstoneIndex.purgeWatermark(rows, SLOT, new Version(5, 6), replicated, 3))
                 .isEqualTo(new Version(5, 12));
-        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 12), replicated, 3))
+        assertThat(TombstoneIndex.purgeWatermark(rows, SLOT, new Version(5, 12), replicated, 3))
                 .isEqualTo(replicated);
-        assertThat(TombstoneIndex.mark(rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
+        assertThat(TombstoneIndex.purgeWatermark(rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
                 .as("with few tombstones left, the wanted watermark is returned")
                 .isEqualTo(new Version(6, 1));
     }
