@@ -31,7 +31,7 @@ final class LocalScanHandler {
     private final RoleTable roleTable;
     private final LocalKeyReader keys;
     private final KeySamples samples;
-    private final MultiSlotReadBarrier unconfirmed;
+    private final MultiSlotReadBarrier readBarrier;
     private final BooleanSupplier writesPaused;
 
     LocalScanHandler(
@@ -40,14 +40,14 @@ final class LocalScanHandler {
             RoleTable roleTable,
             LocalKeyReader keys,
             KeySamples samples,
-            MultiSlotReadBarrier unconfirmed,
+            MultiSlotReadBarrier readBarrier,
             BooleanSupplier writesPaused) {
         this.views = views;
         this.roles = roles;
         this.roleTable = roleTable;
         this.keys = keys;
         this.samples = samples;
-        this.unconfirmed = unconfirmed;
+        this.readBarrier = readBarrier;
         this.writesPaused = writesPaused;
     }
 
@@ -63,25 +63,25 @@ final class LocalScanHandler {
         Reply refusal = request.verb() == Verb.DELETE_ALL && writesPaused.getAsBoolean()
                 ? Reply.error(
                         ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
-                : unconfirmed.refusal();
+                : readBarrier.refusal();
         if (refusal != null) {
             onReply.accept(refusal);
             return;
         }
         long deadline = now + request.nanosOption(Option.TIMEOUT, 1_000_000_000L);
         if (request.verb() == Verb.COUNT) {
-            unconfirmed.add(now, deadline, count(now, request), onReply);
+            readBarrier.add(now, deadline, count(now, request), onReply);
             return;
         }
         long number = CursorNumbers.numberIn(request);
         if (number != 0) {
-            unconfirmed.add(
+            readBarrier.add(
                     now, deadline, keys.find(number, CursorNumbers.resumeKeyIn(request)), onReply);
             return;
         }
         long limit = Math.min(LIMIT_MAX, request.longOption(Option.LIMIT, LIMIT_MAX));
         PartialScan part = keys.read(now, KeyQuery.of(request), Math.max(1, limit));
-        unconfirmed.add(now, deadline, part.toReply(), onReply);
+        readBarrier.add(now, deadline, part.toReply(), onReply);
     }
 
     private Reply count(long now, Request request) {

@@ -43,7 +43,7 @@ public final class MultiSlotReadBarrier {
         }
     }
 
-    private static final Reply MOVED =
+    private static final Reply VIEW_CHANGED =
             Reply.error(ErrorCode.STALE_EPOCH, "slots are changing their primaries; try again");
 
     private final String self;
@@ -96,9 +96,9 @@ public final class MultiSlotReadBarrier {
      */
     private boolean servesAll() {
         int assigned = 0;
-        for (View.AssignedSlots share : views.view().assignedSlots()) {
+        for (View.AssignedSlots assignedSlots : views.view().assignedSlots()) {
             assigned +=
-                    share.assignment().primary().equals(self) ? share.slots().size() : 0;
+                    assignedSlots.assignment().primary().equals(self) ? assignedSlots.slots().size() : 0;
         }
         return assigned == roles.all().size() && roles.all().stream().allMatch(PrimaryRole::serves);
     }
@@ -131,7 +131,7 @@ public final class MultiSlotReadBarrier {
 
     private @Nullable Reply replyNow(long now, HeldReply held) {
         if (held.epoch != views.epoch()) {
-            return MOVED;
+            return VIEW_CHANGED;
         }
         held.writes.removeIf(write -> write.role.committed() >= write.sequence);
         if (held.writes.isEmpty()

@@ -55,7 +55,7 @@ public final class Primaries {
         if (epoch != view.epoch()) {
             epoch = view.epoch();
             Set<String> ids = new TreeSet<>();
-            view.assignedSlots().forEach(share -> ids.add(share.assignment().primary()));
+            view.assignedSlots().forEach(assigned -> ids.add(assigned.assignment().primary()));
             all = List.copyOf(ids);
         }
         return all;
@@ -66,8 +66,8 @@ public final class Primaries {
         Set<String> ids = new TreeSet<>();
         if (views.accepting()) {
             views.view().assignedSlots().stream()
-                    .filter(share -> share.slots().intersects(slots))
-                    .forEach(share -> ids.add(share.assignment().primary()));
+                    .filter(assigned -> assigned.slots().intersects(slots))
+                    .forEach(assigned -> ids.add(assigned.assignment().primary()));
         }
         return List.copyOf(ids);
     }

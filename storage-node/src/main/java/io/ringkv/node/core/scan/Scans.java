@@ -34,10 +34,10 @@ public final class Scans {
     private final Network network;
     private final DataRequests data;
     private final RandomGenerator random;
-    private final MultiSlotReadBarrier unconfirmed;
+    private final MultiSlotReadBarrier readBarrier;
     private final LocalScanHandler local;
     private final Primaries primaries;
-    private final CursorNumbers numbers = new CursorNumbers();
+    private final CursorNumbers cursorNumbers = new CursorNumbers();
     private final List<PendingScan> pending = new ArrayList<>();
 
     public Scans(
@@ -55,11 +55,11 @@ public final class Scans {
         this.data = data;
         this.random = random;
         this.network = network;
-        unconfirmed = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
+        readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
         LocalKeyReader keys = new LocalKeyReader(roleTable, rows, data.writes(), clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
         local = new LocalScanHandler(
-                views, roles, roleTable, keys, samples, unconfirmed, data::writesHeld);
+                views, roles, roleTable, keys, samples, readBarrier, data::writesHeld);
         primaries = new Primaries(config, views, peers, local::request);
     }
 
@@ -95,7 +95,7 @@ public final class Scans {
                 ? new ScatterGatherCount(primaries, random, request, now + timeout)
                 : new ScatterGatherScan(
                         primaries,
-                        numbers,
+                        cursorNumbers,
                         request,
                         now + timeout,
                         config.bounds().scanBytes());
@@ -135,7 +135,7 @@ public final class Scans {
 
     /** Sends the replies that are confirmed. */
     public void endTurn(long now) {
-        unconfirmed.endTurn(now);
+        readBarrier.endTurn(now);
         for (Iterator<PendingScan> all = pending.iterator(); all.hasNext(); ) {
             PendingScan scan = all.next();
             Reply result = scan.request.result();

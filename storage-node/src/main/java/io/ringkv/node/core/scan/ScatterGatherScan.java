@@ -28,7 +28,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     /** The memory overhead of a key in the result. */
     private static final int KEY_OBJECT_BYTES = 64;
 
-    private final CursorNumbers numbers;
+    private final CursorNumbers cursorNumbers;
     private final long memoryMax;
     private final long limit;
     private final long bytesMax;
@@ -48,18 +48,18 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     /** @param memoryMax the memory at which a page ends, whatever its limit */
     ScatterGatherScan(
             Primaries primaries,
-            CursorNumbers numbers,
+            CursorNumbers cursorNumbers,
             Request request,
             long deadline,
             long memoryMax) {
         super(primaries, request, deadline);
         this.memoryMax = memoryMax;
-        this.numbers = numbers;
+        this.cursorNumbers = cursorNumbers;
         query = KeyQuery.of(request);
         limit = Math.max(1, request.longOption(Option.LIMIT, DEFAULT_LIMIT));
         bytesMax = limit > PAGE_KEYS_MAX ? LIST_BYTES_MAX : PAGE_BYTES_MAX;
         long number = CursorNumbers.numberIn(request);
-        byte[] key = number == 0 ? KeyQuery.cursorOf(request) : numbers.keyOf(number);
+        byte[] key = number == 0 ? KeyQuery.cursorOf(request) : cursorNumbers.keyOf(number);
         if (key != null) {
             resumeAfter(key);
         } else {
@@ -99,8 +99,8 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         }
         // Each node has about an equal share of the keys. Requesting twice that makes another round
         // rare.
-        long share = nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + 10;
-        return part.option(Option.LIMIT, share);
+        long limitPerNode = nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + 10;
+        return part.option(Option.LIMIT, limitPerNode);
     }
 
     @Override
@@ -199,7 +199,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         return page.with(
                 "cursor",
                 CursorNumbers.hasNumericCursor(request)
-                        ? KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(numbers.numberOf(request.database(), end))
+                        ? KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(cursorNumbers.numberOf(request.database(), end))
                         : KeyText.of(end));
     }
 
