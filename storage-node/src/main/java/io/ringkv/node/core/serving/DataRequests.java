@@ -51,7 +51,7 @@ public final class DataRequests implements StatsSource {
     private final Peers peers;
     private final Forwarding forwarding;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
-    private final Deque<Operation> again = new ArrayDeque<>();
+    private final Deque<Operation> restartedReads = new ArrayDeque<>();
     private final PrefetchBatch arrivals;
     private final HeldSlots held;
     private final ReadConfirmation reads;
@@ -94,7 +94,7 @@ public final class DataRequests implements StatsSource {
         this.scriptTable = new ScriptTable(peers, scripts, background, config.bounds());
         this.forwarding =
                 new Forwarding(replies, frames, refused -> held.addFirst(lastRetryAt, refused));
-        this.reads = new ReadConfirmation(peers, replies, config, views::epoch, again::add);
+        this.reads = new ReadConfirmation(peers, replies, config, views::epoch, restartedReads::add);
         this.longOperations = new LongOperations(
                 background, config.bounds(), rows, views, replies, new LongOperationListener());
         this.writes = new Writes(
@@ -334,7 +334,7 @@ public final class DataRequests implements StatsSource {
         propagatedTerms.adopted(now, views.epoch());
         reads.viewAdopted();
         longOperations.checkPending(now);
-        held.addFirst(now, again);
+        held.addFirst(now, restartedReads);
         retryWaiting(now);
     }
 
@@ -368,6 +368,6 @@ public final class DataRequests implements StatsSource {
     /** Ends the turn. Reads that could not be confirmed wait for the next retry. */
     public void endTurn(long now) {
         reads.endTurn(now);
-        held.addFirst(now, again);
+        held.addFirst(now, restartedReads);
     }
 }

@@ -13,12 +13,12 @@ import io.ringkv.protocol.view.Member;
 final class Redirects {
     private final NodeConfig config;
     private final DurableView views;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
 
-    Redirects(NodeConfig config, DurableView views, OperationReplies answers) {
+    Redirects(NodeConfig config, DurableView views, OperationReplies replies) {
         this.config = config;
         this.views = views;
-        this.answers = answers;
+        this.replies = replies;
     }
 
     /**
@@ -30,7 +30,7 @@ final class Redirects {
         if (assignment != null && (operation.forwarded() || canRedirect(operation, assignment))) {
             redirect(operation, assignment);
         } else {
-            answers.unavailable(
+            replies.unavailable(
                     operation, "this node is stopping; nothing was applied. Try another node");
         }
     }
@@ -51,7 +51,7 @@ final class Redirects {
                 .with("node", assignment.primary())
                 .with("addr", member == null ? "" : member.address())
                 .with("epoch", views.epoch());
-        answers.complete(
+        replies.complete(
                 operation,
                 member != null && canRedirect(operation, assignment)
                         ? notPrimary

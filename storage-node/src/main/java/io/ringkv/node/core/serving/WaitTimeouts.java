@@ -13,33 +13,33 @@ final class WaitTimeouts {
     private final DurableView views;
     private final RoleTable roles;
     private final LongOperations longOperations;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
 
     WaitTimeouts(
             DurableView views,
             RoleTable roles,
             LongOperations longOperations,
-            OperationReplies answers) {
+            OperationReplies replies) {
         this.views = views;
         this.roles = roles;
         this.longOperations = longOperations;
-        this.answers = answers;
+        this.replies = replies;
     }
 
     void fail(Operation operation) {
         if (longOperations.isLocked(operation.slot())) {
-            answers.overloaded(
+            replies.overloaded(
                     operation,
                     "a script is running in this key's slot; nothing was applied."
                             + " Wait for it to finish, or stop it with SCRIPT KILL",
                     "1s");
         } else if (isServedHere(operation.slot())) {
-            answers.overloaded(
+            replies.overloaded(
                     operation,
                     "earlier requests held up this key's slot; nothing was applied. Try again",
                     "50ms");
         } else {
-            answers.unavailable(operation, unavailableReason(operation.slot()));
+            replies.unavailable(operation, unavailableReason(operation.slot()));
         }
     }
 
