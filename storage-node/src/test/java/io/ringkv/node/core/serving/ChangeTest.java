@@ -199,7 +199,7 @@ class ChangeTest {
 
     /** The first reply names the reason. The reply to a retry cannot, but must be the same every time. */
     @Test
-    void a_repeated_refusal_stays_the_same_when_the_key_is_written_again() {
+    void the_reply_to_a_retried_refused_request_is_unchanged_by_later_writes() {
         String request = line("INCR --request-id=1700000000000-a-1 --by=many");
         givenKey("lasts");
         primary.execute(request);

@@ -48,9 +48,9 @@ class ExpiryTest {
     /** Its first heartbeat has no reply yet. */
     @Test
     void a_node_whose_clock_is_ahead_uses_the_coordinators_clock_once_it_has_registered() {
-        long own = 1_700_001_000_000L;
-        ScriptedPrimary ahead = ScriptedPrimary.registeredAt(own - 10_000);
-        ahead.execute("PUT --until=" + (own - 5_000) + KEY + " a");
+        long localClockMs = 1_700_001_000_000L;
+        ScriptedPrimary ahead = ScriptedPrimary.registeredAt(localClockMs - 10_000);
+        ahead.execute("PUT --until=" + (localClockMs - 5_000) + KEY + " a");
         assertThat(ahead.execute("GET" + KEY).status()).isEqualTo(Status.VALUE);
     }
 
@@ -99,23 +99,23 @@ class ExpiryTest {
     @Test
     void the_request_that_wrote_an_expired_value_is_still_recognised() {
         putAndLetExpire(ID);
-        String again = "PUT --ttl=100ms" + ID + KEY + " a";
-        assertThat(primary.execute(again).field("v")).isEqualTo("5.1");
+        String retry = "PUT --ttl=100ms" + ID + KEY + " a";
+        assertThat(primary.execute(retry).field("v")).isEqualTo("5.1");
         assertThat(primary.execute("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
-        assertThat(primary.execute(again).field("v")).isEqualTo("5.1");
+        assertThat(primary.execute(retry).field("v")).isEqualTo("5.1");
         ScriptedPrimary next = ScriptedPrimary.successorWith(primary.records());
-        assertThat(next.execute(again).field("v")).isEqualTo("5.1");
+        assertThat(next.execute(retry).field("v")).isEqualTo("5.1");
         assertThat(next.execute("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
     }
 
     @Test
     void values_that_expire_leave_no_more_request_ids_than_a_slot_may_keep() {
-        ScriptedPrimary few = ScriptedPrimary.withBounds(
+        ScriptedPrimary bounded = ScriptedPrimary.withBounds(
                 new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2));
         int refused = 0;
         for (int number = 1; number <= 10; number++) {
             Reply reply =
-                    few.execute("PUT --ttl=0s --request-id=1700000000000-a-" + number + KEY + " a");
+                    bounded.execute("PUT --ttl=0s --request-id=1700000000000-a-" + number + KEY + " a");
             refused += reply.isError(ErrorCode.OVERLOADED) ? 1 : 0;
         }
         assertThat(refused).as("the slot stores at most twice its limit of 2 ids").isEqualTo(6);
