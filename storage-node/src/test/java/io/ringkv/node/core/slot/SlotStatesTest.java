@@ -36,7 +36,7 @@ class SlotStatesTest {
     private final Store store = new Store();
     private SlotTable slots = SlotTable.load(store, StoreHealth.INTACT);
     private Rows rows = newRows();
-    private int reads;
+    private int fullScans;
 
     /**
      * A store that keeps slot states. It counts full scans, and checks the states against the rows after each batch.
@@ -75,7 +75,7 @@ class SlotStatesTest {
 
         @Override
         public RowCursor scanAll(RowSpace space) {
-            reads += space == RowSpace.DATA ? 1 : 0;
+            fullScans += space == RowSpace.DATA ? 1 : 0;
             return memory.scanAll(space);
         }
 
@@ -127,8 +127,8 @@ class SlotStatesTest {
     private void requireKnownIds(Slot slot) {
         try (RowCursor ids = memory.scan(RowSpace.REQUEST, slot.number(), null)) {
             while (ids.next()) {
-                RequestId kept = StoredRequestId.decode(ids.row()).id();
-                assertThat(slot.sessions().mayHave(kept)).as("%s", kept).isTrue();
+                RequestId storedId = StoredRequestId.decode(ids.row()).id();
+                assertThat(slot.sessions().mayHave(storedId)).as("%s", storedId).isTrue();
             }
         }
     }
@@ -163,12 +163,12 @@ class SlotStatesTest {
             Row row = kind < 6
                     ? Row.tombstone(slot.number(), key.bytes(), version, kind < 4 ? id : null)
                     : Row.put(slot.number(), key.bytes(), version, null, new byte[kind]);
-            StoredRequestId remembered =
+            StoredRequestId storedRequestId =
                     kind > 9 ? new StoredRequestId(id, version, RequestResult.WRITTEN) : null;
-            apply(slot, key, row, remembered);
+            apply(slot, key, row, storedRequestId);
         }
 
-        private void apply(Slot slot, Key key, Row row, @Nullable StoredRequestId remembered) {
+        private void apply(Slot slot, Key key, Row row, @Nullable StoredRequestId storedRequestId) {
             Row replaced = rows.find(slot.number(), key);
             AppliedRecord.apply(
                     rows,
@@ -181,7 +181,7 @@ class SlotStatesTest {
                             replaced != null && replaced.isPut(),
                             key.bytes(),
                             row,
-                            remembered),
+                            storedRequestId),
                     true);
         }
     }
@@ -201,22 +201,22 @@ class SlotStatesTest {
         rows.flush();
     }
 
-    private static List<Object> known(Slot slot) {
-        List<Object> known =
+    private static List<Object> stateOf(Slot slot) {
+        List<Object> stateOf =
                 new ArrayList<>(List.of(slot.report(), slot.watermarks(), slot.bytes()));
-        known.add(slot.counts().keys());
-        known.add(slot.counts().unpurged());
-        return known;
+        stateOf.add(slot.counts().keys());
+        stateOf.add(slot.counts().unpurged());
+        return stateOf;
     }
 
     @Test
     void a_start_restores_the_states_and_reads_no_rows() {
         writeRandomRecords();
-        reads = 0;
+        fullScans = 0;
         SlotTable restored = SlotTable.load(store, StoreHealth.INTACT);
-        assertThat(reads).isZero();
+        assertThat(fullScans).isZero();
         SLOTS.forEach(number ->
-                assertThat(known(restored.get(number))).isEqualTo(known(slots.get(number))));
+                assertThat(stateOf(restored.get(number))).isEqualTo(stateOf(slots.get(number))));
     }
 
     /** Otherwise the slot would have the same digest as the other replicas, and never get the lost row back. */
@@ -248,14 +248,14 @@ class SlotStatesTest {
         store.keepsStates = false;
         SlotTable unused = SlotTable.load(store, StoreHealth.INTACT);
         store.keepsStates = true;
-        reads = 0;
+        fullScans = 0;
         slots = SlotTable.load(store, StoreHealth.INTACT);
-        assertThat(reads).isPositive();
+        assertThat(fullScans).isPositive();
         rows = newRows();
         rows.putSlotMetadata(0, slots.get(0).encodeMetadata());
         rows.flush();
-        reads = 0;
+        fullScans = 0;
         unused = SlotTable.load(store, StoreHealth.INTACT);
-        assertThat(reads).isZero();
+        assertThat(fullScans).isZero();
     }
 }
