@@ -11,7 +11,7 @@ public final class StoreOverLimit {
     private boolean isNew;
 
     public void update(Reply reply) {
-        reported = reply.longField(StoreCapacity.EXCESS, 0);
+        reported = reply.longField(StoreCapacity.OVER_LIMIT_FIELD, 0);
         isNew = true;
     }
 

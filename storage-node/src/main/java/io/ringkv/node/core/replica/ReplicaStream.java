@@ -326,7 +326,7 @@ public final class ReplicaStream implements StatsSource {
     private void acknowledge(InboundPeer from, long sequence, List<Item> refusals) {
         long position = from.nextPosition();
         durableEffects.afterTurn(() -> {
-            Reply reply = capacity.withExcess(Reply.ok().with("pos", position));
+            Reply reply = capacity.withOverLimit(Reply.ok().with("pos", position));
             network.sendReply(from.connection(), sequence, reply.withItems(refusals));
         });
     }

@@ -31,16 +31,16 @@ public final class AppliedRecord {
             applyRow(rows, slot, key, record, isPrimary);
         }
         for (int i = 0; i < record.droppedIds().size(); i++) {
-            StoredRequestId forgotten = record.droppedIds().get(i);
-            rows.dropRequestId(slot.number(), key, forgotten.id());
+            StoredRequestId droppedId = record.droppedIds().get(i);
+            rows.dropRequestId(slot.number(), key, droppedId.id());
             slot.sessions().removedId();
-            slot.changeDigest(SlotDigest.of(key, forgotten), 0);
+            slot.changeDigest(SlotDigest.of(key, droppedId), 0);
         }
-        StoredRequestId remembered = record.storedId();
-        if (remembered != null) {
-            rows.putRequestId(slot.number(), key, remembered);
-            slot.sessions().add(remembered.id());
-            slot.changeDigest(0, SlotDigest.of(key, remembered));
+        StoredRequestId storedId = record.storedId();
+        if (storedId != null) {
+            rows.putRequestId(slot.number(), key, storedId);
+            slot.sessions().add(storedId.id());
+            slot.changeDigest(0, SlotDigest.of(key, storedId));
         }
     }
 

@@ -27,10 +27,10 @@ public final class LaggingSlots {
         checkedView = view;
         changed.removeFrom(lagging);
         changed.forEach(number -> held.set(number, slots.get(number).syncedTerm() > 0));
-        for (View.AssignedSlots share : view.assignedSlots()) {
-            if (share.assignment().isVoterOrLearner(self) && share.slots().intersects(changed)) {
-                long term = share.assignment().term();
-                share.slots()
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
+            if (assigned.assignment().isVoterOrLearner(self) && assigned.slots().intersects(changed)) {
+                long term = assigned.assignment().term();
+                assigned.slots()
                         .intersection(changed)
                         .forEach(number -> lagging.set(number, isLagging(slots.get(number), term)));
             }

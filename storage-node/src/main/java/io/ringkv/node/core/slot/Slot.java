@@ -26,8 +26,8 @@ public final class Slot {
 
     private static final int WATERMARKS_AT = 17;
     private static final int METADATA_BYTES = WATERMARKS_AT + SlotWatermarks.BYTES;
-    private static final byte COPYING = 1;
-    private static final byte REPLACED = 2;
+    private static final byte TRANSFERRING = 1;
+    private static final byte INSTALLING = 2;
 
     private final int number;
     private final DirtySlots changes;
@@ -304,8 +304,8 @@ public final class Slot {
 
     /** Returns everything that {@link #encodeMetadata} leaves out. */
     SlotState state() {
-        StoredSessions kept = sessions == null ? NO_SESSIONS : sessions;
-        boolean keepsIds = kept.oldestMs() != Long.MAX_VALUE;
+        StoredSessions storedSessions = sessions == null ? NO_SESSIONS : sessions;
+        boolean hasIds = storedSessions.oldestMs() != Long.MAX_VALUE;
         return new SlotState(
                 syncedTerm,
                 position,
@@ -315,9 +315,9 @@ public final class Slot {
                 counts.tombstones(),
                 counts.unpurged(),
                 counts.firstExpiryMs() == Long.MAX_VALUE ? 0 : counts.firstExpiryMs(),
-                kept.ids(),
-                keepsIds ? kept.oldestMs() : 0,
-                keepsIds ? kept.newestMs() + 1 : 0);
+                storedSessions.ids(),
+                hasIds ? storedSessions.oldestMs() : 0,
+                hasIds ? storedSessions.newestMs() + 1 : 0);
     }
 
     /** Restores the state. Call it after {@link #restoreMetadata}. */
@@ -335,7 +335,7 @@ public final class Slot {
         byte[] row = new byte[METADATA_BYTES];
         Bytes.putLong(row, 0, syncedTerm);
         Bytes.putLong(row, 8, position);
-        row[16] = installing ? REPLACED : transferring ? COPYING : 0;
+        row[16] = installing ? INSTALLING : transferring ? TRANSFERRING : 0;
         watermarks.encode(row, WATERMARKS_AT);
         return row;
     }
@@ -343,8 +343,8 @@ public final class Slot {
     public void restoreMetadata(byte[] row) {
         syncedTerm = Bytes.getLong(row, 0);
         position = Bytes.getLong(row, 8);
-        installing = row[16] == REPLACED;
-        transferring = installing || row[16] == COPYING;
+        installing = row[16] == INSTALLING;
+        transferring = installing || row[16] == TRANSFERRING;
         // Metadata of an earlier version ends after the session floor and has no purge watermark.
         watermarks = SlotWatermarks.decode(Arrays.copyOf(row, METADATA_BYTES), WATERMARKS_AT);
         digest = SlotDigest.of(watermarks);

@@ -30,13 +30,13 @@ public final class SlotDigest {
     }
 
     /** Returns the contribution of a request-id row. It covers the whole row, which has no checksum of its own. */
-    public static long of(Key key, StoredRequestId remembered) {
-        long id = remembered.id().sessionRandom()
-                ^ Long.rotateLeft(remembered.id().number(), 23)
-                ^ mix(remembered.id().sessionCreatedMs() + remembered.result().code());
-        byte[] reply = remembered.reply();
-        long replied = reply == null ? 0 : mix(Arrays.hashCode(reply));
-        return mix(of(key, remembered.version()) ^ mix(id + ID_ROW_SALT + replied));
+    public static long of(Key key, StoredRequestId storedId) {
+        long id = storedId.id().sessionRandom()
+                ^ Long.rotateLeft(storedId.id().number(), 23)
+                ^ mix(storedId.id().sessionCreatedMs() + storedId.result().code());
+        byte[] reply = storedId.reply();
+        long replyHash = reply == null ? 0 : mix(Arrays.hashCode(reply));
+        return mix(of(key, storedId.version()) ^ mix(id + ID_ROW_SALT + replyHash));
     }
 
     /** Returns the contribution of a slot's watermarks; 0 before the first one was raised. */

@@ -55,7 +55,7 @@ public final class SlotTable {
                 }
             }
         }
-        KeyListCheck list = new KeyListCheck(store);
+        KeyListCheck keyList = new KeyListCheck(store);
         TombstoneIndex tombstones = new TombstoneIndex(store);
         try (RowCursor rows = store.scanAll(RowSpace.DATA)) {
             while (rows.next()) {
@@ -63,17 +63,17 @@ public final class SlotTable {
                 Row row = Row.of(rows.row());
                 addRow(rows.slot(), key, row);
                 if (row.isPut()) {
-                    list.expect(rows.slot(), key);
+                    keyList.expect(rows.slot(), key);
                 } else {
                     tombstones.expect(rows.slot(), row.version());
                 }
             }
         }
-        list.rebuildIfDifferent();
+        keyList.rebuildIfDifferent();
         tombstones.rebuildIfDifferent();
         try (RowCursor ids = store.scanAll(RowSpace.REQUEST)) {
             while (ids.next()) {
-                addRemembered(
+                addRequestId(
                         ids.slot(),
                         StoredRequestId.userKey(ids.key()),
                         StoredRequestId.decode(ids.row()));
@@ -95,11 +95,11 @@ public final class SlotTable {
         advance(slot, row.term(), row.sequence());
     }
 
-    private void addRemembered(int number, byte[] key, StoredRequestId remembered) {
+    private void addRequestId(int number, byte[] key, StoredRequestId storedId) {
         Slot slot = slots[number];
-        slot.changeDigest(0, SlotDigest.of(new Key(number, key), remembered));
-        slot.sessions().add(remembered.id());
-        advance(slot, remembered.version().term(), remembered.version().sequence());
+        slot.changeDigest(0, SlotDigest.of(new Key(number, key), storedId));
+        slot.sessions().add(storedId.id());
+        advance(slot, storedId.version().term(), storedId.version().sequence());
     }
 
     /** Raises the position. Everything applied after the metadata was stored has left its version in some row. */

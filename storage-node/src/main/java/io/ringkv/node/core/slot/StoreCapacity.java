@@ -12,7 +12,7 @@ import io.ringkv.protocol.Reply;
  */
 public final class StoreCapacity {
     /** The reply field with this node's {@link #overLimit}. A node within its limit omits it. */
-    public static final String EXCESS = "excess";
+    public static final String OVER_LIMIT_FIELD = "excess";
 
     private static final long MILLION = 1_000_000;
     /**
@@ -64,23 +64,23 @@ public final class StoreCapacity {
     }
 
     public boolean rejectsPutsAt(long overLimit) {
-        return overLimit > tolerated();
+        return overLimit > toleratedOverLimit();
     }
 
-    private long tolerated() {
+    private long toleratedOverLimit() {
         return !evicts() ? 0 : nothingEvictable ? MILLION / SMALL_MARGIN_DIVISOR : evictionLagMax;
     }
 
     /** Adds {@link #overLimit} to a reply to another node, unless it is 0. */
-    public Reply withExcess(Reply reply) {
+    public Reply withOverLimit(Reply reply) {
         long overLimit = overLimit();
-        return overLimit == 0 ? reply : reply.with(EXCESS, overLimit);
+        return overLimit == 0 ? reply : reply.with(OVER_LIMIT_FIELD, overLimit);
     }
 
     /** Updates whether the node is reported as full, with hysteresis. */
     public void updateFull() {
         boolean staysFull = evicts()
-                ? overLimit() > tolerated() / 2
+                ? overLimit() > toleratedOverLimit() / 2
                 : bytesFree() < limit.bytesMax() / SMALL_MARGIN_DIVISOR;
         full = rejectsPutsAt(overLimit()) || full && staysFull;
     }

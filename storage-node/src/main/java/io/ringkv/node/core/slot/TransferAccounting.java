@@ -21,9 +21,9 @@ public final class TransferAccounting {
             slot.added(row);
         }
         for (byte[] id : rows.ids()) {
-            StoredRequestId remembered = StoredRequestId.decode(id);
-            slot.changeDigest(0, SlotDigest.of(key, remembered));
-            slot.sessions().add(remembered.id());
+            StoredRequestId storedId = StoredRequestId.decode(id);
+            slot.changeDigest(0, SlotDigest.of(key, storedId));
+            slot.sessions().add(storedId.id());
         }
     }
 

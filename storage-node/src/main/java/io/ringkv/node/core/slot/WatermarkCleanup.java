@@ -64,13 +64,13 @@ public final class WatermarkCleanup {
 
     private static void dropIds(Rows rows, Slot slot, RowCursor ids) {
         while (ids.next()) {
-            StoredRequestId remembered = StoredRequestId.decode(ids.row());
-            if (remembered.id().sessionCreatedMs() < slot.watermarks().floorMs()) {
+            StoredRequestId storedId = StoredRequestId.decode(ids.row());
+            if (storedId.id().sessionCreatedMs() < slot.watermarks().floorMs()) {
                 Key key = new Key(slot.number(), StoredRequestId.userKey(ids.key()));
-                slot.changeDigest(SlotDigest.of(key, remembered), 0);
+                slot.changeDigest(SlotDigest.of(key, storedId), 0);
                 rows.batch().delete(RowSpace.REQUEST, slot.number(), ids.key());
             } else {
-                slot.sessions().add(remembered.id());
+                slot.sessions().add(storedId.id());
             }
         }
     }
