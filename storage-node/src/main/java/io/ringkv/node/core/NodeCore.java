@@ -202,7 +202,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** The number of replicas whose rows were found to differ from this node's, since the process started. */
     public long mismatchCount() {
-        return parts.repair.differing();
+        return parts.repair.mismatchCount();
     }
 
     /** The number of request ids that the slot stores in separate rows. */

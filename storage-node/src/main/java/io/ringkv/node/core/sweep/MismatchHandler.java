@@ -17,7 +17,7 @@ final class MismatchHandler {
     private final NodeDisk disk;
     private final Journal journal;
     private boolean localRowsCorrupt;
-    private long differing;
+    private long mismatchCount;
 
     MismatchHandler(CatchUp catchUp, NodeDisk disk, Journal journal) {
         this.catchUp = catchUp;
@@ -26,8 +26,8 @@ final class MismatchHandler {
     }
 
     /** Returns the number of replicas whose rows differed from this node's since the process started. */
-    long differing() {
-        return differing;
+    long mismatchCount() {
+        return mismatchCount;
     }
 
     /** Whether this node's own rows are wrong. No replica is compared with them any more. */
@@ -47,7 +47,7 @@ final class MismatchHandler {
                 + follower.voter().node()
                 + " differs from the rows on this node's disk; a slot transfer replaces it");
         follower.markDiverged();
-        differing++;
+        mismatchCount++;
         catchUp.recheckSoon();
     }
 

@@ -35,8 +35,8 @@ public final class Repair implements StatsSource {
     }
 
     /** Returns the number of replicas whose rows differed from this node's since the process started. */
-    public long differing() {
-        return mismatches.differing();
+    public long mismatchCount() {
+        return mismatches.mismatchCount();
     }
 
     /** Call once, at process startup. */
@@ -69,6 +69,6 @@ public final class Repair implements StatsSource {
     public Reply addStats(Reply stats) {
         return readRepair
                 .addStats(stats)
-                .withItem(StatsSource.count("copies-differing", differing()));
+                .withItem(StatsSource.count("copies-differing", mismatchCount()));
     }
 }

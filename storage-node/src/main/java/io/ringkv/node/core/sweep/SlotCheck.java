@@ -104,14 +104,14 @@ final class SlotCheck {
      * @return true if the follower differs and must be brought in sync again
      */
     boolean compare(long now, Follower follower, @Nullable SlotReport report) {
-        SlotScan read = scan;
+        SlotScan localScan = scan;
         boolean roleUnchanged = follower.role() == role && roles.of(slot) == role;
-        if (!roleUnchanged || read == null || report == null) {
+        if (!roleUnchanged || localScan == null || report == null) {
             return false;
         }
         boolean requireSamePosition = follower.role().rules().isEnabled(Rule.B2);
         SlotReport own =
-                requireSamePosition ? read.report() : follower.role().slot().report();
+                requireSamePosition ? localScan.report() : follower.role().slot().report();
         if (requireSamePosition && !isAtSamePosition(report, own)) {
             return false;
         }
@@ -123,11 +123,11 @@ final class SlotCheck {
         return differs;
     }
 
-    private static boolean isAtSamePosition(SlotReport one, SlotReport other) {
-        return one.syncedTerm() == other.syncedTerm()
-                && one.position() == other.position()
-                && !one.transferring()
-                && !one.suspect();
+    private static boolean isAtSamePosition(SlotReport report, SlotReport other) {
+        return report.syncedTerm() == other.syncedTerm()
+                && report.position() == other.position()
+                && !report.transferring()
+                && !report.suspect();
     }
 
     /** Whether there is a result for each voter, or the check has timed out. */
