@@ -221,7 +221,7 @@ public class ScrubTest {
     }
 
     @Test
-    void a_write_meanwhile_changes_nothing_about_the_position_that_is_compared() {
+    void a_concurrent_write_does_not_change_the_compared_position() {
         ScriptedNode node = primary();
         repair(node, "START");
         node.seconds(0.1);
