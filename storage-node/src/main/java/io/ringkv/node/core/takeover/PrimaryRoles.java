@@ -38,7 +38,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
     private final SlotTable slots;
     private final RoleTable table;
     private final Peers peers;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
     private final CatchUp catchUp;
     private final FollowersOutOfSync followersOutOfSync;
     private final ReadRepairQueue readRepairQueue;
@@ -58,7 +58,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
             SlotTable slots,
             RoleTable table,
             Peers peers,
-            OperationReplies answers,
+            OperationReplies replies,
             CatchUp catchUp,
             ReadRepairQueue readRepairQueue,
             Journal journal) {
@@ -66,7 +66,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
         this.slots = slots;
         this.table = table;
         this.peers = peers;
-        this.answers = answers;
+        this.replies = replies;
         this.catchUp = catchUp;
         this.followersOutOfSync = catchUp.followersOutOfSync();
         this.readRepairQueue = readRepairQueue;
@@ -89,7 +89,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
 
     @Override
     public void adopted(long now, View before, View view) {
-        answers.epoch(view.epoch());
+        replies.epoch(view.epoch());
         int started = 0;
         int ended = 0;
         for (Slot slot : slots.of(view.changedSince(before))) {
@@ -126,7 +126,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
     private void begin(Slot slot, Assignment assignment, @Nullable PrimaryRole before) {
         Disk self = config.disk();
         PrimaryRole role =
-                new PrimaryRole(table, slot, assignment, self, answers, config.rules(), markBusy);
+                new PrimaryRole(table, slot, assignment, self, replies, config.rules(), markBusy);
         InvariantViolation.require(
                 role.inOwnReplicaSet(), "a primary is a voter of its own replica set");
         List<Follower> voters = new ArrayList<>();

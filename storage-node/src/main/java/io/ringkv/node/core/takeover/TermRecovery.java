@@ -164,12 +164,12 @@ public final class TermRecovery implements StatsSource {
         if (current == null || !current.forced()) {
             return true;
         }
-        return hasAllThatAreUp(role, view, role.assignment().voters())
+        return hasPromisesOfAllUpVoters(role, view, role.assignment().voters())
                 && role.assignment().priorReplicaSets().stream()
-                        .allMatch(replicaSet -> hasAllThatAreUp(role, view, replicaSet.voters()));
+                        .allMatch(replicaSet -> hasPromisesOfAllUpVoters(role, view, replicaSet.voters()));
     }
 
-    private static boolean hasAllThatAreUp(PrimaryRole role, View view, List<Disk> replicaSet) {
+    private static boolean hasPromisesOfAllUpVoters(PrimaryRole role, View view, List<Disk> replicaSet) {
         return replicaSet.stream()
                 .allMatch(voter -> !view.isUp(voter) || role.promises().has(voter));
     }
