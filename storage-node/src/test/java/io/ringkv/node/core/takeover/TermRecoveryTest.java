@@ -120,7 +120,7 @@ class TermRecoveryTest {
     }
 
     @Test
-    void the_state_of_the_highest_synced_term_is_fetched_whole() {
+    void the_state_of_the_highest_synced_term_is_fetched_in_full() {
         node.promiseFrom("n3", report(4, 9, 77));
         Request fetch = node.newestTo("n3", Verb.FETCH_SLOT);
         assertThat(fetch.longOption(Option.SLOT, -1)).isEqualTo(SLOT);
@@ -129,7 +129,7 @@ class TermRecoveryTest {
     }
 
     @Test
-    void within_one_synced_term_the_longest_position_wins() {
+    void within_one_synced_term_the_highest_position_wins() {
         ScriptedNode recovering = afterAMove();
         recovering.promiseFrom("n2", report(4, 3, 33));
         recovering.promiseFrom("n3", report(4, 9, 99));
