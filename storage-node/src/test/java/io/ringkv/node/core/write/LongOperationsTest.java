@@ -26,8 +26,8 @@ import java.util.List;
 /** Scripts that exceed their time slice of an event loop turn, on keys such as {@code {user:alice}a}. */
 class LongOperationsTest {
     private static final String A = "{user:alice}a";
-    private static final String WORK = "for i=1,200000 do end ";
-    private static final String ADD = WORK + "return redis.call('incr',KEYS[1])";
+    private static final String BUSY_LOOP = "for i=1,200000 do end ";
+    private static final String SLOW_INCR = BUSY_LOOP + "return redis.call('incr',KEYS[1])";
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();
     private final ScriptedNode node = primary.node;
@@ -46,15 +46,15 @@ class LongOperationsTest {
                 .toList();
     }
 
-    private Reply kill(String... more) {
+    private Reply kill(String... extraArguments) {
         Request.Builder kill = Request.builder(Verb.SCRIPT).argument("KILL");
-        List.of(more).forEach(kill::argument);
+        List.of(extraArguments).forEach(kill::argument);
         return node.send(77, kill.build());
     }
 
     @Test
     void other_requests_of_the_slot_wait_in_order_and_see_the_scripts_writes() {
-        node.client(eval(ADD));
+        node.client(eval(SLOW_INCR));
         primary.send("GET " + A);
         primary.send("INCR " + A);
         primary.send("GET " + A);
@@ -71,7 +71,7 @@ class LongOperationsTest {
     /** The primary is alive, so its clients need not look for another one. */
     @Test
     void a_request_that_timed_out_waiting_for_a_script_may_be_retried() {
-        node.client(eval(ADD).option(Option.TIMEOUT, "300ms"));
+        node.client(eval(SLOW_INCR).option(Option.TIMEOUT, "300ms"));
         node.milliseconds(5);
         node.client(Request.builder(Verb.GET).argument(A).option(Option.TIMEOUT, "300ms"));
         node.seconds(0.5);
@@ -83,7 +83,7 @@ class LongOperationsTest {
         primary.execute("PUT " + A + " 7");
         node.client(
                 eval(
-                        WORK
+                        BUSY_LOOP
                                 + "redis.call('set','{user:alice}b',redis.call('get',KEYS[1])) return redis.call('incr',KEYS[1])"));
         node.runScript();
         primary.acknowledgeAndConfirm();
@@ -112,7 +112,7 @@ class LongOperationsTest {
     @Test
     void a_script_sees_the_time_at_which_it_started() {
         String time = "local t=redis.call('time') return t[1]*1000+t[2]/1000";
-        node.client(eval(WORK + time));
+        node.client(eval(BUSY_LOOP + time));
         long began = ScriptedPrimary.START_MS;
         node.seconds(1);
         node.runScript();
@@ -123,7 +123,7 @@ class LongOperationsTest {
     @Test
     void no_key_of_the_slot_expires_while_a_script_runs() {
         primary.execute("PUT --ttl=1s " + A + " 1");
-        node.client(eval(WORK + "return redis.call('persist',KEYS[1])"));
+        node.client(eval(BUSY_LOOP + "return redis.call('persist',KEYS[1])"));
         node.seconds(1.5);
         assertThat(primary.rows()).extracting(Row::isTombstone).containsOnly(false);
         node.runScript();
@@ -134,7 +134,7 @@ class LongOperationsTest {
     @Test
     void a_delete_of_all_keys_restarts_a_script() {
         primary.execute("PUT " + A + " 7");
-        node.client(eval(ADD));
+        node.client(eval(SLOW_INCR));
         node.background.runNext();
         Request deleteAll = Request.builder(Verb.DELETE_ALL)
                 .option(Option.FORWARDED)
@@ -150,7 +150,7 @@ class LongOperationsTest {
 
     @Test
     void a_script_times_out_and_the_waiting_requests_continue() {
-        node.client(eval(ADD).option(Option.TIMEOUT, "1s"));
+        node.client(eval(SLOW_INCR).option(Option.TIMEOUT, "1s"));
         primary.send("INCR " + A);
         node.seconds(1.1);
         primary.acknowledgeAndConfirm();
@@ -163,7 +163,7 @@ class LongOperationsTest {
 
     @Test
     void a_request_that_waits_too_long_is_told_why() {
-        node.client(eval(ADD));
+        node.client(eval(SLOW_INCR));
         primary.send("GET --timeout=100ms " + A);
         node.seconds(0.2);
         assertThat(node.lastClientReply().isError(ErrorCode.OVERLOADED)).isTrue();
@@ -193,7 +193,7 @@ class LongOperationsTest {
 
     @Test
     void a_script_restarts_in_the_next_term_ahead_of_the_waiting_requests() {
-        node.client(eval(ADD));
+        node.client(eval(SLOW_INCR));
         primary.send("INCR " + A);
         node.background.runNext();
         node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
@@ -210,7 +210,7 @@ class LongOperationsTest {
 
     @Test
     void a_script_is_forwarded_to_the_next_primary_when_its_node_stops() {
-        node.client(eval(ADD));
+        node.client(eval(SLOW_INCR));
         node.turn(() -> node.core.shutDown(node.now(), () -> {}));
         node.seconds(0.1);
         assertThat(node.toCoordinator(Verb.HAND_OVER)).isNotNull();
@@ -221,7 +221,7 @@ class LongOperationsTest {
 
     @Test
     void a_stopping_node_without_a_successor_refuses_the_script_eventually() {
-        node.client(eval(ADD));
+        node.client(eval(SLOW_INCR));
         node.turn(() -> node.core.shutDown(node.now(), () -> {}));
         node.coordinatorReplies(
                 node.toCoordinator(Verb.HEARTBEAT), Reply.error(ErrorCode.UNAVAILABLE, "no"));

@@ -77,21 +77,21 @@ class MultiKeyEvaluatorTest {
     }
 
     @Test
-    void a_put_that_is_refused_hides_no_value() {
+    void a_refused_put_leaves_the_old_value_visible() {
         primary.execute("PUT {user:alice}a old");
         Reply reply = batch("--each", "PUT --ttl=1s --until=99999999999999 a 1", "GET a");
         assertThat(statuses(reply)).containsExactly("ERR", "VALUE");
     }
 
     @Test
-    void with_each_a_request_that_fails_stops_no_other() {
+    void with_the_each_option_a_failed_request_does_not_stop_the_others() {
         Reply reply = batch("--each", "PUT b x", "INCR b", "PUT a 1");
         assertThat(statuses(reply)).containsExactly("OK", "ERR", "OK");
         assertThat(value("a")).isEqualTo("1");
     }
 
     @Test
-    void keys_of_several_slots_are_refused_by_name() {
+    void keys_of_several_slots_are_refused_with_cross_slot() {
         assertThat(primary.execute("BATCH --count=2\nPUT {user:alice}a 1\nPUT other 2")
                         .isError(ErrorCode.CROSS_SLOT))
                 .isTrue();
