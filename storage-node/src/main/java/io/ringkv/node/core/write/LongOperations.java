@@ -47,7 +47,7 @@ public final class LongOperations {
         void slotUnlocked(long now);
     }
 
-    private static final int SLOTS_MAX = 64;
+    private static final int LOCKED_SLOTS_MAX = 64;
 
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
@@ -60,13 +60,13 @@ public final class LongOperations {
     private final NodeBounds bounds;
     private final Rows rows;
     private final DurableView views;
-    private final OperationReplies answers;
+    private final OperationReplies replies;
     private final Listener listener;
     /** The locked slots, in the order in which they were locked. */
     private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
 
     /** Script engines that no thread is using. */
-    private final Deque<Scripts> idle = new ArrayDeque<>();
+    private final Deque<Scripts> idleEngines = new ArrayDeque<>();
 
     /** The number of attempts that have not finished, including cancelled ones. */
     private int running;
@@ -78,13 +78,13 @@ public final class LongOperations {
             NodeBounds bounds,
             Rows rows,
             DurableView views,
-            OperationReplies answers,
+            OperationReplies replies,
             Listener listener) {
         this.background = background;
         this.bounds = bounds;
         this.rows = rows;
         this.views = views;
-        this.answers = answers;
+        this.replies = replies;
         this.listener = listener;
     }
 
@@ -107,7 +107,7 @@ public final class LongOperations {
 
         void cancelAttempt() {
             if (attempt != null) {
-                attempt.end();
+                attempt.cancel();
                 attempt = null;
                 role.readFinished();
             }
@@ -115,14 +115,14 @@ public final class LongOperations {
     }
 
     private final class Attempt implements Background.Work {
-        private final SlotLock of;
+        private final SlotLock slotLock;
         private final Scripts scripts;
         private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
 
-        Attempt(SlotLock of) {
-            Scripts idleEngine = idle.poll();
-            this.of = of;
+        Attempt(SlotLock slotLock) {
+            Scripts idleEngine = idleEngines.poll();
+            this.slotLock = slotLock;
             this.scripts = idleEngine == null ? new Scripts(bounds) : idleEngine;
         }
 
@@ -131,7 +131,7 @@ public final class LongOperations {
             handle = background.submit(this);
         }
 
-        void end() {
+        void cancel() {
             if (handle != null) {
                 handle.cancel();
             }
@@ -139,12 +139,12 @@ public final class LongOperations {
 
         @Override
         public void run(Background.CoreAccess core) {
-            NewestRows reader = new BackgroundRowReader(rows, of.operation.slot(), core);
-            OperationRows group = new OperationRows(
-                    reader, of.position, of.nowMs, bounds.limits().valueBytesMax());
+            NewestRows reader = new BackgroundRowReader(rows, slotLock.operation.slot(), core);
+            OperationRows operationRows = new OperationRows(
+                    reader, slotLock.position, slotLock.nowMs, bounds.limits().valueBytesMax());
             try {
                 decision = MultiKeyEvaluator.evaluate(
-                        of.operation.request(), group, scripts, core::isCancelled);
+                        slotLock.operation.request(), operationRows, scripts, core::isCancelled);
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
@@ -154,10 +154,10 @@ public final class LongOperations {
         @Override
         public void onFinished(long now) {
             running--;
-            idle.push(scripts);
-            if (of.attempt == this) {
-                release(of);
-                decided(now, of, decision);
+            idleEngines.push(scripts);
+            if (slotLock.attempt == this) {
+                release(slotLock);
+                decided(now, slotLock, decision);
                 listener.slotUnlocked(now);
             }
             startNext();
@@ -175,7 +175,7 @@ public final class LongOperations {
      * @param nowMs the single timestamp at which the whole operation happens (rule G6)
      */
     boolean tryLock(Operation operation, PrimaryRole role, long nowMs) {
-        if (locks.size() >= SLOTS_MAX) {
+        if (locks.size() >= LOCKED_SLOTS_MAX) {
             return false;
         }
         locks.put(operation.slot(), new SlotLock(operation, role, nowMs));
@@ -208,7 +208,7 @@ public final class LongOperations {
         if (!isStillValid(lock)) {
             listener.restart(now, lock.operation);
         } else if (decision == null) {
-            answers.complete(lock.operation, TOO_LONG);
+            replies.complete(lock.operation, TOO_LONG);
         } else {
             listener.decided(now, lock.operation, lock.role, decision);
         }
@@ -223,7 +223,7 @@ public final class LongOperations {
         for (SlotLock lock :
                 releaseIf(each -> each.operation.deadline() <= now || !isStillValid(each))) {
             if (lock.operation.deadline() <= now) {
-                answers.complete(lock.operation, TOO_LONG);
+                replies.complete(lock.operation, TOO_LONG);
             } else {
                 listener.restart(now, lock.operation);
             }
@@ -233,7 +233,7 @@ public final class LongOperations {
     /** Kills all scripts that run in the background. Returns their number. */
     int kill(long now) {
         List<SlotLock> killed = releaseIf(each -> each.attempt != null);
-        killed.forEach(lock -> answers.complete(lock.operation, KILLED));
+        killed.forEach(lock -> replies.complete(lock.operation, KILLED));
         listener.slotUnlocked(now);
         return killed.size();
     }

@@ -108,7 +108,7 @@ public final class MultiKeyEvaluator {
 
     private Reply batch(Request request) {
         List<Item> items = new ArrayList<>(request.parts().size());
-        boolean each = request.has(Option.EACH);
+        boolean continuesOnFailure = request.has(Option.EACH);
         long replyBytes = 0;
         for (Request part : request.parts()) {
             Version since = WatchPosition.of(part);
@@ -126,10 +126,10 @@ public final class MultiKeyEvaluator {
                 return REPLY_TOO_LONG;
             }
             String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
-            if (!each && commandError != null) {
+            if (!continuesOnFailure && commandError != null) {
                 return failedAt(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);
             }
-            if (!each && VerbExecutor.hasFailed(part, reply)) {
+            if (!continuesOnFailure && VerbExecutor.hasFailed(part, reply)) {
                 return failedAt(reply, items);
             }
             items.add(new Item(reply.line()));

@@ -50,7 +50,7 @@ public final class MultiKeyWrites {
     private final Writes writes;
     private final RequestIds requestIds;
     private final SlotLog slotLog;
-    private final WriteAdmission refusals;
+    private final WriteAdmission admission;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
     private final ClusterClock clock;
@@ -75,7 +75,7 @@ public final class MultiKeyWrites {
         this.writes = writes;
         this.requestIds = requestIds;
         this.slotLog = slotLog;
-        this.refusals = writes.admission();
+        this.admission = writes.admission();
         this.reads = reads;
         this.replies = replies;
         this.clock = clock;
@@ -144,25 +144,25 @@ public final class MultiKeyWrites {
      */
     public void writeIfPossible(
             long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
-        if (!refusals.refuseIfNotAdmitted(now, operation, role)) {
+        if (!admission.refuseIfNotAdmitted(now, operation, role)) {
             write(now, operation, role, decision);
         }
     }
 
     /** Writes the rows of the operation and the row of its request id atomically. */
     private void write(
-            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decided) {
-        decided.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+        decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
-        Reply reply = decided.reply();
+        Reply reply = decision.reply();
         List<OperationRows.Written> written = List.of();
-        long waitSequence = decided.rows().highestSequenceRead();
-        if (decided.isRefused() && role.rules().isEnabled(Rule.G2)) {
-            waitSequence = deleteExpired(role, decided.rows());
+        long waitSequence = decision.rows().highestSequenceRead();
+        if (decision.isRefused() && role.rules().isEnabled(Rule.G2)) {
+            waitSequence = deleteExpired(role, decision.rows());
         } else {
-            written = decided.rows().written();
+            written = decision.rows().written();
         }
-        if (id != null && !refusals.admitRequestId(operation, role)) {
+        if (id != null && !admission.admitRequestId(operation, role)) {
             return;
         }
         boolean overwritesId = false;
@@ -172,11 +172,11 @@ public final class MultiKeyWrites {
             hasPut |= keyWrite.row().isPut();
         }
         // A command such as EXPIRE or GETEX may or may not need space, which only its result shows.
-        if (hasPut && refusals.refuseIfFull(operation, role)) {
+        if (hasPut && admission.refuseIfFull(operation, role)) {
             return;
         }
         if (overwritesId
-                && refusals.refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax())) {
+                && admission.refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax())) {
             return;
         }
         if (written.isEmpty() && id == null) {
@@ -195,9 +195,9 @@ public final class MultiKeyWrites {
         }
         if (id != null && storedReply != null) {
             Version position = new Version(role.term(), role.nextSequence());
-            StoredRequestId remembered =
+            StoredRequestId storedId =
                     new StoredRequestId(id, position, RequestResult.REPLIED, storedReply);
-            records.add(NoOpWrites.requestIdRecord(operation, position, remembered));
+            records.add(NoOpWrites.requestIdRecord(operation, position, storedId));
             releaseAcknowledgedIds(role, records);
         }
         slotLog.append(role, records);

@@ -118,8 +118,8 @@ final class NoOpWrites {
             RequestResult result,
             Reply reply) {
         Version version = new Version(role.term(), role.nextSequence());
-        StoredRequestId remembered = new StoredRequestId(id, version, result);
-        writes.replicate(role, operation, requestIdRecord(operation, version, remembered), reply);
+        StoredRequestId storedId = new StoredRequestId(id, version, result);
+        writes.replicate(role, operation, requestIdRecord(operation, version, storedId), reply);
     }
 
     /**
@@ -134,18 +134,18 @@ final class NoOpWrites {
             return original.version();
         }
         Version position = new Version(role.term(), role.nextSequence());
-        StoredRequestId kept =
+        StoredRequestId conflictRow =
                 new StoredRequestId(id.ofRefusal(), conflictingVersion, RequestResult.CONFLICT);
-        slotLog.append(role, operation.key(), requestIdRecord(operation, position, kept));
+        slotLog.append(role, operation.key(), requestIdRecord(operation, position, conflictRow));
         return conflictingVersion;
     }
 
     static ReplicatedRecord requestIdRecord(
-            Operation operation, Version position, StoredRequestId remembered) {
+            Operation operation, Version position, StoredRequestId storedId) {
         int slot = operation.slot();
         byte[] key = operation.key().bytes();
         Row row = Row.note(slot, key, position);
         return new ReplicatedRecord(
-                slot, position.term(), Version.NONE, false, key, row, remembered);
+                slot, position.term(), Version.NONE, false, key, row, storedId);
     }
 }

@@ -138,7 +138,7 @@ public final class Writes {
             refusal = requestIds.validateNew(now, id);
         }
         if (refusal == null) {
-            decide(now, operation, role, previous, id);
+            checkAndWrite(now, operation, role, previous, id);
         } else {
             replies.complete(operation, refusal);
         }
@@ -185,7 +185,7 @@ public final class Writes {
         return expirations;
     }
 
-    private void decide(
+    private void checkAndWrite(
             long now,
             Operation operation,
             PrimaryRole role,
@@ -280,18 +280,18 @@ public final class Writes {
      * Raises one of the slot's watermarks (session floor or purged version) with a record in the slot's log. No client
      * waits for this write.
      */
-    public void raiseWatermark(PrimaryRole role, SlotWatermarks marks) {
+    public void raiseWatermark(PrimaryRole role, SlotWatermarks watermarks) {
         int slot = role.slot().number();
-        boolean isFloor = marks.floorMs() != role.slot().watermarks().floorMs();
-        role.storedIds().dropBelow(marks.floorMs());
+        boolean isFloor = watermarks.floorMs() != role.slot().watermarks().floorMs();
+        role.storedIds().dropBelow(watermarks.floorMs());
         if (!isFloor && !role.rules().isEnabled(Rule.D2)) {
-            WatermarkCleanup.raise(rows, role.slot(), marks);
+            WatermarkCleanup.raise(rows, role.slot(), watermarks);
             return;
         }
         Version version = new Version(role.term(), role.nextSequence());
         Row row = isFloor
-                ? Row.floor(slot, NO_KEY.bytes(), version, marks.floorMs())
-                : Row.purge(slot, NO_KEY.bytes(), version, marks.purged());
+                ? Row.floor(slot, NO_KEY.bytes(), version, watermarks.floorMs())
+                : Row.purge(slot, NO_KEY.bytes(), version, watermarks.purged());
         slotLog.append(
                 role,
                 NO_KEY,
