@@ -23,9 +23,9 @@ import java.util.Optional;
 public final class DataDirectory implements AutoCloseable {
 
     private final DirectoryLock lock;
-    private final IdentityFile file;
-    private final ViewFile view;
-    private final UsersFile users;
+    private final IdentityFile identityFile;
+    private final ViewFile viewFile;
+    private final UsersFile usersFile;
     private final StoreDirectory store;
     private final DiskSpace disk;
     private final boolean isNew;
@@ -35,13 +35,13 @@ public final class DataDirectory implements AutoCloseable {
 
     private DataDirectory(Path directory, DirectoryLock lock, OpenOptions options) {
         this.lock = lock;
-        this.file = new IdentityFile(directory.resolve("identity.properties"));
-        this.view = new ViewFile(directory.resolve("view"));
-        this.users = new UsersFile(directory.resolve("users"));
+        this.identityFile = new IdentityFile(directory.resolve("identity.properties"));
+        this.viewFile = new ViewFile(directory.resolve("view"));
+        this.usersFile = new UsersFile(directory.resolve("users"));
         this.store = new StoreDirectory(directory);
         this.disk = new DiskSpace(directory);
         disk.freeSpaceToOpen();
-        Identity before = file.load();
+        Identity before = identityFile.load();
         this.isNew = before == null;
         if (before != null) {
             store.switchToCopy(before.generation().dataId());
@@ -233,7 +233,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Saves a view. The view is synced when the call returns. */
     public void saveView(SavedView next) {
-        view.save(next);
+        viewFile.save(next);
     }
 
     /**
@@ -242,12 +242,12 @@ public final class DataDirectory implements AutoCloseable {
      * @throws StoreException if the file is damaged
      */
     public Optional<SavedView> savedView() {
-        return view.load();
+        return viewFile.load();
     }
 
     /** Saves the users. They are synced when the call returns. */
     public void saveUsers(byte[] next) {
-        users.save(next);
+        usersFile.save(next);
     }
 
     /**
@@ -256,7 +256,7 @@ public final class DataDirectory implements AutoCloseable {
      * @throws StoreException if the file is damaged
      */
     public Optional<byte[]> savedUsers() {
-        return users.load();
+        return usersFile.load();
     }
 
     /** Releases the directory. The next start assumes a crash unless {@link #markCleanStop} was called. */
@@ -274,7 +274,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private void save(Identity next) {
-        file.save(next, kind);
+        identityFile.save(next, kind);
         identity = next;
     }
 }

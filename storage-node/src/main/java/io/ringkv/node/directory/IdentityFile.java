@@ -78,8 +78,8 @@ final class IdentityFile {
         Map<String, String> values = parse(text);
         // Check the format first, because a newer format may keep its checksum elsewhere.
         refuseNewerFormat(value(values, "format"));
-        int checked = text.lastIndexOf(CHECKSUM + "=");
-        if (checked < 0 || !checksum(text.substring(0, checked)).equals(values.get(CHECKSUM))) {
+        int checksumOffset = text.lastIndexOf(CHECKSUM + "=");
+        if (checksumOffset < 0 || !checksum(text.substring(0, checksumOffset)).equals(values.get(CHECKSUM))) {
             throw new StoreException(
                     Kind.CORRUPT,
                     file

@@ -26,30 +26,30 @@ import java.util.stream.Stream;
  */
 final class StoreDirectory {
 
-    private static final String OWNER = "DATA_ID";
+    private static final String DATA_ID_FILE = "DATA_ID";
 
     /** The marker file that declares a copy of the store complete, so that the copy replaces the store. */
-    private static final String DONE = "DONE";
+    private static final String DONE_FILE = "DONE";
 
-    private final Path directory;
-    private final Path folder;
+    private final Path dataDir;
+    private final Path storeDir;
     private final Path quarantine;
     private final Path copy;
 
-    StoreDirectory(Path directory) {
-        this.directory = directory;
-        this.folder = directory.resolve("store");
-        this.quarantine = directory.resolve("quarantine");
-        this.copy = directory.resolve("store.new");
+    StoreDirectory(Path dataDir) {
+        this.dataDir = dataDir;
+        this.storeDir = dataDir.resolve("store");
+        this.quarantine = dataDir.resolve("quarantine");
+        this.copy = dataDir.resolve("store.new");
     }
 
     Path path() {
-        return folder;
+        return storeDir;
     }
 
     /** Returns the uptime of the store's file system, which may differ from the data directory's. */
     Uptime uptime() {
-        return Uptime.of(Files.exists(folder) ? folder : directory);
+        return Uptime.of(Files.exists(storeDir) ? storeDir : dataDir);
     }
 
     /** Whether the directory has no store files. */
@@ -59,14 +59,14 @@ final class StoreDirectory {
     }
 
     private boolean hasFile(Predicate<String> wanted) {
-        if (!Files.exists(folder)) {
+        if (!Files.exists(storeDir)) {
             return false;
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(
-                folder, file -> wanted.test(String.valueOf(file.getFileName())))) {
+                storeDir, file -> wanted.test(String.valueOf(file.getFileName())))) {
             return files.iterator().hasNext();
         } catch (IOException e) {
-            throw StoreErrors.of("list the store's files", folder, e);
+            throw StoreErrors.of("list the store's files", storeDir, e);
         }
     }
 
@@ -75,8 +75,8 @@ final class StoreDirectory {
      * an operator has removed the sync mark that records where the logs must end.
      */
     boolean isDamaged() {
-        return !Files.exists(folder.resolve(SyncMark.FILE))
-                || LogScan.of(folder).hasHole();
+        return !Files.exists(storeDir.resolve(SyncMark.FILE))
+                || LogScan.of(storeDir).hasHole();
     }
 
     /** Returns the engine of the existing store; null if there is none. */
@@ -115,8 +115,8 @@ final class StoreDirectory {
 
     /** Marks the copy as complete. From now on it is the store, even if this process is killed. */
     void completeCopy(String dataId) {
-        SmallFile.write(copy.resolve(OWNER), dataId.getBytes(StandardCharsets.US_ASCII));
-        SmallFile.write(copy.resolve(DONE), new byte[0]);
+        SmallFile.write(copy.resolve(DATA_ID_FILE), dataId.getBytes(StandardCharsets.US_ASCII));
+        SmallFile.write(copy.resolve(DONE_FILE), new byte[0]);
     }
 
     /**
@@ -127,27 +127,27 @@ final class StoreDirectory {
      */
     @Nullable
     Path switchToCopy(String dataId) {
-        if (!Files.exists(copy.resolve(DONE))) {
+        if (!Files.exists(copy.resolve(DONE_FILE))) {
             return null;
         }
-        Path old = Files.exists(folder) ? moveToQuarantine(dataId) : quarantine;
+        Path old = Files.exists(storeDir) ? moveToQuarantine(dataId) : quarantine;
         try {
-            Files.move(copy, folder);
-            AtomicFile.syncDirectory(directory);
-            Files.delete(folder.resolve(DONE));
+            Files.move(copy, storeDir);
+            AtomicFile.syncDirectory(dataDir);
+            Files.delete(storeDir.resolve(DONE_FILE));
         } catch (IOException e) {
-            throw StoreErrors.of("put the copied store in its place", folder, e);
+            throw StoreErrors.of("put the copied store in its place", storeDir, e);
         }
         return old;
     }
 
     void create(String dataId) {
         try {
-            Files.createDirectories(folder);
-            SmallFile.write(folder.resolve(OWNER), dataId.getBytes(StandardCharsets.US_ASCII));
-            AtomicFile.syncDirectory(directory);
+            Files.createDirectories(storeDir);
+            SmallFile.write(storeDir.resolve(DATA_ID_FILE), dataId.getBytes(StandardCharsets.US_ASCII));
+            AtomicFile.syncDirectory(dataDir);
         } catch (IOException e) {
-            throw StoreErrors.of("create the store's directory", folder, e);
+            throw StoreErrors.of("create the store's directory", storeDir, e);
         }
     }
 
@@ -157,7 +157,7 @@ final class StoreDirectory {
             if (other != wanted && hasFile(other::ownsFile)) {
                 throw new StoreException(
                         Kind.IO,
-                        folder + " was written with " + other.option() + ", and this start has "
+                        storeDir + " was written with " + other.option() + ", and this start has "
                                 + wanted.option() + ": start the node with " + other.option()
                                 + ", or run kv migrate-store first");
             }
@@ -165,13 +165,13 @@ final class StoreDirectory {
     }
 
     void refuseAnotherGeneration(String dataId) {
-        Path owner = folder.resolve(OWNER);
+        Path dataIdFile = storeDir.resolve(DATA_ID_FILE);
         try {
-            String found = Files.exists(owner) ? Files.readString(owner) : "none";
+            String found = Files.exists(dataIdFile) ? Files.readString(dataIdFile) : "none";
             if (!found.equals(dataId)) {
                 throw new StoreException(
                         Kind.CORRUPT,
-                        folder + " belongs to another generation of this disk (its data id is "
+                        storeDir + " belongs to another generation of this disk (its data id is "
                                 + found
                                 + ", the"
                                 + " node's is " + dataId
@@ -179,7 +179,7 @@ final class StoreDirectory {
                                 + " from the others");
             }
         } catch (IOException e) {
-            throw StoreErrors.of("read the store's data id", owner, e);
+            throw StoreErrors.of("read the store's data id", dataIdFile, e);
         }
     }
 
@@ -191,12 +191,12 @@ final class StoreDirectory {
             for (int n = 2; Files.exists(target); n++) {
                 target = quarantine.resolve(dataId + "-" + n);
             }
-            Files.move(folder, target);
+            Files.move(storeDir, target);
             AtomicFile.syncDirectory(quarantine);
-            AtomicFile.syncDirectory(directory);
+            AtomicFile.syncDirectory(dataDir);
             return target;
         } catch (IOException e) {
-            throw StoreErrors.of("move the store to quarantine", folder, e);
+            throw StoreErrors.of("move the store to quarantine", storeDir, e);
         }
     }
 }

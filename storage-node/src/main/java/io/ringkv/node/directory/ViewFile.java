@@ -29,12 +29,12 @@ final class ViewFile {
     }
 
     void save(SavedView view) {
-        int checked = HEADER_BYTES + view.size();
-        ByteBuffer buffer = ByteBuffer.allocate(checked + Integer.BYTES)
+        int checksumOffset = HEADER_BYTES + view.size();
+        ByteBuffer buffer = ByteBuffer.allocate(checksumOffset + Integer.BYTES)
                 .putInt(MAGIC)
                 .putLong(view.epoch())
                 .put(view.bytes());
-        buffer.putInt(Checksums.of(buffer.array(), checked));
+        buffer.putInt(Checksums.of(buffer.array(), checksumOffset));
         SmallFile.write(file, buffer.array());
     }
 
@@ -50,16 +50,16 @@ final class ViewFile {
 
     private SavedView decode(byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        int checked = bytes.length - Integer.BYTES;
-        if (checked < HEADER_BYTES
+        int checksumOffset = bytes.length - Integer.BYTES;
+        if (checksumOffset < HEADER_BYTES
                 || buffer.getInt() != MAGIC
-                || buffer.getInt(checked) != Checksums.of(bytes, checked)) {
+                || buffer.getInt(checksumOffset) != Checksums.of(bytes, checksumOffset)) {
             throw new StoreException(
                     Kind.CORRUPT,
                     "the view saved in " + file
                             + " is damaged; remove the file, and the node waits for a"
                             + " coordinator's view before it serves");
         }
-        return new SavedView(buffer.getLong(), Arrays.copyOfRange(bytes, HEADER_BYTES, checked));
+        return new SavedView(buffer.getLong(), Arrays.copyOfRange(bytes, HEADER_BYTES, checksumOffset));
     }
 }
