@@ -23,7 +23,7 @@ import java.nio.file.Path;
 class DataDirectoryTest {
 
     private static final OpenOptions N1 = new OpenOptions("n1", null, false, StoreKind.ROCKSDB);
-    private static final OpenOptions N1_SYNCS_EACH =
+    private static final OpenOptions N1_FSYNC =
             new OpenOptions("n1", null, true, StoreKind.ROCKSDB);
 
     @TempDir
@@ -36,13 +36,13 @@ class DataDirectoryTest {
         directory = temp.resolve("data of n1");
     }
 
-    private DataDirectory open(OpenOptions claim) {
-        return DataDirectory.open(directory, claim);
+    private DataDirectory open(OpenOptions options) {
+        return DataDirectory.open(directory, options);
     }
 
     /** Starts a node that writes a row, and leaves the directory as a killed process would. */
-    private String useAndCrash(OpenOptions claim) {
-        try (DataDirectory data = open(claim)) {
+    private String useAndCrash(OpenOptions options) {
+        try (DataDirectory data = open(options)) {
             writeARow(data);
             return data.dataId();
         }
@@ -89,7 +89,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void a_new_directory_is_empty_and_its_identity_is_there_before_the_store() {
+    void a_new_directory_is_empty_and_its_identity_is_written_before_the_store() {
         try (DataDirectory data = open(new OpenOptions(null, "c1", false, StoreKind.ROCKSDB))) {
             assertThat(data.health()).isEqualTo(StoreHealth.EMPTY);
             assertThat(data.nodeId()).startsWith("n").hasSize(9);
@@ -106,7 +106,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void a_directory_keeps_its_node_and_its_data_id_over_starts() {
+    void a_directory_keeps_its_node_id_and_data_id_across_restarts() {
         String dataId = useAndCrash(N1);
         try (DataDirectory data = open(new OpenOptions(null, null, false, StoreKind.ROCKSDB))) {
             assertThat(data.nodeId()).isEqualTo("n1");
@@ -144,7 +144,7 @@ class DataDirectoryTest {
 
     @Test
     void a_remount_does_not_affect_a_store_that_synced_each_write() {
-        useAndCrash(N1_SYNCS_EACH);
+        useAndCrash(N1_FSYNC);
         setLastUptime(new Uptime(Uptime.of(directory).bootId(), "another mounting"));
         assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);
     }
@@ -172,16 +172,16 @@ class DataDirectoryTest {
 
     @Test
     void a_store_that_synced_each_write_is_intact_after_a_power_cut() {
-        useAndCrash(N1_SYNCS_EACH);
+        useAndCrash(N1_FSYNC);
         reboot();
         assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);
     }
 
     @Test
-    void syncing_each_write_from_now_on_says_nothing_about_the_writes_before() {
+    void enabling_fsync_does_not_make_a_suspect_store_intact() {
         useAndCrash(N1);
         reboot();
-        try (DataDirectory data = open(N1_SYNCS_EACH)) {
+        try (DataDirectory data = open(N1_FSYNC)) {
             assertThat(data.health()).isEqualTo(StoreHealth.SUSPECT);
         }
     }

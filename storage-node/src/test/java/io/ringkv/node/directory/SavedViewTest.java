@@ -56,7 +56,7 @@ class SavedViewTest {
     }
 
     @Test
-    void a_new_file_left_by_a_crash_does_not_count() {
+    void a_temporary_file_left_by_a_crash_is_ignored() {
         file.save(new SavedView(3, Rows.bytes("view")));
         new ViewFile(directory.resolve("view.new")).save(new SavedView(4, Rows.bytes("half")));
         assertThat(file.load().orElseThrow().epoch()).isEqualTo(3);
