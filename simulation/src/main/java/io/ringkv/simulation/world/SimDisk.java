@@ -58,7 +58,7 @@ public final class SimDisk implements NodeDisk {
     public KeyValueStore store() {
         syncAll();
         bootedBefore = true;
-        if (store.keepsSlotStates() && !damaged) {
+        if (store.writesSlotStatePerBatch() && !damaged) {
             StoredStates.requireMatchesRows(store);
         }
         return store;

@@ -58,7 +58,7 @@ final class SimStore implements KeyValueStore {
      * With even seeds the store saves slot states, like RocksDB; with odd seeds it does not, like the log store.
      */
     @Override
-    public boolean keepsSlotStates() {
+    public boolean writesSlotStatePerBatch() {
         return settings.seed() % 2 == 0;
     }
 
@@ -78,8 +78,8 @@ final class SimStore implements KeyValueStore {
     }
 
     @Override
-    public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
-        return live.listed(database, from, backwards);
+    public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
+        return live.scanKeyList(database, from, backwards);
     }
 
     @Override
@@ -148,7 +148,7 @@ final class SimStore implements KeyValueStore {
         MemoryStore copy = rowsOf(from);
         StoreBatch batch = copy.newBatch();
         for (int database = 0; database < Slots.DATABASES; database++) {
-            try (KeyCursor keys = from.listed(database, null, false)) {
+            try (KeyCursor keys = from.scanKeyList(database, null, false)) {
                 while (keys.next()) {
                     batch.addToKeyList(keys.slot(), keys.key());
                 }

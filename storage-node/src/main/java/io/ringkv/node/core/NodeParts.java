@@ -117,7 +117,7 @@ final class NodeParts {
         views = new DurableView(
                 ports.disk(), config.clusterId(), config.savedEpoch(), config.rules());
         rows = new Rows(ports.store(), config.bounds().rowCacheBytes());
-        if (ports.store().keepsSlotStates()) {
+        if (ports.store().writesSlotStatePerBatch()) {
             rows.beforeWriting(slots::addStatesTo);
         }
         durableEffects = new DurableEffects(rows, ports.disk(), config);

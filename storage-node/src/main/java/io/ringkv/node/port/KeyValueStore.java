@@ -49,7 +49,7 @@ public interface KeyValueStore extends AutoCloseable {
      *
      * @param from inclusive; exclusive if backwards. Null starts at the first key, or at the last one if backwards
      */
-    KeyCursor listed(int database, byte @Nullable [] from, boolean backwards);
+    KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards);
 
     /** Returns an approximate size. */
     long bytesOnDisk();
@@ -71,7 +71,7 @@ public interface KeyValueStore extends AutoCloseable {
      * Whether each batch should include the states of the slots that it changes, because a small row is cheap in this
      * store.
      */
-    default boolean keepsSlotStates() {
+    default boolean writesSlotStatePerBatch() {
         return false;
     }
 

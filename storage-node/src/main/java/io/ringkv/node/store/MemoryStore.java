@@ -121,7 +121,7 @@ public final class MemoryStore implements KeyValueStore {
     }
 
     @Override
-    public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
+    public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
         checkOpen();
         NavigableMap<byte[], Integer> keys = listed.get(database);
         NavigableMap<byte[], Integer> ordered = backwards ? keys.descendingMap() : keys;

@@ -41,7 +41,7 @@ public final class StoreCopy implements AutoCloseable {
             }
         }
         for (int database = 0; database < Slots.DATABASES; database++) {
-            try (KeyCursor keys = from.listed(database, null, false)) {
+            try (KeyCursor keys = from.scanKeyList(database, null, false)) {
                 while (keys.next()) {
                     batch.addToKeyList(keys.slot(), keys.key());
                     writeIfFull();

@@ -71,7 +71,7 @@ class MigrateStoreTest {
             }
         }
         for (int database = 0; database < 16; database++) {
-            try (KeyCursor keys = store.listed(database, null, false)) {
+            try (KeyCursor keys = store.scanKeyList(database, null, false)) {
                 while (keys.next()) {
                     found.add(database + " lists " + keys.slot() + " " + HEX.formatHex(keys.key()));
                 }

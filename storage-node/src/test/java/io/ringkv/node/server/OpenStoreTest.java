@@ -70,8 +70,8 @@ class OpenStoreTest {
         }
 
         @Override
-        public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
-            return store.listed(database, from, backwards);
+        public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
+            return store.scanKeyList(database, from, backwards);
         }
 
         @Override

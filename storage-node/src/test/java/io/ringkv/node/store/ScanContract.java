@@ -125,7 +125,7 @@ public abstract class ScanContract {
     private List<String> listed(int database, @Nullable String from, boolean backwards) {
         List<String> keys = new ArrayList<>();
         byte[] first = from == null ? null : bytes(from);
-        try (KeyCursor cursor = store.listed(database, first, backwards)) {
+        try (KeyCursor cursor = store.scanKeyList(database, first, backwards)) {
             while (cursor.next()) {
                 keys.add(text(cursor.key()) + "@" + cursor.slot());
             }

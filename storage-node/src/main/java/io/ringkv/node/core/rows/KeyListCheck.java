@@ -35,7 +35,7 @@ public final class KeyListCheck {
     public void rebuildIfDifferent() {
         long listed = 0;
         for (int database = 0; database < Slots.DATABASES; database++) {
-            try (KeyCursor keys = store.listed(database, null, false)) {
+            try (KeyCursor keys = store.scanKeyList(database, null, false)) {
                 while (keys.next()) {
                     listed += checksumOf(keys.slot(), new Key(keys.slot(), keys.key()));
                 }
@@ -76,7 +76,7 @@ public final class KeyListCheck {
         }
 
         boolean removeBatchFromKeyList(int database) {
-            try (KeyCursor listed = store.listed(database, null, false)) {
+            try (KeyCursor listed = store.scanKeyList(database, null, false)) {
                 while (keys < KEYS_PER_BATCH && listed.next()) {
                     batch.removeFromKeyList(listed.slot(), listed.key());
                     keys++;

@@ -281,10 +281,10 @@ public final class Rows {
         return store.snapshot(slots);
     }
 
-    /** Returns the keys that have a value, this turn's included; see {@link KeyValueStore#listed}. */
+    /** Returns the keys that have a value, this turn's included; see {@link KeyValueStore#scanKeyList}. */
     public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
         flush();
-        return store.listed(database, from, backwards);
+        return store.scanKeyList(database, from, backwards);
     }
 
     boolean hasUnwritten() {

@@ -30,7 +30,7 @@ final class SlotStates {
     /** Restores metadata and states. Returns false if the store does not have all of them. */
     boolean restore(KeyValueStore store) {
         isComplete = store.get(RowSpace.SLOT, 0, COMPLETE_KEY) != null;
-        if (isComplete && !store.keepsSlotStates()) {
+        if (isComplete && !store.writesSlotStatePerBatch()) {
             // The data was migrated from another kind of store. This one does not maintain the
             // states, so they go stale.
             try (StoreBatch batch = store.newBatch()) {
@@ -55,7 +55,7 @@ final class SlotStates {
     /** Makes the next batch store the states of all slots, because the stored ones may be wrong. */
     void markAllUnsaved(KeyValueStore store) {
         isComplete = false;
-        for (int i = 0; store.keepsSlotStates() && i < slots.length; i++) {
+        for (int i = 0; store.writesSlotStatePerBatch() && i < slots.length; i++) {
             changes.changed(i);
         }
     }

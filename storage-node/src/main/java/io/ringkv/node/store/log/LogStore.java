@@ -176,7 +176,7 @@ public final class LogStore implements KeyValueStore {
     }
 
     @Override
-    public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
+    public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
         guard.check();
         return content.listed(database).cursor(from, backwards);
     }
@@ -188,7 +188,7 @@ public final class LogStore implements KeyValueStore {
     }
 
     @Override
-    public boolean keepsSlotStates() {
+    public boolean writesSlotStatePerBatch() {
         return true;
     }
 

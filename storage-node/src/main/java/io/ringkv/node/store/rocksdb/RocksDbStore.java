@@ -150,7 +150,7 @@ public final class RocksDbStore implements KeyValueStore {
     }
 
     @Override
-    public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
+    public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
         byte[] given = from == null ? null : RowKeys.listed(database, from);
         byte[] begin = given == null || backwards ? RowKeys.listed(database, new byte[0]) : given;
         byte[] end = given == null || !backwards ? RowKeys.endOfListed(database) : given;

@@ -41,7 +41,7 @@ class KeyListCheckTest {
         SlotTable unused = SlotTable.load(store, StoreHealth.INTACT);
         List<String> keys = new ArrayList<>();
         for (int database = 0; database < Slots.DATABASES; database++) {
-            try (KeyCursor listed = store.listed(database, null, false)) {
+            try (KeyCursor listed = store.scanKeyList(database, null, false)) {
                 while (listed.next()) {
                     String key = new String(listed.key(), StandardCharsets.UTF_8);
                     keys.add(key + "@" + listed.slot());

@@ -85,8 +85,8 @@ class SlotStatesTest {
         }
 
         @Override
-        public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
-            return memory.listed(database, from, backwards);
+        public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
+            return memory.scanKeyList(database, from, backwards);
         }
 
         @Override
@@ -95,7 +95,7 @@ class SlotStatesTest {
         }
 
         @Override
-        public boolean keepsSlotStates() {
+        public boolean writesSlotStatePerBatch() {
             return keepsStates;
         }
 

@@ -86,7 +86,7 @@ class RandomUseTest {
                     }
                 }
             }
-            try (KeyCursor keys = one.listed(Slots.databaseOf(slot), null, false)) {
+            try (KeyCursor keys = one.scanKeyList(Slots.databaseOf(slot), null, false)) {
                 while (keys.next()) {
                     if (keys.slot() == slot) {
                         batch.removeFromKeyList(slot, keys.key());
@@ -139,7 +139,7 @@ class RandomUseTest {
     private static List<String> listed(
             KeyValueStore store, int database, byte @Nullable [] from, boolean backwards) {
         List<String> found = new ArrayList<>();
-        try (KeyCursor keys = store.listed(database, from, backwards)) {
+        try (KeyCursor keys = store.scanKeyList(database, from, backwards)) {
             while (keys.next()) {
                 found.add(keys.slot() + " " + Rows.text(keys.key()));
             }
