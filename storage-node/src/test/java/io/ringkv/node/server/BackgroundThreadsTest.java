@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 @Timeout(30)
 class BackgroundThreadsTest {
     private final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
-    private final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final ActorLoop loop = ActorLoop.create("loop", Limits.DEFAULT, failures::add);
     private final BackgroundThreads background = new BackgroundThreads(loop, 1L << 30);
 
@@ -41,7 +41,7 @@ class BackgroundThreadsTest {
         background.close();
     }
 
-    private Background.WorkHandle begin(Consumer<Background.CoreAccess> work) {
+    private Background.WorkHandle submit(Consumer<Background.CoreAccess> work) {
         return background.submit(new Background.Work() {
             @Override
             public void run(Background.CoreAccess core) {
@@ -57,26 +57,26 @@ class BackgroundThreadsTest {
 
     private void recordEvent(String event) {
         String thread = Thread.currentThread().getName();
-        seen.add(event + (thread.startsWith("loop") ? " on the loop" : " on " + thread));
+        events.add(event + (thread.startsWith("loop") ? " on the loop" : " on " + thread));
     }
 
     @Test
     void work_runs_on_its_own_thread_and_its_callbacks_on_the_event_loop() throws Exception {
-        begin(core -> {
+        submit(core -> {
             recordEvent("ran");
             core.runOnLoop(() -> recordEvent("asked"));
             recordEvent("went on");
         });
-        assertThat(seen.take()).isEqualTo("ran on script");
-        assertThat(seen.take()).isEqualTo("asked on the loop");
-        assertThat(seen.take()).isEqualTo("went on on script");
-        assertThat(seen.take()).isEqualTo("ended on the loop");
+        assertThat(events.take()).isEqualTo("ran on script");
+        assertThat(events.take()).isEqualTo("asked on the loop");
+        assertThat(events.take()).isEqualTo("went on on script");
+        assertThat(events.take()).isEqualTo("ended on the loop");
         assertThat(failures).isEmpty();
     }
 
     @Test
     void cancelled_work_sees_the_cancellation_and_its_callbacks_are_refused() throws Exception {
-        Background.WorkHandle handle = begin(core -> {
+        Background.WorkHandle handle = submit(core -> {
             while (!core.isCancelled()) {
                 Thread.onSpinWait();
             }
@@ -87,24 +87,24 @@ class BackgroundThreadsTest {
             }
         });
         handle.cancel();
-        assertThat(seen.take()).isEqualTo("refused on script");
-        assertThat(seen.take()).isEqualTo("ended on the loop");
+        assertThat(events.take()).isEqualTo("refused on script");
+        assertThat(events.take()).isEqualTo("ended on the loop");
     }
 
     @Test
     void an_error_in_the_work_stops_the_node() throws Exception {
         IllegalStateException error = new IllegalStateException("a bug");
-        begin(core -> {
+        submit(core -> {
             throw error;
         });
         assertThat(failures.take()).hasCause(error);
-        assertThat(seen).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
     void work_that_waits_for_a_closed_event_loop_is_cancelled() throws Exception {
         CountDownLatch closed = new CountDownLatch(1);
-        begin(core -> {
+        submit(core -> {
             awaitLatch(closed);
             try {
                 core.runOnLoop(() -> recordEvent("asked"));
@@ -115,7 +115,7 @@ class BackgroundThreadsTest {
         loop.close();
         closed.countDown();
         background.close();
-        assertThat(seen.take()).isEqualTo("refused on script");
+        assertThat(events.take()).isEqualTo("refused on script");
     }
 
     private static void awaitLatch(CountDownLatch latch) {

@@ -41,21 +41,21 @@ class FileNodeDiskTest {
     @Test
     void a_corrupt_disk_stops_the_process_and_is_suspect_at_its_next_start() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
-        StoreException why = new StoreException(StoreException.Kind.CORRUPT, "rows are gone");
+        StoreException corruption = new StoreException(StoreException.Kind.CORRUPT, "rows are gone");
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
         try (DataDirectory directory = DataDirectory.open(path, N1);
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT)) {
             OpenStore opened = new OpenStore(directory, store);
             try (FileNodeDisk disk = new FileNodeDisk(opened, loop, View.none(), failures::add)) {
-                disk.markSuspectAndExit(why);
+                disk.markSuspectAndExit(corruption);
             }
         } finally {
             loop.close();
         }
-        assertThat(failures.poll(10, TimeUnit.SECONDS)).isSameAs(why);
-        try (DataDirectory again = DataDirectory.open(path, N1)) {
-            assertThat(again.health()).isEqualTo(StoreHealth.SUSPECT);
+        assertThat(failures.poll(10, TimeUnit.SECONDS)).isSameAs(corruption);
+        try (DataDirectory reopened = DataDirectory.open(path, N1)) {
+            assertThat(reopened.health()).isEqualTo(StoreHealth.SUSPECT);
         }
     }
 

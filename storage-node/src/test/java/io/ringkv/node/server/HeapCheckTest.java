@@ -16,7 +16,7 @@ class HeapCheckTest {
     }
 
     @Test
-    void largerValuesNeedALargerHeapThatIsNamed() {
+    void largerValuesNeedALargerHeapAndTheMessageGivesItsSize() {
         assertThat(HeapCheck.problem(64 * MIB, 0, 256L * MIB))
                 .contains("--max-value-bytes=67108864", "448 MiB", "KV_JAVA_OPTS=-Xmx448m");
         assertThat(HeapCheck.problem(64 * MIB, 0, 448L * MIB)).isNull();

@@ -112,7 +112,7 @@ class MigrateStoreTest {
     }
 
     @Test
-    void a_complete_copy_is_the_store_wherever_the_process_was_killed() throws IOException {
+    void a_complete_copy_becomes_the_store_after_a_kill_during_the_switch() throws IOException {
         String dataId;
         try (DataDirectory data = open(StoreKind.ROCKSDB)) {
             dataId = data.dataId();

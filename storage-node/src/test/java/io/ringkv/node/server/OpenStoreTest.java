@@ -91,7 +91,7 @@ class OpenStoreTest {
         }
     }
 
-    private void use(boolean syncFails) {
+    private void writeAndSync(boolean syncFails) {
         try (DataDirectory data = DataDirectory.open(directory, N1);
                 RocksDbStore store = RocksDbStore.open(data.storePath(), RocksDbConfig.DEFAULT)) {
             StoreBatch batch = store.newBatch();
@@ -108,9 +108,9 @@ class OpenStoreTest {
 
     @Test
     void after_a_failed_sync_the_store_is_suspect_even_without_a_reboot() {
-        use(false);
+        writeAndSync(false);
         assertThat(healthAtNextStart()).isEqualTo(StoreHealth.INTACT);
-        use(true);
+        writeAndSync(true);
         assertThat(healthAtNextStart()).isEqualTo(StoreHealth.SUSPECT);
     }
 
