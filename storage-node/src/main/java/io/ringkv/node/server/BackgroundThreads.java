@@ -42,17 +42,17 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
     @Override
     public WorkHandle submit(Work work) {
-        Running running = new Running(work);
+        RunningWork running = new RunningWork(work);
         threads.execute(running);
         return running;
     }
 
-    private final class Running implements CoreAccess, WorkHandle, Runnable {
+    private final class RunningWork implements CoreAccess, WorkHandle, Runnable {
         private final Work work;
         private final long deadline = System.nanoTime() + TIMEOUT_NANOS;
         private volatile boolean cancelled;
 
-        Running(Work work) {
+        RunningWork(Work work) {
             this.work = work;
         }
 

@@ -22,10 +22,10 @@ final class DiskWatch implements AutoCloseable {
     /** The space that a store may need at once: a table that is written while its log still exists, and a reserve. */
     private static final long EXHAUSTED_BELOW_BYTES = 48L << 20;
 
-    private final OpenStore opened;
+    private final OpenStore store;
     private final ActorLoop loop;
     private final FileNodeDisk disk;
-    private final DataDirectoryGuard directory;
+    private final DataDirectoryGuard directoryGuard;
     private final long reserveBytes;
     private volatile boolean closed;
     /** Only the disk thread uses this; for a memory store, only the event loop does. */
@@ -37,16 +37,16 @@ final class DiskWatch implements AutoCloseable {
 
     /** @param reserveBytes the space that puts leave free in a memory store */
     DiskWatch(
-            OpenStore opened,
+            OpenStore store,
             ActorLoop loop,
             FileNodeDisk disk,
-            DataDirectoryGuard directory,
+            DataDirectoryGuard directoryGuard,
             long reserveBytes) {
         this.reserveBytes = reserveBytes;
-        this.opened = opened;
+        this.store = store;
         this.loop = loop;
         this.disk = disk;
-        this.directory = directory;
+        this.directoryGuard = directoryGuard;
     }
 
     void start() {
@@ -57,13 +57,13 @@ final class DiskWatch implements AutoCloseable {
         if (closed) {
             return;
         }
-        directory.requireSame();
-        if (opened.memory()) {
+        directoryGuard.requireSame();
+        if (store.isInMemory()) {
             loop.execute(actor -> checkMemory((NodeCore) actor));
         } else {
-            checkSpace(opened.directory().disk());
+            checkSpace(store.directory().disk());
         }
-        if (opened.directory().health() == StoreHealth.SUSPECT) {
+        if (store.directory().health() == StoreHealth.SUSPECT) {
             loop.execute(actor -> clearSuspectIfInSync((NodeCore) actor));
         }
     }
@@ -73,7 +73,7 @@ final class DiskWatch implements AutoCloseable {
      * reports the state to other nodes.
      */
     private void checkMemory(NodeCore core) {
-        long left = opened.bytesLeft();
+        long left = store.bytesLeft();
         boolean nowFull = left < (full ? reserveBytes + reserveBytes / 2 : reserveBytes);
         if (full != nowFull) {
             full = nowFull;
@@ -86,19 +86,19 @@ final class DiskWatch implements AutoCloseable {
     }
 
     private void checkSpace(DiskSpace space) {
-        DiskSpace.DiskUsage fill = space.usage();
-        boolean nowFull = fill.isFull(full);
+        DiskSpace.DiskUsage usage = space.usage();
+        boolean nowFull = usage.isFull(full);
         if (!nowFull) {
             space.ensureBallast(BALLAST_BYTES);
-        } else if (fill.usable() < BALLAST_BYTES) {
+        } else if (usage.usable() < BALLAST_BYTES) {
             space.releaseBallast();
         }
         if (full != nowFull) {
             full = nowFull;
             LOG.warn(
                     "the disk is {}% full, {} MB are left: puts are {}",
-                    Math.round(fill.fraction() * 100),
-                    fill.usable() >> 20,
+                    Math.round(usage.fraction() * 100),
+                    usage.usable() >> 20,
                     nowFull ? "refused, deletes are still accepted" : "accepted again");
             loop.execute(actor -> ((NodeCore) actor).diskFull(nowFull));
         }
@@ -129,9 +129,9 @@ final class DiskWatch implements AutoCloseable {
         noSuspectSlots = core.epoch() > 0 && core.suspectSlotCount() == 0;
         if (before && noSuspectSlots) {
             disk.submit(() -> {
-                if (!closed && opened.directory().health() == StoreHealth.SUSPECT) {
-                    opened.sync();
-                    opened.directory().markInSync();
+                if (!closed && store.directory().health() == StoreHealth.SUSPECT) {
+                    store.sync();
+                    store.directory().markInSync();
                     LOG.info("the store is in sync again and no longer suspect");
                 }
             });

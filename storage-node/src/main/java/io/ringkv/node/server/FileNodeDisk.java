@@ -25,21 +25,21 @@ import java.util.function.Consumer;
 final class FileNodeDisk implements NodeDisk, AutoCloseable {
     private static final long STOP_SECONDS = 5;
 
-    private final OpenStore opened;
+    private final OpenStore store;
     private final ActorLoop loop;
     private final Consumer<Throwable> onFailure;
-    private final RecentTimes syncs = new RecentTimes();
-    private final ScheduledExecutorService thread =
+    private final RecentTimes syncTimes = new RecentTimes();
+    private final ScheduledExecutorService diskThread =
             Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "disk"));
-    private final ExecutorService views =
+    private final ExecutorService viewThread =
             Executors.newSingleThreadExecutor(work -> new Thread(work, "views"));
     private volatile View newest;
     /** Only the thread that saves views uses this. */
     private View saved;
 
     /** @param saved the view on the disk at the start; {@link View#none} if there is none */
-    FileNodeDisk(OpenStore opened, ActorLoop loop, View saved, Consumer<Throwable> onFailure) {
-        this.opened = opened;
+    FileNodeDisk(OpenStore store, ActorLoop loop, View saved, Consumer<Throwable> onFailure) {
+        this.store = store;
         this.loop = loop;
         this.newest = saved;
         this.saved = saved;
@@ -53,11 +53,11 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     @Override
     public void saveView(View view) {
         newest = view;
-        views.execute(() -> guarded(() -> {
+        viewThread.execute(() -> guarded(() -> {
             View next = newest;
             if (next != saved) {
-                opened.directory().joinCluster(next.clusterId());
-                measured(() -> opened.directory()
+                store.directory().joinCluster(next.clusterId());
+                measured(() -> store.directory()
                         .saveView(new SavedView(next.epoch(), ViewCodec.encode(next))));
                 saved = next;
             }
@@ -67,8 +67,8 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
 
     @Override
     public void saveUsers(Users users) {
-        views.execute(() -> guarded(() -> {
-            opened.directory().saveUsers(users.encode());
+        viewThread.execute(() -> guarded(() -> {
+            store.directory().saveUsers(users.encode());
             notifyCore(core -> core.usersSaved(loop.now(), users));
         }));
     }
@@ -80,16 +80,16 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
 
     @Override
     public void registered(long incarnation, boolean suspect) {
-        submit(() -> opened.directory().markRegistered(incarnation, suspect));
+        submit(() -> store.directory().markRegistered(incarnation, suspect));
     }
 
     @Override
     public void sync(long batch) {
         submit(() -> {
-            if (opened.memory()) {
-                opened.sync();
+            if (store.isInMemory()) {
+                store.sync();
             } else {
-                measured(opened::sync);
+                measured(store::sync);
             }
             notifyCore(core -> core.synced(loop.now(), batch));
         });
@@ -98,7 +98,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     @Override
     public void markSuspectAndExit(StoreException cause) {
         submit(() -> {
-            opened.directory().markSuspectOnDisk();
+            store.directory().markSuspectOnDisk();
             throw cause;
         });
     }
@@ -106,12 +106,12 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     private void measured(Runnable sync) {
         long startedAt = System.nanoTime();
         sync.run();
-        syncs.record(System.nanoTime() - startedAt);
+        syncTimes.record(System.nanoTime() - startedAt);
     }
 
     @Override
     public Percentiles latency() {
-        return syncs.percentiles();
+        return syncTimes.percentiles();
     }
 
     private void notifyCore(Consumer<DiskEvents> event) {
@@ -120,12 +120,12 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
 
     /** Runs the work after all work that was submitted before. */
     void submit(Runnable work) {
-        thread.execute(() -> guarded(work));
+        diskThread.execute(() -> guarded(work));
     }
 
     /** Repeats the work at this interval, between other work. */
     void schedule(long millis, Runnable work) {
-        var unused = thread.scheduleWithFixedDelay(
+        var unused = diskThread.scheduleWithFixedDelay(
                 () -> guarded(work), 0, millis, TimeUnit.MILLISECONDS);
     }
 
@@ -140,8 +140,8 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     /** Finishes all submitted work. Call it after the event loop has stopped. */
     @Override
     public void close() {
-        finish(views);
-        finish(thread);
+        finish(viewThread);
+        finish(diskThread);
     }
 
     private static void finish(ExecutorService worker) {

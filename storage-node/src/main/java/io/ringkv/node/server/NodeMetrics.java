@@ -17,42 +17,42 @@ import java.util.concurrent.CompletionStage;
 /** The metrics of a storage node: the counters of {@code STATS}, and its disk space. */
 final class NodeMetrics implements MetricSource {
     /** An item of {@code STATS} as a metric. */
-    private record Count(String item, boolean isCounter, String metric, String help) {}
+    private record StatMetric(String item, boolean isCounter, String metric, String help) {}
 
-    private static final List<Count> COUNTS = List.of(
-            new Count("keys-primary", false, "keys", "Keys in the slots for which this node is the primary."),
-            new Count("bytes-on-disk", false, "store_bytes", "Size of the store on the disk."),
-            new Count(
+    private static final List<StatMetric> STAT_METRICS = List.of(
+            new StatMetric("keys-primary", false, "keys", "Keys in the slots for which this node is the primary."),
+            new StatMetric("bytes-on-disk", false, "store_bytes", "Size of the store on the disk."),
+            new StatMetric(
                     "unacknowledged-bytes",
                     false,
                     "unacknowledged_bytes",
                     "Bytes of records that replicas have not yet acknowledged."),
-            new Count(
+            new StatMetric(
                     "followers-out",
                     false,
                     "replicas_out_of_sync",
                     "Replicas of this node's slots that are out of sync."),
-            new Count(
+            new StatMetric(
                     "copy-bytes-sent",
                     true,
                     "copied_bytes",
                     "Bytes of slots copied to other nodes."),
-            new Count(
+            new StatMetric(
                     "copies-differing",
                     true,
                     "repaired_slots",
                     "Slot replicas that a scrub found damaged; they were replaced."),
-            new Count(
+            new StatMetric(
                     "forwarded", true, "forwarded_requests", "Requests forwarded to another node."),
-            new Count("expired", true, "expired_keys", "Keys deleted because their TTL expired."),
-            new Count("evicted", true, "evicted_keys", "Keys evicted to free space."));
+            new StatMetric("expired", true, "expired_keys", "Keys deleted because their TTL expired."),
+            new StatMetric("evicted", true, "evicted_keys", "Keys evicted to free space."));
 
     private final ActorLoop loop;
-    private final OpenStore opened;
+    private final OpenStore store;
 
-    NodeMetrics(ActorLoop loop, OpenStore opened) {
+    NodeMetrics(ActorLoop loop, OpenStore store) {
         this.loop = loop;
-        this.opened = opened;
+        this.store = store;
     }
 
     @Override
@@ -82,7 +82,7 @@ final class NodeMetrics implements MetricSource {
                         new Metrics.Points()
                                 .with(primary, "role", "primary")
                                 .with(held - primary, "role", "replica"));
-        for (Count count : COUNTS) {
+        for (StatMetric count : STAT_METRICS) {
             double value = counts.getOrDefault(count.item, 0L);
             if (count.isCounter) {
                 metrics.counter(count.metric, count.help, value);
@@ -105,7 +105,7 @@ final class NodeMetrics implements MetricSource {
         metrics.counter(
                 "store_stall_seconds",
                 "Time in writes to the store that took 50 ms or more. All requests to the node wait meanwhile.",
-                opened.stalledNanos() / 1e9);
+                store.stalledNanos() / 1e9);
         long savedAtMs = counts.getOrDefault("backup-saved-at-ms", 0L);
         if (savedAtMs > 0) {
             metrics.gauge(
@@ -113,7 +113,7 @@ final class NodeMetrics implements MetricSource {
                     "When kv backup create last reported a complete backup to this process.",
                     savedAtMs / 1000);
         }
-        DiskSpace.DiskUsage disk = opened.directory().disk().usage();
+        DiskSpace.DiskUsage disk = store.directory().disk().usage();
         return metrics.gauge(
                         "disk_free_bytes",
                         "Free space on the disk of the data directory.",

@@ -27,7 +27,7 @@ public final class NodeOptions {
         LEASE
     }
 
-    private static final long SWEEP_INTERVAL_NANOS_MIN = 60_000_000_000L;
+    private static final long SCRUB_INTERVAL_NANOS_MIN = 60_000_000_000L;
     private static final long GOSSIP_INTERVAL_NANOS_MIN = 100_000_000L;
     private static final int GOSSIP_FANOUT_MAX = 16;
 
@@ -166,7 +166,7 @@ public final class NodeOptions {
                         problems,
                         "--sweep-interval",
                         sweepInterval,
-                        SWEEP_INTERVAL_NANOS_MIN,
+                        SCRUB_INTERVAL_NANOS_MIN,
                         "a scrub reads every row; give 1m or more"),
                 gossipSettings(problems));
     }

@@ -46,38 +46,38 @@ public final class NodeProcess implements ServerCommand.Running {
     private static final long SHUTDOWN_TIMEOUT_SECONDS = 7;
 
     private final NodeSettings settings;
-    private final OpenStore opened;
+    private final OpenStore openStore;
     private final ServerTls tls;
     private final ActorLoop loop;
     private final NodeCore core;
-    private final ActorLoop pulse;
+    private final ActorLoop pulseLoop;
     private final FileNodeDisk disk;
     private final BackgroundThreads background;
-    private final DiskWatch watch;
+    private final DiskWatch diskWatch;
     private final HttpPort http;
     private final RedisPorts redisPorts;
 
     private NodeProcess(
             NodeSettings settings,
-            OpenStore opened,
+            OpenStore openStore,
             ServerTls tls,
             ActorLoop loop,
             NodeCore core,
-            ActorLoop pulse,
+            ActorLoop pulseLoop,
             FileNodeDisk disk,
             BackgroundThreads background,
-            DiskWatch watch,
+            DiskWatch diskWatch,
             HttpPort http,
             RedisPorts redisPorts) {
         this.settings = settings;
-        this.opened = opened;
+        this.openStore = openStore;
         this.tls = tls;
         this.loop = loop;
         this.core = core;
-        this.pulse = pulse;
+        this.pulseLoop = pulseLoop;
         this.disk = disk;
         this.background = background;
-        this.watch = watch;
+        this.diskWatch = diskWatch;
         this.http = http;
         this.redisPorts = redisPorts;
     }
@@ -88,15 +88,15 @@ public final class NodeProcess implements ServerCommand.Running {
     public static NodeProcess start(NodeSettings settings, Consumer<Throwable> onFailure)
             throws IOException {
         LogSetup.startAsync(settings.listen().logFormat());
-        OpenStore opened;
+        OpenStore openStore;
         try {
-            opened = OpenStore.open(settings);
+            openStore = OpenStore.open(settings);
         } catch (StoreException e) {
             throw new ServerMain.OperatorError(String.valueOf(e.getMessage()), e);
         }
-        DataDirectoryGuard directory = DataDirectoryGuard.of(settings.listen().dataDir());
+        DataDirectoryGuard directoryGuard = DataDirectoryGuard.of(settings.listen().dataDir());
         Consumer<Throwable> failed =
-                failure -> onFailure.accept(explained(failure, opened, directory));
+                failure -> onFailure.accept(explained(failure, openStore, directoryGuard));
         ActorLoop loop =
                 ActorLoop.create("node", settings.limits(), settings.listen().slowAfter(), failed);
         EventsEndpoint events = new EventsEndpoint(loop);
@@ -108,24 +108,24 @@ public final class NodeProcess implements ServerCommand.Running {
             loop.useTls(tls);
             loop.bind(settings.listen().host(), settings.listen().port());
             redisPorts = RedisPorts.open(loop, settings);
-            http = NodeHttp.open(settings, opened, tls, loop, events);
+            http = NodeHttp.open(settings, openStore, tls, loop, events);
         } catch (IOException e) {
             // Nothing has been written yet, so a power cut can lose nothing.
-            opened.closeCleanly();
+            openStore.closeCleanly();
             throw e;
         }
-        View saved = opened.directory()
+        View saved = openStore.directory()
                 .savedView()
                 .map(view -> ViewCodec.decode(view.bytes()))
                 .orElse(View.none());
-        FileNodeDisk disk = new FileNodeDisk(opened, loop, saved, failed);
+        FileNodeDisk disk = new FileNodeDisk(openStore, loop, saved, failed);
         BackgroundThreads background = new BackgroundThreads(loop, settings.heapBytes());
         long incarnation = new SecureRandom().nextLong(1, 1L << 62);
         // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
         // which has another data id.
         Supplier<NodeConfig> config =
-                () -> config(settings, opened, loop.boundPort(), redisPorts.cluster(), incarnation);
-        NodeCore core = opened.createCore(store -> NodeCore.create(
+                () -> config(settings, openStore, loop.boundPort(), redisPorts.cluster(), incarnation);
+        NodeCore core = openStore.createCore(store -> NodeCore.create(
                 config.get(),
                 new NodePorts(
                         loop.network(),
@@ -145,30 +145,30 @@ public final class NodeProcess implements ServerCommand.Running {
             core.restore(saved);
         }
         // Releases up to 0.2.0 saved no users file while the cluster had no users.
-        core.restore(opened.directory()
+        core.restore(openStore.directory()
                 .savedUsers()
                 .map(Users::decode)
                 .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
-        if (!opened.newlyCreated().isEmpty()) {
-            LOG.info("{} starts with {}", opened.directory().nodeId(), opened.newlyCreated());
+        if (!openStore.newlyCreated().isEmpty()) {
+            LOG.info("{} starts with {}", openStore.directory().nodeId(), openStore.newlyCreated());
         }
-        DiskWatch watch =
-                new DiskWatch(opened, loop, disk, directory, settings.storeReserveBytes());
-        ActorLoop pulse = ActorLoop.create("pulse", settings.limits(), failed);
-        pulse.useTls(tls);
+        DiskWatch diskWatch =
+                new DiskWatch(openStore, loop, disk, directoryGuard, settings.storeReserveBytes());
+        ActorLoop pulseLoop = ActorLoop.create("pulse", settings.limits(), failed);
+        pulseLoop.useTls(tls);
         loop.run(core);
-        pulse.run(new Pulse(config.get(), pulse.network(), loop::turnAgeNanos, disk::newestView));
-        watch.start();
+        pulseLoop.run(new Pulse(config.get(), pulseLoop.network(), loop::turnAgeNanos, disk::newestView));
+        diskWatch.start();
         return new NodeProcess(
                 settings,
-                opened,
+                openStore,
                 tls,
                 loop,
                 core,
-                pulse,
+                pulseLoop,
                 disk,
                 background,
-                watch,
+                diskWatch,
                 http,
                 redisPorts);
     }
@@ -178,13 +178,13 @@ public final class NodeProcess implements ServerCommand.Running {
      * failure.
      */
     private static Throwable explained(
-            Throwable failure, OpenStore opened, DataDirectoryGuard directory) {
+            Throwable failure, OpenStore openStore, DataDirectoryGuard directoryGuard) {
         if (failure instanceof StoreException storeFailure) {
-            Throwable explained = directory.rootCause(failure);
+            Throwable explained = directoryGuard.rootCause(failure);
             if (explained instanceof ServerMain.OperatorError) {
                 return explained;
             }
-            opened.markSuspectAfter(storeFailure);
+            openStore.markSuspectAfter(storeFailure);
         }
         return failure instanceof StoreException || failure instanceof RefusedByCluster
                 ? new ServerMain.OperatorError(String.valueOf(failure.getMessage()), failure)
@@ -193,18 +193,18 @@ public final class NodeProcess implements ServerCommand.Running {
 
     private static NodeConfig config(
             NodeSettings settings,
-            OpenStore opened,
+            OpenStore openStore,
             int boundPort,
             int clusterPort,
             long incarnation) {
         Address advertised = settings.listen().advertisedAddress(boundPort);
-        String cluster = opened.directory().clusterId();
+        String cluster = openStore.directory().clusterId();
         return new NodeConfig(
-                opened.directory().nodeId(),
-                opened.directory().dataId(),
+                openStore.directory().nodeId(),
+                openStore.directory().dataId(),
                 incarnation,
-                opened.directory().lastRegistered(),
-                opened.directory().health(),
+                openStore.directory().lastRegistered(),
+                openStore.directory().health(),
                 advertised.host(),
                 advertised.port(),
                 clusterPort,
@@ -212,7 +212,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 settings.zone(),
                 settings.weight(),
                 cluster == null ? "" : cluster,
-                opened.directory().savedView().map(SavedView::epoch).orElse(0L),
+                openStore.directory().savedView().map(SavedView::epoch).orElse(0L),
                 settings.listen().secret(),
                 settings.durability(),
                 settings.leases(),
@@ -224,7 +224,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 Rules.ALL);
     }
 
-    private void leave() {
+    private void handOffSlots() {
         CountDownLatch finished = new CountDownLatch(1);
         loop.execute(actor -> core.shutDown(loop.now(), finished::countDown));
         try {
@@ -238,10 +238,10 @@ public final class NodeProcess implements ServerCommand.Running {
 
     @Override
     public String ready() {
-        return "ready node " + opened.directory().nodeId() + " on "
+        return "ready node " + openStore.directory().nodeId() + " on "
                 + new Address(settings.listen().host(), loop.boundPort())
                 + " to join its cluster"
-                + (opened.newlyCreated().isEmpty() ? "" : " with " + opened.newlyCreated())
+                + (openStore.newlyCreated().isEmpty() ? "" : " with " + openStore.newlyCreated())
                 + (redisPorts.standalone() == 0 ? "" : "; Redis port " + redisPorts.standalone());
     }
 
@@ -252,15 +252,15 @@ public final class NodeProcess implements ServerCommand.Running {
     @Override
     public void stop() {
         http.stopping();
-        leave();
-        watch.close();
-        pulse.close();
+        handOffSlots();
+        diskWatch.close();
+        pulseLoop.close();
         http.close();
         loop.close();
         tls.close();
         background.close();
         disk.close();
-        opened.closeCleanly();
+        openStore.closeCleanly();
         LOG.info("stopped");
     }
 }

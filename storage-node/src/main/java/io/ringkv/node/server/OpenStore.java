@@ -60,7 +60,7 @@ final class OpenStore {
         try {
             return openOnDisk(directory);
         } catch (StoreException e) {
-            return replace(directory, e);
+            return quarantineAndReplace(directory, e);
         }
     }
 
@@ -72,7 +72,7 @@ final class OpenStore {
         return store;
     }
 
-    private static KeyValueStore replace(DataDirectory directory, StoreException cause) {
+    private static KeyValueStore quarantineAndReplace(DataDirectory directory, StoreException cause) {
         if (cause.kind() != StoreException.Kind.CORRUPT) {
             throw cause;
         }
@@ -93,7 +93,7 @@ final class OpenStore {
             return create.apply(store);
         } catch (StoreException e) {
             store.close();
-            store = replace(directory, e);
+            store = quarantineAndReplace(directory, e);
             return create.apply(store);
         }
     }
@@ -115,12 +115,12 @@ final class OpenStore {
         if (directory.isNew()) {
             return "a new, empty directory " + store.getParent();
         }
-        return !memory() && directory.health() == StoreHealth.EMPTY
+        return !isInMemory() && directory.health() == StoreHealth.EMPTY
                 ? "a new, empty store " + store
                 : "";
     }
 
-    boolean memory() {
+    boolean isInMemory() {
         return directory.kind() == StoreKind.MEMORY;
     }
 

@@ -25,9 +25,9 @@ final class SoleReplicas {
         View view = saved.isEmpty() ? View.none() : ViewCodec.decode(saved.get().bytes());
         List<Disk> onlyHere = List.of(new Disk(directory.nodeId(), directory.dataId()));
         BitSet slots = new BitSet(SlotSet.SLOTS);
-        for (View.AssignedSlots share : view.assignedSlots()) {
-            if (share.assignment().voters().equals(onlyHere)) {
-                share.slots().addTo(slots);
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
+            if (assigned.assignment().voters().equals(onlyHere)) {
+                assigned.slots().addTo(slots);
             }
         }
         return SlotSet.of(slots);
