@@ -33,12 +33,12 @@ final class MemoryBatch implements StoreBatch {
     @Override
     public void addToKeyList(int slot, byte[] key) {
         RowKeys.checkSlot(slot);
-        changes.add(store -> store.list(slot, key));
+        changes.add(store -> store.addToKeyList(slot, key));
     }
 
     @Override
     public void removeFromKeyList(int slot, byte[] key) {
-        changes.add(store -> store.unlist(slot, key));
+        changes.add(store -> store.removeFromKeyList(slot, key));
     }
 
     @Override

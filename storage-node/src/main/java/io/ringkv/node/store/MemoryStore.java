@@ -117,7 +117,7 @@ public final class MemoryStore implements KeyValueStore {
                 cursors.add(scan(RowSpace.DATA, slot, null));
             }
         });
-        return new JoinedCursors(cursors);
+        return new ConcatenatedCursors(cursors);
     }
 
     @Override
@@ -141,7 +141,7 @@ public final class MemoryStore implements KeyValueStore {
         return Math.max(0, heapBytesMax - heapBytes);
     }
 
-    private static long inHeap(byte[] key, byte[] row) {
+    private static long heapBytesOf(byte[] key, byte[] row) {
         long rowBytes = row.length < REGION_BYTES / 2
                 ? row.length
                 : ((long) row.length / REGION_BYTES + 1) * REGION_BYTES;
@@ -158,7 +158,7 @@ public final class MemoryStore implements KeyValueStore {
     void put(RowSpace space, int slot, byte[] key, byte[] row) {
         byte[] old = writable(space, slot).put(key, row);
         bytes += row.length + (old == null ? key.length : -old.length);
-        heapBytes += inHeap(key, row) - (old == null ? 0 : inHeap(key, old));
+        heapBytes += heapBytesOf(key, row) - (old == null ? 0 : heapBytesOf(key, old));
     }
 
     void delete(RowSpace space, int slot, byte[] key) {
@@ -168,15 +168,15 @@ public final class MemoryStore implements KeyValueStore {
         byte[] old = writable(space, slot).remove(key);
         if (old != null) {
             bytes -= key.length + old.length;
-            heapBytes -= inHeap(key, old);
+            heapBytes -= heapBytesOf(key, old);
         }
     }
 
-    void list(int slot, byte[] key) {
+    void addToKeyList(int slot, byte[] key) {
         listed.get(Slots.databaseOf(slot)).put(key, SLOT_NUMBERS[slot]);
     }
 
-    void unlist(int slot, byte[] key) {
+    void removeFromKeyList(int slot, byte[] key) {
         listed.get(Slots.databaseOf(slot)).remove(key);
     }
 

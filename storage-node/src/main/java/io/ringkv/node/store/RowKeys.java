@@ -18,9 +18,9 @@ public final class RowKeys {
     private static final byte[] NO_KEY = {};
 
     /** The prefixes of the key lists. Like the numbers of the row spaces, they are part of the format on disk. */
-    private static final byte LISTED = 4;
+    private static final byte KEY_LIST = 4;
 
-    private static final byte LISTED_BY_DATABASE = 5;
+    private static final byte KEY_LIST_BY_DATABASE = 5;
 
     private RowKeys() {}
 
@@ -56,24 +56,24 @@ public final class RowKeys {
      * Returns the stored form of a key list entry. These entries are apart from the rows, in key order for each
      * database.
      */
-    public static byte[] listed(int database, byte[] key) {
+    public static byte[] keyListEntry(int database, byte[] key) {
         byte[] begin = database == 0
-                ? new byte[] {LISTED}
-                : new byte[] {LISTED_BY_DATABASE, (byte) database};
+                ? new byte[] {KEY_LIST}
+                : new byte[] {KEY_LIST_BY_DATABASE, (byte) database};
         byte[] stored = Arrays.copyOf(begin, begin.length + key.length);
         System.arraycopy(key, 0, stored, begin.length, key.length);
         return stored;
     }
 
     /** Returns a bound after every entry of the database's key list. */
-    public static byte[] endOfListed(int database) {
+    public static byte[] endOfKeyList(int database) {
         return database == 0
-                ? new byte[] {LISTED + 1}
-                : new byte[] {LISTED_BY_DATABASE, (byte) (database + 1)};
+                ? new byte[] {KEY_LIST + 1}
+                : new byte[] {KEY_LIST_BY_DATABASE, (byte) (database + 1)};
     }
 
-    public static byte[] keyOfListed(byte[] stored) {
-        return Arrays.copyOfRange(stored, stored[0] == LISTED ? 1 : 2, stored.length);
+    public static byte[] keyOfKeyListEntry(byte[] stored) {
+        return Arrays.copyOfRange(stored, stored[0] == KEY_LIST ? 1 : 2, stored.length);
     }
 
     public static int slotOf(byte[] stored) {

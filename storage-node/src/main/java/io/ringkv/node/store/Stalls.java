@@ -9,7 +9,7 @@ public final class Stalls {
 
     /** Records how long a write took. Only the store's writer calls this. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    public void wrote(long tookNanos) {
+    public void recordWrite(long tookNanos) {
         if (tookNanos >= SLOW_NANOS) {
             nanos += tookNanos;
         }

@@ -124,7 +124,7 @@ public final class LogStore implements KeyValueStore {
         content.apply(changes.data(), 0, segment, segment.length - changes.length());
         maintenance.wrote(
                 changes.length(), new LogPosition(segment.number, segment.length, number));
-        stalls.wrote(System.nanoTime() - startedAt);
+        stalls.recordWrite(System.nanoTime() - startedAt);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class ListedKeys implements KeyCursor {
 
     @Override
     public byte[] key() {
-        return RowKeys.keyOfListed(stored.storedKey());
+        return RowKeys.keyOfKeyListEntry(stored.storedKey());
     }
 
     @Override

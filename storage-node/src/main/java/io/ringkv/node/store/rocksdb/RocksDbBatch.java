@@ -46,13 +46,13 @@ final class RocksDbBatch implements StoreBatch {
     public void addToKeyList(int slot, byte[] key) {
         RowKeys.checkSlot(slot);
         put(
-                RowKeys.listed(Slots.databaseOf(slot), key),
+                RowKeys.keyListEntry(Slots.databaseOf(slot), key),
                 new byte[] {(byte) (slot >>> 8), (byte) slot});
     }
 
     @Override
     public void removeFromKeyList(int slot, byte[] key) {
-        delete(RowKeys.listed(Slots.databaseOf(slot), key));
+        delete(RowKeys.keyListEntry(Slots.databaseOf(slot), key));
     }
 
     private void put(byte[] key, byte[] row) {

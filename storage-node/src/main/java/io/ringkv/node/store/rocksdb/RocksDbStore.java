@@ -90,7 +90,7 @@ public final class RocksDbStore implements KeyValueStore {
                 }
             }
         });
-        stalls.wrote(System.nanoTime() - startedAt);
+        stalls.recordWrite(System.nanoTime() - startedAt);
     }
 
     @Override
@@ -151,9 +151,9 @@ public final class RocksDbStore implements KeyValueStore {
 
     @Override
     public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
-        byte[] given = from == null ? null : RowKeys.listed(database, from);
-        byte[] begin = given == null || backwards ? RowKeys.listed(database, new byte[0]) : given;
-        byte[] end = given == null || !backwards ? RowKeys.endOfListed(database) : given;
+        byte[] given = from == null ? null : RowKeys.keyListEntry(database, from);
+        byte[] begin = given == null || backwards ? RowKeys.keyListEntry(database, new byte[0]) : given;
+        byte[] end = given == null || !backwards ? RowKeys.endOfKeyList(database) : given;
         return new ListedKeys(cursor(begin, end, backwards));
     }
 

@@ -8,10 +8,10 @@ import java.util.Deque;
 import java.util.List;
 
 /** Concatenates cursors that were all opened at the same moment. */
-final class JoinedCursors implements RowSnapshot {
+final class ConcatenatedCursors implements RowSnapshot {
     private final Deque<RowCursor> remaining;
 
-    JoinedCursors(List<RowCursor> cursors) {
+    ConcatenatedCursors(List<RowCursor> cursors) {
         remaining = new ArrayDeque<>(cursors);
     }
 
