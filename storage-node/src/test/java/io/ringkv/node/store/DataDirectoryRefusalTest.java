@@ -41,8 +41,8 @@ class DataDirectoryRefusalTest {
         directory = temp.resolve("data of n1");
     }
 
-    private DataDirectory open(OpenOptions claim) {
-        return DataDirectory.open(directory, claim);
+    private DataDirectory open(OpenOptions options) {
+        return DataDirectory.open(directory, options);
     }
 
     @Test
@@ -60,8 +60,8 @@ class DataDirectoryRefusalTest {
     }
 
     /** Another process, which opens the directory as a node does. */
-    static final class Other {
-        private Other() {}
+    static final class OtherProcess {
+        private OtherProcess() {}
 
         public static void main(String[] directory) {
             try {
@@ -72,12 +72,12 @@ class DataDirectoryRefusalTest {
         }
     }
 
-    private int exitCodeOfAnother() throws Exception {
+    private int exitCodeOfOtherProcess() throws Exception {
         return new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Other.class.getName(),
+                        OtherProcess.class.getName(),
                         directory.toString())
                 .start()
                 .waitFor();
@@ -89,9 +89,9 @@ class DataDirectoryRefusalTest {
         try (DataDirectory held = open(N1)) {
             assertThat(held.nodeId()).isEqualTo("n1");
             assertRefused(N1, "is in use by process " + ProcessHandle.current().pid());
-            assertThat(exitCodeOfAnother()).isEqualTo(REFUSED);
+            assertThat(exitCodeOfOtherProcess()).isEqualTo(REFUSED);
         }
-        assertThat(exitCodeOfAnother()).isZero();
+        assertThat(exitCodeOfOtherProcess()).isZero();
     }
 
     @Test
@@ -140,7 +140,7 @@ class DataDirectoryRefusalTest {
     }
 
     @Test
-    void programs_that_do_not_know_log_stores_refuse_the_directory_of_one() throws IOException {
+    void a_log_store_directory_has_format_2_so_that_older_versions_refuse_it() throws IOException {
         open(new OpenOptions("n1", null, false, StoreKind.LOG)).close();
         assertThat(Files.readString(directory.resolve("identity.properties")))
                 .startsWith("format=2\n");
@@ -181,7 +181,7 @@ class DataDirectoryRefusalTest {
     }
 
     @Test
-    void a_store_of_rocksdb_is_refused_by_a_log_store() {
+    void a_rocksdb_directory_cannot_be_opened_as_a_log_store() {
         try (DataDirectory data = open(N1);
                 RocksDbStore store = RocksDbStore.open(data.storePath(), RocksDbConfig.DEFAULT)) {
             Rows.put(store, 1, "a", "1");
@@ -205,8 +205,8 @@ class DataDirectoryRefusalTest {
         }
     }
 
-    private void assertRefused(OpenOptions claim, String reason) {
-        assertThatThrownBy(() -> open(claim)).isInstanceOfSatisfying(StoreException.class, e -> {
+    private void assertRefused(OpenOptions options, String reason) {
+        assertThatThrownBy(() -> open(options)).isInstanceOfSatisfying(StoreException.class, e -> {
             assertThat(e).hasMessageContaining(reason);
             assertThat(e.getMessage()).doesNotContain("\n");
             assertThat(e.kind()).isIn((Object[]) Kind.values());

@@ -16,9 +16,9 @@ class DiskSpaceTest {
 
     @Test
     void the_usage_lies_between_an_empty_and_a_full_disk() {
-        DiskSpace.DiskUsage fill = new DiskSpace(directory).usage();
-        assertThat(fill.fraction()).isBetween(0.0, 1.0);
-        assertThat(fill.usable()).isNotNegative();
+        DiskSpace.DiskUsage usage = new DiskSpace(directory).usage();
+        assertThat(usage.fraction()).isBetween(0.0, 1.0);
+        assertThat(usage.usable()).isNotNegative();
         assertThat(new DiskSpace.DiskUsage(0, 0, 0).fraction()).isEqualTo(1);
     }
 

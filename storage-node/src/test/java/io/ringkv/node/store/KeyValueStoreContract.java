@@ -114,7 +114,7 @@ public abstract class KeyValueStoreContract extends RowSnapshotContract {
     }
 
     @Test
-    void slots_outside_of_the_ring_are_a_bug_of_the_caller() {
+    void a_slot_out_of_range_is_an_illegal_argument() {
         for (int slot : new int[] {-1, Slots.ALL}) {
             assertThatThrownBy(() -> get(store, slot, "a"))
                     .isInstanceOf(IllegalArgumentException.class);
@@ -145,12 +145,12 @@ public abstract class KeyValueStoreContract extends RowSnapshotContract {
         MemoryStore model = new MemoryStore();
         for (int round = 0; round < 300; round++) {
             try (StoreBatch batch = store.newBatch();
-                    StoreBatch twin = model.newBatch()) {
+                    StoreBatch modelBatch = model.newBatch()) {
                 long seed = random.nextLong();
                 fillAtRandom(batch, seed);
-                fillAtRandom(twin, seed);
+                fillAtRandom(modelBatch, seed);
                 store.write(batch);
-                model.write(twin);
+                model.write(modelBatch);
             }
         }
         List<String> expected = new ArrayList<>();

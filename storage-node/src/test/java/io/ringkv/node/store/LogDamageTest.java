@@ -52,7 +52,7 @@ class LogDamageTest {
 
     private Path live;
     private Path damaged;
-    private List<String> all;
+    private List<String> allRows;
 
     @BeforeEach
     void setDirectories() {
@@ -60,7 +60,7 @@ class LogDamageTest {
         damaged = temp.resolve("damaged").resolve("store");
     }
 
-    private void leaveTwoLogs(boolean synced) throws RocksDBException, IOException {
+    private void crashWithTwoLogs(boolean synced) throws RocksDBException, IOException {
         try (DataDirectory data = DataDirectory.open(live.getParent(), N1)) {
             RocksDbStore.open(live, SMALL).close();
             RocksDbTuning tuning = new RocksDbTuning(SMALL, true);
@@ -77,7 +77,7 @@ class LogDamageTest {
                 if (synced) {
                     store.sync();
                 }
-                all = scan(store, 1);
+                allRows = scan(store, 1);
                 copy(live, damaged);
                 db.continueBackgroundWork();
             }
@@ -90,7 +90,7 @@ class LogDamageTest {
         return withSuffix(damaged, ".log").get(number);
     }
 
-    private void cutEndOfFirst(int bytes) {
+    private void truncateFirstLogBy(int bytes) {
         truncate(log(0), size(log(0)) - bytes);
     }
 
@@ -121,14 +121,14 @@ class LogDamageTest {
 
     @Test
     void two_intact_logs_give_an_intact_store() throws Exception {
-        leaveTwoLogs(false);
+        crashWithTwoLogs(false);
         assertThat(health()).isEqualTo(StoreHealth.INTACT);
-        assertThat(openAndScan()).isEqualTo(all);
+        assertThat(openAndScan()).isEqualTo(allRows);
     }
 
     /** No intact write precedes the damage, and no write after it was synced. */
     @Test
-    void a_store_whose_first_write_alone_was_synced_is_refused_without_it() {
+    void a_store_is_refused_when_its_only_synced_write_is_damaged() {
         try (RocksDbStore store = RocksDbStore.open(live, RocksDbConfig.DEFAULT)) {
             put(store, 1, "first", "x".repeat(4 * BLOCK_BYTES));
             store.sync();
@@ -142,81 +142,81 @@ class LogDamageTest {
     /** RocksDB's file numbers have six digits, and more from one million on. */
     @Test
     void the_millionth_log_sorts_after_its_predecessor() throws Exception {
-        leaveTwoLogs(false);
+        crashWithTwoLogs(false);
         Files.move(log(1), damaged.resolve("1000000.log"));
         Files.move(log(0), damaged.resolve("999999.log"));
         assertThat(health()).isEqualTo(StoreHealth.INTACT);
-        assertThat(openAndScan()).isEqualTo(all);
+        assertThat(openAndScan()).isEqualTo(allRows);
     }
 
     @Test
     void a_truncated_first_log_leaves_a_prefix_and_a_suspect_store() throws Exception {
-        leaveTwoLogs(false);
-        cutEndOfFirst(5_500);
+        crashWithTwoLogs(false);
+        truncateFirstLogBy(5_500);
         assertThat(health()).isEqualTo(StoreHealth.SUSPECT);
         List<String> recovered = openAndScan();
-        assertThat(recovered).hasSizeBetween(1, all.size() - STEP);
-        assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
+        assertThat(recovered).hasSizeBetween(1, allRows.size() - STEP);
+        assertThat(recovered).isEqualTo(allRows.subList(0, recovered.size()));
     }
 
     /** A log that ends exactly after a write is the one case in which nothing looks torn. */
     @Test
     void a_first_log_leaves_a_prefix_wherever_it_is_truncated() throws Exception {
-        leaveTwoLogs(false);
+        crashWithTwoLogs(false);
         Path intact = temp.resolve("whole");
         copy(damaged, intact);
         for (int bytes = 5_400; bytes < 5_500; bytes++) {
             copy(intact, damaged);
-            cutEndOfFirst(bytes);
+            truncateFirstLogBy(bytes);
             List<String> recovered = openAndScan();
             assertThat(recovered)
                     .as("truncated by %d bytes", bytes)
-                    .isEqualTo(all.subList(0, recovered.size()));
+                    .isEqualTo(allRows.subList(0, recovered.size()));
         }
     }
 
     @Test
     void a_first_log_that_was_never_written_back_leaves_the_store_suspect() throws Exception {
-        leaveTwoLogs(false);
+        crashWithTwoLogs(false);
         truncate(log(0), 0);
         assertThat(health()).isEqualTo(StoreHealth.SUSPECT);
     }
 
     @Test
     void a_first_log_that_ends_before_the_last_synced_write_is_corrupt() throws Exception {
-        leaveTwoLogs(true);
-        cutEndOfFirst(5_500);
+        crashWithTwoLogs(true);
+        truncateFirstLogBy(5_500);
         assertRefusedAndUnchanged("lost the end of its log");
     }
 
     @Test
     void a_missing_synced_log_is_detected_though_a_later_one_exists() throws Exception {
-        leaveTwoLogs(true);
+        crashWithTwoLogs(true);
         Files.delete(log(0));
         assertRefusedAndUnchanged("Missing WAL");
     }
 
     @Test
     void a_flipped_bit_in_unsynced_data_leaves_a_prefix_and_a_suspect_store() throws Exception {
-        leaveTwoLogs(false);
+        crashWithTwoLogs(false);
         flipBit(log(0), size(log(0)) / 2, 3);
         assertThat(health()).isEqualTo(StoreHealth.SUSPECT);
         List<String> recovered = openAndScan();
-        assertThat(recovered).isEqualTo(all.subList(0, recovered.size())).hasSizeGreaterThan(STEP);
+        assertThat(recovered).isEqualTo(allRows.subList(0, recovered.size())).hasSizeGreaterThan(STEP);
     }
 
     /** Some file systems leave this after a crash: the size was written, but the data was not. */
     @Test
     void an_end_that_reads_as_zeros_is_a_torn_tail() throws Exception {
-        leaveTwoLogs(false);
+        crashWithTwoLogs(false);
         int end = size(log(1));
         truncate(log(1), end - 300);
         truncate(log(1), end + 40_000);
         assertThat(health()).isEqualTo(StoreHealth.INTACT);
         List<String> recovered = openAndScan();
         assertThat(recovered)
-                .isEqualTo(all.subList(0, recovered.size()))
-                .hasSizeLessThan(all.size());
+                .isEqualTo(allRows.subList(0, recovered.size()))
+                .hasSizeLessThan(allRows.size());
     }
 
     /** Record types are small numbers: a flipped bit turns one into another, or into one on which the reader hangs. */
@@ -226,7 +226,7 @@ class LogDamageTest {
             fill(store, 1, 0, 1);
             Rows.put(store, 1, "key-00001", "large ".repeat(20_000));
             fill(store, 1, 2, 4);
-            all = scan(store, 1);
+            allRows = scan(store, 1);
             copy(live, damaged);
         }
         Path intact = temp.resolve("whole");
@@ -237,7 +237,7 @@ class LogDamageTest {
                 flipBit(log(0), block * BLOCK_BYTES + TYPE_AT, bit);
                 try {
                     List<String> recovered = openAndScan();
-                    assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
+                    assertThat(recovered).isEqualTo(allRows.subList(0, recovered.size()));
                 } catch (StoreException e) {
                     assertThat(e.kind()).isEqualTo(Kind.CORRUPT);
                 }

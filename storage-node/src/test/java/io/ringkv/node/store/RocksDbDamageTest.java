@@ -55,7 +55,7 @@ class RocksDbDamageTest {
     }
 
     /** Flushes the rows to an SST file, so that none is left in the log. */
-    private void moveToATable() {
+    private void flushToSstFile() {
         try (RocksDbStore store = RocksDbStore.open(original, RocksDbConfig.DEFAULT)) {
             store.flushToTables();
         }
@@ -77,10 +77,10 @@ class RocksDbDamageTest {
     @Test
     void a_torn_tail_of_the_log_keeps_every_synced_row_and_a_prefix_of_the_others() {
         copy(original, damaged);
-        int whole = size(only(damaged, ".log"));
+        int fullLength = size(only(damaged, ".log"));
         for (int torn = 1; torn <= 400; torn += 7) {
             copy(original, damaged);
-            truncate(only(damaged, ".log"), whole - torn);
+            truncate(only(damaged, ".log"), fullLength - torn);
             List<String> recovered = openAndScan();
             assertThat(recovered.size()).isBetween(SYNCED, SYNCED + UNSYNCED - 1);
             assertThat(recovered).isEqualTo(all.subList(0, recovered.size()));
@@ -107,7 +107,7 @@ class RocksDbDamageTest {
     }
 
     @Test
-    void a_record_that_looks_recycled_is_corrupt_and_does_not_hang_the_opening() {
+    void a_record_that_looks_recycled_is_corrupt_and_does_not_hang_on_open() {
         int typeOfTheFirstRecord = 6;
         copy(original, damaged);
         flipBit(only(damaged, ".log"), typeOfTheFirstRecord, 2);
@@ -130,7 +130,7 @@ class RocksDbDamageTest {
 
     @Test
     void one_flipped_bit_in_a_table_is_corrupt_or_harmless_never_fewer_rows() {
-        moveToATable();
+        flushToSstFile();
         copy(original, damaged);
         int length = size(only(damaged, ".sst"));
         int refused = 0;
@@ -149,7 +149,7 @@ class RocksDbDamageTest {
 
     @Test
     void a_damaged_table_fails_single_reads_too() {
-        moveToATable();
+        flushToSstFile();
         copy(original, damaged);
         flipBit(only(damaged, ".sst"), 200, 3);
         try (RocksDbStore store = RocksDbStore.open(damaged, RocksDbConfig.DEFAULT)) {
@@ -162,7 +162,7 @@ class RocksDbDamageTest {
 
     @Test
     void a_missing_or_short_table_is_corrupt() throws IOException {
-        moveToATable();
+        flushToSstFile();
         copy(original, damaged);
         truncate(only(damaged, ".sst"), size(only(damaged, ".sst")) / 2);
         assertCorrupt("orrupt");
@@ -171,7 +171,7 @@ class RocksDbDamageTest {
     }
 
     @Test
-    void a_damaged_sync_mark_alone_refuses_nothing() {
+    void a_store_opens_if_only_its_sync_mark_is_damaged() {
         copy(original, damaged);
         flipBit(damaged.resolve(SyncMark.FILE), 3, 0);
         assertThat(openAndScan()).isEqualTo(all);

@@ -26,9 +26,9 @@ import java.util.TreeMap;
 public abstract class RowSnapshotContract extends ScanContract {
     private static final int ROUNDS = 1_500;
     private static final int OTHER_SLOT = 9;
-    private static final int[] WRITTEN = {0, 7, OTHER_SLOT, Slots.ofDatabase(1)};
+    private static final int[] WRITTEN_SLOTS = {0, 7, OTHER_SLOT, Slots.ofDatabase(1)};
     private static final int[] KEYS = {40, 400, 40, 4_000};
-    private static final SlotSet FROZEN = SlotSet.parse("0-8," + Slots.ofDatabase(1));
+    private static final SlotSet SNAPSHOT_SLOTS = SlotSet.parse("0-8," + Slots.ofDatabase(1));
 
     private final SplittableRandom random = new SplittableRandom(20_261_223);
     /** The expected rows of the snapshot's slots. */
@@ -38,17 +38,17 @@ public abstract class RowSnapshotContract extends ScanContract {
     private record SnapshotReader(RowSnapshot rows, Map<String, String> remaining) {}
 
     private void change(StoreBatch batch) {
-        int i = random.nextInt(WRITTEN.length);
+        int i = random.nextInt(WRITTEN_SLOTS.length);
         String key = Integer.toString(KEYS[i] * 31 + random.nextInt(KEYS[i]), 7);
         if (random.nextInt(4) == 0) {
-            remove(batch, WRITTEN[i], key);
+            remove(batch, WRITTEN_SLOTS[i], key);
             return;
         }
         String row = "x".repeat(random.nextInt(100)) + random.nextInt();
-        batch.put(RowSpace.DATA, WRITTEN[i], bytes(key), bytes(row));
-        batch.put(RowSpace.REQUEST, WRITTEN[i], bytes(key), bytes("another space"));
-        if (FROZEN.contains(WRITTEN[i])) {
-            model.put(WRITTEN[i] + "/" + key, row);
+        batch.put(RowSpace.DATA, WRITTEN_SLOTS[i], bytes(key), bytes(row));
+        batch.put(RowSpace.REQUEST, WRITTEN_SLOTS[i], bytes(key), bytes("another space"));
+        if (SNAPSHOT_SLOTS.contains(WRITTEN_SLOTS[i])) {
+            model.put(WRITTEN_SLOTS[i] + "/" + key, row);
         }
     }
 
@@ -57,7 +57,7 @@ public abstract class RowSnapshotContract extends ScanContract {
         model.remove(slot + "/" + key);
     }
 
-    private void empty(int slot) {
+    private void clearSlot(int slot) {
         try (StoreBatch batch = store.newBatch();
                 RowCursor rows = store.scan(RowSpace.DATA, slot, null)) {
             while (rows.next()) {
@@ -68,15 +68,15 @@ public abstract class RowSnapshotContract extends ScanContract {
     }
 
     /** Reads more rows. Returns whether the snapshot is exhausted. */
-    private boolean readUntilEnd(SnapshotReader reading, int rowsMax) {
+    private boolean readUntilEnd(SnapshotReader reader, int rowsMax) {
         for (int i = 0; i < rowsMax; i++) {
-            if (!reading.rows.next()) {
-                assertThat(reading.remaining).as("rows that the snapshot did not return").isEmpty();
-                reading.rows.close();
+            if (!reader.rows.next()) {
+                assertThat(reader.remaining).as("rows that the snapshot did not return").isEmpty();
+                reader.rows.close();
                 return true;
             }
-            String key = reading.rows.slot() + "/" + text(reading.rows.key());
-            assertThat(text(reading.rows.row())).as(key).isEqualTo(reading.remaining.remove(key));
+            String key = reader.rows.slot() + "/" + text(reader.rows.key());
+            assertThat(text(reader.rows.row())).as(key).isEqualTo(reader.remaining.remove(key));
         }
         return false;
     }
@@ -92,23 +92,23 @@ public abstract class RowSnapshotContract extends ScanContract {
                 store.write(batch);
             }
             if (random.nextInt(60) == 0) {
-                empty(WRITTEN[random.nextInt(WRITTEN.length)]);
+                clearSlot(WRITTEN_SLOTS[random.nextInt(WRITTEN_SLOTS.length)]);
             }
             if (random.nextInt(30) == 0) {
-                open.add(new SnapshotReader(store.snapshot(FROZEN), new TreeMap<>(model)));
+                open.add(new SnapshotReader(store.snapshot(SNAPSHOT_SLOTS), new TreeMap<>(model)));
             }
-            open.removeIf(reading ->
-                    random.nextInt(4) == 0 && readUntilEnd(reading, random.nextInt(400)));
+            open.removeIf(reader ->
+                    random.nextInt(4) == 0 && readUntilEnd(reader, random.nextInt(400)));
         }
         assertThat(model).hasSizeGreaterThan(1_000);
         open.forEach(
-                reading -> assertThat(readUntilEnd(reading, Integer.MAX_VALUE)).isTrue());
+                reader -> assertThat(readUntilEnd(reader, Integer.MAX_VALUE)).isTrue());
     }
 
     @Test
     void a_snapshot_of_no_slots_or_of_empty_slots_is_empty() {
         put(store, OTHER_SLOT, "a", "1");
-        for (SlotSet slots : List.of(FROZEN, SlotSet.NONE)) {
+        for (SlotSet slots : List.of(SNAPSHOT_SLOTS, SlotSet.NONE)) {
             try (RowSnapshot rows = store.snapshot(slots)) {
                 put(store, 7, "later", "1");
                 assertThat(rows.next()).isFalse();

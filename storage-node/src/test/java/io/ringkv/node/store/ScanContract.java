@@ -134,7 +134,7 @@ public abstract class ScanContract {
     }
 
     @Test
-    void listed_keys_of_all_slots_have_one_order() {
+    void the_key_list_is_sorted_across_slots() {
         try (StoreBatch batch = store.newBatch()) {
             for (String key : List.of("b", "\u00ff", "a", "", "a\0")) {
                 batch.addToKeyList(key.length() * LAST_SLOT / 2, bytes(key));
@@ -152,30 +152,30 @@ public abstract class ScanContract {
     }
 
     @Test
-    void each_database_has_a_list_of_its_own() {
-        int one = Slots.ofDatabase(1);
-        int last = Slots.ofDatabase(15);
+    void each_database_has_its_own_key_list() {
+        int slotOfDb1 = Slots.ofDatabase(1);
+        int slotOfDb15 = Slots.ofDatabase(15);
         try (StoreBatch batch = store.newBatch()) {
-            for (int slot : List.of(0, one, last)) {
+            for (int slot : List.of(0, slotOfDb1, slotOfDb15)) {
                 for (String key : List.of("b", "a", "", "\u00ff")) {
                     batch.addToKeyList(slot, bytes(key));
                 }
             }
             batch.removeFromKeyList(0, bytes("a"));
-            batch.removeFromKeyList(last, bytes("b"));
+            batch.removeFromKeyList(slotOfDb15, bytes("b"));
             store.write(batch);
         }
         assertThat(listed(null, false)).containsExactly("@0", "b@0", "\u00ff@0");
         assertThat(listed(1, null, false))
-                .containsExactly("@" + one, "a@" + one, "b@" + one, "\u00ff@" + one);
-        assertThat(listed(1, "b", true)).containsExactly("a@" + one, "@" + one);
+                .containsExactly("@" + slotOfDb1, "a@" + slotOfDb1, "b@" + slotOfDb1, "\u00ff@" + slotOfDb1);
+        assertThat(listed(1, "b", true)).containsExactly("a@" + slotOfDb1, "@" + slotOfDb1);
         assertThat(listed(15, null, true))
-                .containsExactly("\u00ff@" + last, "a@" + last, "@" + last);
+                .containsExactly("\u00ff@" + slotOfDb15, "a@" + slotOfDb15, "@" + slotOfDb15);
         assertThat(listed(14, null, false)).isEmpty();
     }
 
     @Test
-    void a_key_is_listed_until_it_is_unlisted_regardless_of_its_row() {
+    void the_key_list_is_independent_of_the_rows() {
         put(store, 1, "unlisted", "");
         try (StoreBatch batch = store.newBatch()) {
             batch.addToKeyList(1, bytes("a"));
@@ -193,7 +193,7 @@ public abstract class ScanContract {
     }
 
     @Test
-    void a_cursor_on_no_row_has_neither_key_nor_row() {
+    void an_unpositioned_cursor_has_neither_key_nor_row() {
         put(store, 1, "a", "1");
         RowCursor cursor = store.scan(RowSpace.DATA, 1, null);
         assertThatThrownBy(cursor::key).isInstanceOf(IllegalStateException.class);
