@@ -37,9 +37,9 @@ final class Cleaner {
 
     private static final int RETAINED_BUFFER_BYTES_MAX = 1 << 20;
 
-    private final SegmentPreallocator newSegments;
+    private final SegmentPreallocator preallocator;
     private final Segments segments;
-    private final LogState content;
+    private final LogState logState;
     private final LogConfig config;
     private final FileAppender appender;
     private final RowReader rows;
@@ -59,16 +59,16 @@ final class Cleaner {
     private int records;
 
     Cleaner(
-            SegmentPreallocator newSegments,
+            SegmentPreallocator preallocator,
             Segments segments,
-            LogState content,
+            LogState logState,
             LogConfig config,
             FileAppender appender,
             RowReader rows,
             long storeId) {
-        this.newSegments = newSegments;
+        this.preallocator = preallocator;
         this.segments = segments;
-        this.content = content;
+        this.logState = logState;
         this.config = config;
         this.appender = appender;
         this.rows = rows;
@@ -123,11 +123,11 @@ final class Cleaner {
         try {
             if (!batches.next()) {
                 return batches.offset() < from.length
-                        ? useIndex(from, "is damaged at " + batches.offset())
+                        ? fallBackToIndex(from, "is damaged at " + batches.offset())
                         : -1;
             }
         } catch (IOException e) {
-            return useIndex(from, "cannot be read (" + e.getMessage() + ")");
+            return fallBackToIndex(from, "cannot be read (" + e.getMessage() + ")");
         }
         int length = Records.batchLength(batches.data(), batches.batch());
         copyRows(from, batches, length);
@@ -135,12 +135,12 @@ final class Cleaner {
         return length;
     }
 
-    private int useIndex(Segment from, String problem) {
+    private int fallBackToIndex(Segment from, String problem) {
         LOG.warn(
                 "{} {}; its live rows are checked and moved one by one. Check the disk",
                 Segment.name(from.number),
                 problem);
-        walk = new IndexWalk(content.index);
+        walk = new IndexWalk(logState.index);
         return 0;
     }
 
@@ -185,7 +185,7 @@ final class Cleaner {
             long location = RowLocation.of(from.handle, batches.offset() + record - batch, size);
             if ((Records.changes(batchData, record) & Records.PUT) != 0
                     && Records.space(batchData, record) != SlotRows.SPACE
-                    && content.index.get(key.set(batchData, record)) == location) {
+                    && logState.index.get(key.set(batchData, record)) == location) {
                 add(batchData, record, size, location);
             }
             record += size;
@@ -221,14 +221,14 @@ final class Cleaner {
         for (int i = 0; i < records; i++) {
             int size = Records.size(data, record);
             long location = RowLocation.of(to.handle, to.length - end + record, size);
-            content.moved(key.set(data, record), locations[i], location);
+            logState.moved(key.set(data, record), locations[i], location);
             record += size;
         }
         clear();
     }
 
     private Segment newTarget(@Nullable Segment full) throws IOException {
-        Segment next = newSegments.add();
+        Segment next = preallocator.add();
         new SegmentHeader(SegmentHeader.CLEANED, storeId, next.number, 0, 0, 0).encode(header);
         if (full != null) {
             full.sealed = true;

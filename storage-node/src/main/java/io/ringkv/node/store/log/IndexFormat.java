@@ -30,7 +30,7 @@ final class IndexFormat {
     static final int LIST_HEADER_BYTES = 40;
     static final int SEGMENT_ENTRY_BYTES = 16;
     static final int ROW_HEADER_BYTES = 8;
-    private static final int FIRST_ROW = -1 - Slots.DATABASES;
+    private static final int FIRST_ROW_TAG = -1 - Slots.DATABASES;
 
     private static final int MAGIC = 0x58494b52;
     private static final int FORMAT = 2;
@@ -52,21 +52,21 @@ final class IndexFormat {
     }
 
     /** Returns the value that a leaf of a key list has in the slot field. */
-    static int leafOf(int database) {
+    static int leafTag(int database) {
         return -1 - database;
     }
 
     /** Returns the value that a row of {@code RowSpace.SLOT} has in the slot field. */
-    static int rowOf(int slot) {
-        return FIRST_ROW - slot;
+    static int rowTag(int slot) {
+        return FIRST_ROW_TAG - slot;
     }
 
-    static boolean isRow(int number) {
-        return number <= FIRST_ROW;
+    static boolean isRowTag(int number) {
+        return number <= FIRST_ROW_TAG;
     }
 
     static int slotOf(int row) {
-        return FIRST_ROW - row;
+        return FIRST_ROW_TAG - row;
     }
 
     static int databaseOf(int leaf) {

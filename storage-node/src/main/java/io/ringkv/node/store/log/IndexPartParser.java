@@ -41,7 +41,7 @@ final class IndexPartParser {
             int slot = data.getInt(next);
             next += IndexFormat.SLOT_BYTES;
             long inFile = at + next - from;
-            if (IndexFormat.isRow(slot)) {
+            if (IndexFormat.isRowTag(slot)) {
                 next += row(IndexFormat.slotOf(slot), part, next);
             } else if (slot < 0) {
                 int checksum = IndexFormat.checksum(part, next, next + KeyLeaf.BYTES);

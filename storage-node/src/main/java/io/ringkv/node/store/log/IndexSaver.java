@@ -41,7 +41,7 @@ final class IndexSaver {
     private final LogFiles files;
     private final IndexWriter writer;
     private final Segments segments;
-    private final LogState content;
+    private final LogState logState;
     private final Syncs syncs;
     private final StoreGuard guard;
     private final SerialIoExecutor background;
@@ -54,7 +54,7 @@ final class IndexSaver {
     /** The {@code RowSpace.SLOT} rows of the slots below this one have been copied. */
     private int slot;
 
-    private @Nullable LogPosition from;
+    private @Nullable LogPosition replayStart;
     private byte[] part = {};
     private int end;
     private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
@@ -62,15 +62,15 @@ final class IndexSaver {
     IndexSaver(
             LogFiles files,
             Segments segments,
-            LogState content,
+            LogState logState,
             Syncs syncs,
             StoreGuard guard,
             SerialIoExecutor background,
             long storeId) {
         this.files = files;
         this.segments = segments;
-        this.content = content;
-        this.leaves = new ListWalk(content::listed);
+        this.logState = logState;
+        this.leaves = new ListWalk(logState::keyList);
         this.syncs = syncs;
         this.guard = guard;
         this.background = background;
@@ -88,14 +88,14 @@ final class IndexSaver {
     }
 
     boolean isSaving() {
-        return from != null;
+        return replayStart != null;
     }
 
     void begin(LogPosition position) {
         savesStarted++;
-        from = position;
-        walk = new IndexWalk(content.index);
-        leaves = new ListWalk(content::listed);
+        replayStart = position;
+        walk = new IndexWalk(logState.index);
+        leaves = new ListWalk(logState::keyList);
         slot = 0;
         newPart(0);
         work = background.run(writer::begin);
@@ -112,7 +112,7 @@ final class IndexSaver {
      * @return whether a save has finished, successfully or not
      */
     boolean copy(long bytes, long lastBatch) {
-        LogPosition position = from;
+        LogPosition position = replayStart;
         if (position == null) {
             return false;
         }
@@ -127,7 +127,7 @@ final class IndexSaver {
         if (!work.isDone()) {
             return false;
         }
-        from = null;
+        replayStart = null;
         try {
             work.join();
             lastCompletedSave = savesStarted;
@@ -152,7 +152,7 @@ final class IndexSaver {
                 page.copyTo(part, at);
                 left -= size;
             } else if (leaf != null) {
-                int at = begin(IndexFormat.leafOf(leaves.database()), KeyLeaf.BYTES);
+                int at = begin(IndexFormat.leafTag(leaves.database()), KeyLeaf.BYTES);
                 leaf.copyTo(part, at);
                 left -= KeyLeaf.BYTES;
             } else if (slot < Slots.ALL) {
@@ -170,11 +170,11 @@ final class IndexSaver {
     /** Copies the slot's rows of {@code RowSpace.SLOT}, and returns their bytes. */
     private long copyRows(int slotNumber) {
         long copied = 0;
-        for (Map.Entry<byte[], byte[]> entry : content.slotRows.of(slotNumber).entrySet()) {
+        for (Map.Entry<byte[], byte[]> entry : logState.slotRows.of(slotNumber).entrySet()) {
             byte[] key = entry.getKey();
             byte[] row = entry.getValue();
             int size = IndexFormat.ROW_HEADER_BYTES + key.length + row.length;
-            int at = begin(IndexFormat.rowOf(slotNumber), size);
+            int at = begin(IndexFormat.rowTag(slotNumber), size);
             LittleEndian.putInt(part, at, key.length);
             LittleEndian.putInt(part, at + 4, row.length);
             System.arraycopy(key, 0, part, at + IndexFormat.ROW_HEADER_BYTES, key.length);
@@ -252,15 +252,15 @@ final class IndexSaver {
         }
     }
 
-    private static byte[] segmentList(LogPosition from, long lastBatch, List<Segment> referenced) {
+    private static byte[] segmentList(LogPosition replayStart, long lastBatch, List<Segment> referenced) {
         int header = IndexFormat.PART_HEADER_BYTES;
         byte[] segmentList = new byte
                 [header
                         + IndexFormat.LIST_HEADER_BYTES
                         + IndexFormat.SEGMENT_ENTRY_BYTES * referenced.size()];
-        LittleEndian.putInt(segmentList, header, from.segment());
-        LittleEndian.putLong(segmentList, header + 8, from.offset());
-        LittleEndian.putLong(segmentList, header + 16, from.batch());
+        LittleEndian.putInt(segmentList, header, replayStart.segment());
+        LittleEndian.putLong(segmentList, header + 8, replayStart.offset());
+        LittleEndian.putLong(segmentList, header + 16, replayStart.batch());
         LittleEndian.putLong(segmentList, header + 24, lastBatch);
         LittleEndian.putInt(segmentList, header + 32, referenced.size());
         int next = header + IndexFormat.LIST_HEADER_BYTES;

@@ -17,22 +17,22 @@ import java.util.TreeMap;
  */
 final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
     private final Scans scans;
-    private final OrderedKeys order;
+    private final OrderedKeys sortedKeys;
     private final int space;
     private final int slot;
     /** The original locations of the rows that have changed since the cursor was opened. */
     private final TreeMap<byte[], Long> oldLocations = new TreeMap<>(Arrays::compareUnsigned);
 
     private OrderedKeys.@Nullable Cursor keys;
-    private long keysChanges;
+    private long expectedModCount;
     private byte @Nullable [] after;
     private byte @Nullable [] key;
     private long location;
     private boolean ended;
 
-    LargeSlotCursor(Scans scans, OrderedKeys order, int space, int slot, byte @Nullable [] after) {
+    LargeSlotCursor(Scans scans, OrderedKeys sortedKeys, int space, int slot, byte @Nullable [] after) {
         this.scans = scans;
-        this.order = order;
+        this.sortedKeys = sortedKeys;
         this.space = space;
         this.slot = slot;
         this.after = after;
@@ -74,10 +74,10 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
     /** Returns the next key that has a row, or had one. */
     private byte @Nullable [] nextKey() {
         OrderedKeys.Cursor liveKeys = keys;
-        if (liveKeys == null || keysChanges != order.changes()) {
-            liveKeys = order.cursor(after, false);
+        if (liveKeys == null || expectedModCount != sortedKeys.changes()) {
+            liveKeys = sortedKeys.cursor(after, false);
             keys = liveKeys;
-            keysChanges = order.changes();
+            expectedModCount = sortedKeys.changes();
             if (liveKeys.next() && Arrays.equals(liveKeys.key(), after)) {
                 liveKeys.next();
             }

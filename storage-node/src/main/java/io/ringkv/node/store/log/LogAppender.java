@@ -17,7 +17,7 @@ import java.io.IOException;
  * read.
  */
 final class LogAppender {
-    private final SegmentPreallocator newSegments;
+    private final SegmentPreallocator preallocator;
     private final Segments segments;
     private final Syncs syncs;
     private final long storeId;
@@ -31,14 +31,14 @@ final class LogAppender {
 
     /** @param replay the completed replay, after whose end the log continues */
     LogAppender(
-            SegmentPreallocator newSegments,
+            SegmentPreallocator preallocator,
             Segments segments,
             Syncs syncs,
             long storeId,
             Replay replay,
             FileAppender appender,
             LogConfig config) {
-        this.newSegments = newSegments;
+        this.preallocator = preallocator;
         this.segments = segments;
         this.syncs = syncs;
         this.storeId = storeId;
@@ -67,7 +67,7 @@ final class LogAppender {
             previousSegment = full.number;
             previousLength = full.length;
         }
-        Segment next = newSegments.add();
+        Segment next = preallocator.add();
         new SegmentHeader(
                         SegmentHeader.LOG,
                         storeId,

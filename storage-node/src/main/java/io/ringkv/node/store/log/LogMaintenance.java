@@ -27,10 +27,10 @@ final class LogMaintenance {
     private static final double LIVE_FRACTION_MAX = 0.9;
 
     /** Segments are at most two thirds live when they are cleaned, so this frees more than is written. */
-    private static final int READ_PER_WRITTEN = 4;
+    private static final int READ_BYTES_PER_WRITTEN_BYTE = 4;
 
     /** An index is smaller than the rows, so less than a quarter of their size is written during a save. */
-    private static final int COPIED_PER_WRITTEN = 4;
+    private static final int COPIED_BYTES_PER_WRITTEN_BYTE = 4;
 
     private final Segments segments;
     private final LogFiles files;
@@ -68,7 +68,7 @@ final class LogMaintenance {
     private int savesAtLastEmptied = -1;
 
     private int ticksSinceWrite;
-    private @Nullable LogPosition last;
+    private @Nullable LogPosition logEnd;
 
     LogMaintenance(
             Segments segments,
@@ -95,7 +95,7 @@ final class LogMaintenance {
     void wrote(int bytes, LogPosition end) {
         written += bytes;
         progress += bytes;
-        last = end;
+        logEnd = end;
         ticksSinceWrite = 0;
         if (loadIndexStep(bytes)) {
             saveIndex(bytes, end);
@@ -108,7 +108,7 @@ final class LogMaintenance {
         this.diskIsFull = diskIsFull;
         ticksSinceWrite++;
         progress += BYTES_PER_TICK;
-        LogPosition end = last;
+        LogPosition end = logEnd;
         if (loadIndexStep(BYTES_PER_TICK) && end != null) {
             saveIndex(BYTES_PER_TICK, end);
             if (isEager()) {
@@ -127,12 +127,12 @@ final class LogMaintenance {
      * Loads a little of the saved index, and returns whether all of it is loaded. All other work needs the whole index.
      */
     private boolean loadIndexStep(int bytes) {
-        return savedIndex == null || savedIndex.readSome((long) READ_PER_WRITTEN * bytes);
+        return savedIndex == null || savedIndex.readSome((long) READ_BYTES_PER_WRITTEN_BYTE * bytes);
     }
 
     /** @param bytes how much was written; the work is proportional to it */
     private void saveIndex(int bytes, LogPosition end) {
-        if (saver.copy((long) COPIED_PER_WRITTEN * bytes, end.batch())) {
+        if (saver.copy((long) COPIED_BYTES_PER_WRITTEN_BYTE * bytes, end.batch())) {
             if (saver.lastCompletedSave() == saver.savesStarted()) {
                 removeEmptied();
             } else {
@@ -157,7 +157,7 @@ final class LogMaintenance {
     private boolean needsIndexSave() {
         long live = segments.liveBytes();
         long threshold = live / 4;
-        if (isEager() && emptiedSegmentsAwaitSave() && !cleaner.isCleaning() && next() == null) {
+        if (isEager() && emptiedSegmentsAwaitSave() && !cleaner.isCleaning() && candidate() == null) {
             return true;
         }
         if (ticksSinceWrite > IDLE_TICKS) {
@@ -176,18 +176,18 @@ final class LogMaintenance {
             return;
         }
         if (!cleaner.isCleaning()) {
-            Segment next = next();
-            if (next == null) {
+            Segment candidate = candidate();
+            if (candidate == null) {
                 return;
             }
-            if (next.liveBytes == 0) {
-                emptied(next);
+            if (candidate.liveBytes == 0) {
+                emptied(candidate);
                 return;
             }
-            cleaner.begin(next);
+            cleaner.begin(candidate);
         }
         try {
-            Segment emptied = cleaner.clean((long) READ_PER_WRITTEN * bytes);
+            Segment emptied = cleaner.clean((long) READ_BYTES_PER_WRITTEN_BYTE * bytes);
             if (emptied != null) {
                 emptied(emptied);
             }
@@ -204,7 +204,7 @@ final class LogMaintenance {
     }
 
     /** Returns the segment that frees the most space for the least work; null if none needs compaction. */
-    private @Nullable Segment next() {
+    private @Nullable Segment candidate() {
         long used = segments.bytes() - segments.emptiedBytes();
         boolean isCompact = used < SPACE_AMPLIFICATION_MAX * segments.liveBytes()
                 || used < config.segmentsMin() * segmentBytes();
@@ -212,21 +212,21 @@ final class LogMaintenance {
             return null;
         }
         Segment best = null;
-        double least = LIVE_FRACTION_MAX;
+        double lowestLiveFraction = LIVE_FRACTION_MAX;
         for (Segment segment : segments.all()) {
             double live = (double) segment.liveBytes / segment.length;
-            if (segment.sealed && !segment.isEmptied() && live < least) {
+            if (segment.sealed && !segment.isEmptied() && live < lowestLiveFraction) {
                 best = segment;
-                least = live;
+                lowestLiveFraction = live;
             }
         }
         return best == null || hasSpaceFor(best) ? best : null;
     }
 
     /** Moved rows take space before their segment is removed. Most free space is left to deletes and the saved index. */
-    private boolean hasSpaceFor(Segment next) {
-        long moved = next.liveBytes + (emptiedSegmentsAwaitSave() ? segments.emptiedBytes() : 0);
-        return !diskIsFull || next.liveBytes == 0 || moved <= files.usableBytes() / 2;
+    private boolean hasSpaceFor(Segment candidate) {
+        long moved = candidate.liveBytes + (emptiedSegmentsAwaitSave() ? segments.emptiedBytes() : 0);
+        return !diskIsFull || candidate.liveBytes == 0 || moved <= files.usableBytes() / 2;
     }
 
     /** Cursors that were opened before a segment was emptied may still read from it. */

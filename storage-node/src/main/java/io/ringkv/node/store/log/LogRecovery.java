@@ -34,14 +34,14 @@ final class LogRecovery {
     final PageMemory memory = new PageMemory();
     final Segments segments = new Segments();
     final long storeId;
-    final LogState content;
+    final LogState logState;
     final Replay replay;
     final Syncs syncs;
     private final LogFiles files;
     private final FileAppender appender = new FileAppender();
     final @Nullable SavedIndex savedIndex;
     final SerialIoExecutor background;
-    final SegmentPreallocator newSegments;
+    final SegmentPreallocator preallocator;
 
     private LogRecovery(Path directory, LogFiles files, LogConfig config, Executor executor)
             throws IOException {
@@ -49,14 +49,14 @@ final class LogRecovery {
         this.config = config;
         this.files = files;
         this.background = new SerialIoExecutor(executor);
-        this.newSegments = new SegmentPreallocator(files, segments, background);
+        this.preallocator = new SegmentPreallocator(files, segments, background);
         this.storeId = StoreId.readOrCreate(files, guard);
-        this.content = new LogState(memory, segments, storeId);
-        this.replay = new Replay(files, segments, content, guard, storeId);
+        this.logState = new LogState(memory, segments, storeId);
+        this.replay = new Replay(files, segments, logState, guard, storeId);
         IndexFile saved = IndexFile.open(files, guard, storeId);
         this.savedIndex = saved == null ? null : restore(saved);
         replay.run(saved == null ? null : saved.position());
-        content.started();
+        logState.finishReplay();
         long synced = Math.max(SyncMark.numberIn(directory), saved == null ? 0 : saved.lastBatch());
         if (replay.lastBatch() < synced) {
             throw guard.corrupt(
@@ -71,7 +71,7 @@ final class LogRecovery {
 
     private SavedIndex restore(IndexFile file) throws IOException {
         file.restore(segments, files);
-        SavedIndex saved = new SavedIndex(file, memory, segments, content, guard, storeId);
+        SavedIndex saved = new SavedIndex(file, memory, segments, logState, guard, storeId);
         saved.restore();
         return saved;
     }
@@ -91,16 +91,16 @@ final class LogRecovery {
     }
 
     LogAppender logAppender() {
-        return new LogAppender(newSegments, segments, syncs, storeId, replay, appender, config);
+        return new LogAppender(preallocator, segments, syncs, storeId, replay, appender, config);
     }
 
     IndexSaver saver() {
-        return new IndexSaver(files, segments, content, syncs, guard, background, storeId);
+        return new IndexSaver(files, segments, logState, syncs, guard, background, storeId);
     }
 
     LogMaintenance maintenance(Scans scans, RowReader rows, IndexSaver saver) {
         Cleaner cleaner =
-                new Cleaner(newSegments, segments, content, config, appender, rows, storeId);
+                new Cleaner(preallocator, segments, logState, config, appender, rows, storeId);
         return new LogMaintenance(
                 segments,
                 files,

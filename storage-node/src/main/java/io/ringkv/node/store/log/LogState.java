@@ -19,10 +19,10 @@ final class LogState {
     final SlotOrders orders;
     final SlotRows slotRows = new SlotRows();
     private final Segments segments;
-    private final OrderedKeys[] listed = new OrderedKeys[Slots.DATABASES];
+    private final OrderedKeys[] keyList = new OrderedKeys[Slots.DATABASES];
     private final KeyRef key;
     private final Prefetch prefetch;
-    private boolean isStarting = true;
+    private boolean isReplaying = true;
 
     LogState(PageMemory memory, Segments segments, long seed) {
         this.index = new SlotIndex(memory, seed);
@@ -31,12 +31,12 @@ final class LogState {
         this.key = new KeyRef(seed);
         this.prefetch = new Prefetch(index, slotRows, seed);
         for (int database = 0; database < Slots.DATABASES; database++) {
-            listed[database] = new OrderedKeys(memory);
+            keyList[database] = new OrderedKeys(memory);
         }
     }
 
-    OrderedKeys listed(int database) {
-        return listed[database];
+    OrderedKeys keyList(int database) {
+        return keyList[database];
     }
 
     /**
@@ -70,9 +70,9 @@ final class LogState {
             replaced(index.remove(key), false);
         }
         if ((changes & Records.LIST) != 0) {
-            list();
+            addToKeyList();
         } else if ((changes & Records.UNLIST) != 0) {
-            unlist();
+            removeFromKeyList();
         }
     }
 
@@ -85,21 +85,21 @@ final class LogState {
      * During replay, the saved hash pages and the saved key list may be from different moments, so the list is updated
      * even if the page's flag is unchanged. The log has all changes in between.
      */
-    private void list() {
-        if (index.list(key, true) || isStarting) {
-            listed[Slots.databaseOf(key.slot)].add(key.slot, key.bytes, key.from, key.length);
+    private void addToKeyList() {
+        if (index.list(key, true) || isReplaying) {
+            keyList[Slots.databaseOf(key.slot)].add(key.slot, key.bytes, key.from, key.length);
         }
     }
 
-    private void unlist() {
-        if (index.list(key, false) || isStarting) {
-            listed[Slots.databaseOf(key.slot)].remove(key.bytes, key.from, key.length);
+    private void removeFromKeyList() {
+        if (index.list(key, false) || isReplaying) {
+            keyList[Slots.databaseOf(key.slot)].remove(key.bytes, key.from, key.length);
         }
     }
 
     /** Call this method once the log has been replayed. */
-    void started() {
-        isStarting = false;
+    void finishReplay() {
+        isReplaying = false;
         orders.started();
     }
 

@@ -41,14 +41,14 @@ public final class LogStore implements KeyValueStore {
     private final LogConfig config;
     private final PageMemory memory;
     private final Segments segments;
-    private final LogState content;
+    private final LogState logState;
     private final LogAppender log;
     private final Syncs syncs;
     private final RowReader rows;
     private final Scans scans;
     private final SerialIoExecutor background;
     private final IndexSaver saver;
-    private final SegmentPreallocator newSegments;
+    private final SegmentPreallocator preallocator;
     private final LogMaintenance maintenance;
     private final @Nullable SavedIndex savedIndex;
     private final KeyRef key;
@@ -56,24 +56,24 @@ public final class LogStore implements KeyValueStore {
     private final boolean hasHole;
     private long lastBatch;
 
-    LogStore(LogRecovery opened) {
-        this.guard = opened.guard;
-        this.config = opened.config;
-        this.memory = opened.memory;
-        this.segments = opened.segments;
-        this.content = opened.content;
-        this.syncs = opened.syncs;
-        this.log = opened.logAppender();
+    LogStore(LogRecovery recovery) {
+        this.guard = recovery.guard;
+        this.config = recovery.config;
+        this.memory = recovery.memory;
+        this.segments = recovery.segments;
+        this.logState = recovery.logState;
+        this.syncs = recovery.syncs;
+        this.log = recovery.logAppender();
         this.rows = new RowReader(segments, guard);
-        this.scans = new Scans(guard, content, rows, opened.storeId);
-        this.background = opened.background;
-        this.newSegments = opened.newSegments;
-        this.saver = opened.saver();
-        this.savedIndex = opened.savedIndex;
-        this.maintenance = opened.maintenance(scans, rows, saver);
-        this.key = new KeyRef(opened.storeId);
-        this.hasHole = opened.replay.hasHole();
-        this.lastBatch = opened.firstBatch() - 1;
+        this.scans = new Scans(guard, logState, rows, recovery.storeId);
+        this.background = recovery.background;
+        this.preallocator = recovery.preallocator;
+        this.saver = recovery.saver();
+        this.savedIndex = recovery.savedIndex;
+        this.maintenance = recovery.maintenance(scans, rows, saver);
+        this.key = new KeyRef(recovery.storeId);
+        this.hasHole = recovery.replay.hasHole();
+        this.lastBatch = recovery.firstBatch() - 1;
     }
 
     /** Opens the store and creates it in an empty or missing directory. Throws if the store is damaged. */
@@ -92,9 +92,9 @@ public final class LogStore implements KeyValueStore {
         RowKeys.checkSlot(slot);
         guard.check();
         if (space == RowSpace.SLOT) {
-            return content.slotRows.get(slot, bytes);
+            return logState.slotRows.get(slot, bytes);
         }
-        long location = content.index.get(key.set(Records.number(space), slot, bytes));
+        long location = logState.index.get(key.set(Records.number(space), slot, bytes));
         return location == RowLocation.NONE ? null : rows.row(key, location);
     }
 
@@ -121,7 +121,7 @@ public final class LogStore implements KeyValueStore {
         }
         lastBatch = number;
         syncs.wrote(number);
-        content.apply(changes.data(), 0, segment, segment.length - changes.length());
+        logState.apply(changes.data(), 0, segment, segment.length - changes.length());
         maintenance.wrote(
                 changes.length(), new LogPosition(segment.number, segment.length, number));
         stalls.recordWrite(System.nanoTime() - startedAt);
@@ -153,7 +153,7 @@ public final class LogStore implements KeyValueStore {
         RowKeys.checkSlot(slot);
         if (space == RowSpace.SLOT) {
             guard.check();
-            return content.slotRows.scan(slot, afterKey);
+            return logState.slotRows.scan(slot, afterKey);
         }
         return scans.open(Records.number(space), slot, afterKey);
     }
@@ -165,20 +165,20 @@ public final class LogStore implements KeyValueStore {
         }
         // A cursor over a large slot needs its keys in order, which takes long to build for all
         // slots.
-        boolean mayHave = content.index.mayHave(Records.number(space));
+        boolean mayHave = logState.index.mayHave(Records.number(space));
         return new AllSlotsCursor(slot ->
-                mayHave && content.index.entries(slot) > 0 ? scan(space, slot, null) : null);
+                mayHave && logState.index.entries(slot) > 0 ? scan(space, slot, null) : null);
     }
 
     @Override
     public RowSnapshot snapshot(SlotSet slots) {
-        return scans.freeze(slots, config.snapshotBytesMax());
+        return scans.snapshot(slots, config.snapshotBytesMax());
     }
 
     @Override
     public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
         guard.check();
-        return content.listed(database).cursor(from, backwards);
+        return logState.keyList(database).cursor(from, backwards);
     }
 
     @Override
@@ -210,7 +210,7 @@ public final class LogStore implements KeyValueStore {
                 if (savedIndex != null) {
                     savedIndex.close();
                 }
-                newSegments.close();
+                preallocator.close();
                 for (Segment segment : segments.all()) {
                     segment.file.close();
                 }

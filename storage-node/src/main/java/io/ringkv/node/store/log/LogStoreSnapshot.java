@@ -46,7 +46,7 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
     /** Keys of that slot with lower hashes have been read. */
     private long hash;
 
-    private boolean areGivenUp;
+    private boolean invalidated;
 
     LogStoreSnapshot(Scans scans, SlotSet slots, long seed, long oldLocationsBytesMax) {
         this.scans = scans;
@@ -73,7 +73,7 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
                 && oldLocations.get(changed) == RowLocation.NONE) {
             oldLocations.put(changed, old == RowLocation.NONE ? ABSENT : old);
             if (memory.usedBytes() > oldLocationsBytesMax) {
-                areGivenUp = true;
+                invalidated = true;
                 end();
             }
         }
@@ -81,13 +81,13 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
 
     @Override
     public boolean isInvalidated() {
-        return areGivenUp;
+        return invalidated;
     }
 
     @Override
     public boolean next() {
         scans.check();
-        if (areGivenUp) {
+        if (invalidated) {
             throw new IllegalStateException("the snapshot was invalidated");
         }
         while (found.isEmpty() && slot < SlotSet.SLOTS) {

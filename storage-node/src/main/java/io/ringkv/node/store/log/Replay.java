@@ -27,7 +27,7 @@ import java.util.TreeMap;
 final class Replay {
     private final LogFiles files;
     private final Segments segments;
-    private final LogState content;
+    private final LogState logState;
     private final StoreGuard guard;
     private final long storeId;
     private final ByteBuffer buffer = BatchReader.newBuffer();
@@ -40,10 +40,10 @@ final class Replay {
     private long bytes;
     private boolean hasHole;
 
-    Replay(LogFiles files, Segments segments, LogState content, StoreGuard guard, long storeId) {
+    Replay(LogFiles files, Segments segments, LogState logState, StoreGuard guard, long storeId) {
         this.files = files;
         this.segments = segments;
-        this.content = content;
+        this.logState = logState;
         this.guard = guard;
         this.storeId = storeId;
     }
@@ -133,7 +133,7 @@ final class Replay {
         BatchReader reader = new BatchReader(file, from, limit, buffer);
         long expected = firstBatch;
         while (expected > lastBatch && reader.next() && reader.number() == expected) {
-            content.apply(reader.data(), reader.batch(), segment, reader.offset());
+            logState.apply(reader.data(), reader.batch(), segment, reader.offset());
             lastBatch = expected++;
         }
         lastSegment = header.number();

@@ -20,7 +20,7 @@ final class RowReader {
     private final Segments segments;
     private final StoreGuard guard;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-    private final byte[] small = new byte[BUFFER_BYTES];
+    private final byte[] reusedArray = new byte[BUFFER_BYTES];
     private final CRC32C crc = new CRC32C();
 
     RowReader(Segments segments, StoreGuard guard) {
@@ -39,7 +39,7 @@ final class RowReader {
         guard.check();
         Segment segment = segments.of(location);
         int size = RowLocation.size(location);
-        byte[] data = size <= BUFFER_BYTES ? small : new byte[size];
+        byte[] data = size <= BUFFER_BYTES ? reusedArray : new byte[size];
         int read;
         try {
             read = read(segment.file, RowLocation.offset(location), data, size);

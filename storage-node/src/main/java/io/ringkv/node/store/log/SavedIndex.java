@@ -29,7 +29,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
     private final IndexFile file;
     private final PageMemory memory;
     private final Segments segments;
-    private final LogState content;
+    private final LogState logState;
     private final StoreGuard guard;
     private final HashPage page;
     private final HashPage merged;
@@ -51,39 +51,39 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
             IndexFile file,
             PageMemory memory,
             Segments segments,
-            LogState content,
+            LogState logState,
             StoreGuard guard,
             long storeId) {
         this.file = file;
         this.memory = memory;
         this.segments = segments;
-        this.content = content;
+        this.logState = logState;
         this.guard = guard;
         this.page = new HashPage(memory);
         this.merged = new HashPage(memory);
         this.leaf = new KeyLeaf(memory);
         this.key = new KeyRef(storeId);
-        this.walk = new IndexWalk(content.index);
-        this.leaves = new ListWalk(content::listed);
+        this.walk = new IndexWalk(logState.index);
+        this.leaves = new ListWalk(logState::keyList);
     }
 
     /** Registers all pages with the index, without reading them. */
     void restore() throws IOException {
-        content.index.restoreFrom(this);
+        logState.index.restoreFrom(this);
         file.visit(this);
-        content.index.endRestoring();
+        logState.index.endRestoring();
     }
 
     @Override
     public void row(int slot, byte[] name, byte[] row) {
-        content.slotRows.put(slot, name, row);
+        logState.slotRows.put(slot, name, row);
     }
 
     @Override
     public void page(SavedPage saved) {
         int number = add(saved);
         if (saved.slot() < 0) {
-            OrderedKeys list = content.listed(IndexFormat.databaseOf(saved.slot()));
+            OrderedKeys list = logState.keyList(IndexFormat.databaseOf(saved.slot()));
             byte[] first = saved.first();
             if (first == null) {
                 int memoryPage = read(number);
@@ -92,7 +92,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
             } else {
                 list.restore(first, number, this);
             }
-        } else if (!content.index.restore(
+        } else if (!logState.index.restore(
                 saved.slot(), number, saved.depth(), saved.entries(), saved.spaces())) {
             merge(saved.slot(), number);
         }
@@ -120,13 +120,13 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
             merged.key(i, slot, key);
             long location = merged.location(i);
             if (location != RowLocation.NONE) {
-                long old = content.index.put(key, location);
+                long old = logState.index.put(key, location);
                 if (old != RowLocation.NONE) {
                     segments.removeLive(old);
                 }
             }
             if (merged.listed(i)) {
-                content.index.list(key, true);
+                logState.index.list(key, true);
             }
         }
         memory.freePage(memoryPage, merged.size());

@@ -15,16 +15,16 @@ import java.util.IdentityHashMap;
 /** Opens cursors over slots, and finds and reads rows for them. */
 final class Scans {
     private final StoreGuard guard;
-    private final LogState content;
+    private final LogState logState;
     private final RowReader rows;
     private final KeyRef key;
     private final long seed;
     private final IdentityHashMap<RowCursor, Long> open = new IdentityHashMap<>();
     private long opened;
 
-    Scans(StoreGuard guard, LogState content, RowReader rows, long seed) {
+    Scans(StoreGuard guard, LogState logState, RowReader rows, long seed) {
         this.guard = guard;
-        this.content = content;
+        this.logState = logState;
         this.rows = rows;
         this.key = new KeyRef(seed);
         this.seed = seed;
@@ -32,7 +32,7 @@ final class Scans {
 
     RowCursor open(int space, int slot, byte @Nullable [] after) {
         guard.check();
-        OrderedKeys order = content.orders.of(space, slot);
+        OrderedKeys order = logState.orders.of(space, slot);
         opened++;
         if (order == null) {
             RowCursor small = new SmallSlotCursor(this, space, slot, after);
@@ -41,23 +41,23 @@ final class Scans {
         }
         LargeSlotCursor cursor = new LargeSlotCursor(this, order, space, slot, after);
         open.put(cursor, opened);
-        content.orders.opened(cursor);
+        logState.orders.opened(cursor);
         return cursor;
     }
 
     /** @param snapshotBytesMax memory for the old locations of rows that change before they are read */
-    RowSnapshot freeze(SlotSet slots, long snapshotBytesMax) {
+    RowSnapshot snapshot(SlotSet slots, long snapshotBytesMax) {
         guard.check();
-        LogStoreSnapshot frozen = new LogStoreSnapshot(this, slots, seed, snapshotBytesMax);
-        open.put(frozen, ++opened);
-        content.orders.opened(frozen);
-        return frozen;
+        LogStoreSnapshot snapshot = new LogStoreSnapshot(this, slots, seed, snapshotBytesMax);
+        open.put(snapshot, ++opened);
+        logState.orders.opened(snapshot);
+        return snapshot;
     }
 
     void closed(RowCursor cursor) {
         open.remove(cursor);
         if (cursor instanceof SlotOrders.Watcher watcher) {
-            content.orders.closed(watcher);
+            logState.orders.closed(watcher);
         }
     }
 
@@ -67,8 +67,8 @@ final class Scans {
     }
 
     /** Whether all cursors that were opened up to this value of {@link #opened()} are closed. */
-    boolean allClosed(long first) {
-        return open.values().stream().noneMatch(number -> number <= first);
+    boolean allClosed(long openedCount) {
+        return open.values().stream().noneMatch(number -> number <= openedCount);
     }
 
     void check() {
@@ -76,11 +76,11 @@ final class Scans {
     }
 
     SlotIndex index() {
-        return content.index;
+        return logState.index;
     }
 
     long location(int space, int slot, byte[] bytes) {
-        return content.index.get(key.set(space, slot, bytes));
+        return logState.index.get(key.set(space, slot, bytes));
     }
 
     byte[] row(int space, int slot, byte[] bytes, long location) {

@@ -19,7 +19,7 @@ import java.util.List;
  */
 final class SlotOrders {
     /** Sorting this many keys takes a fraction of a millisecond. */
-    static final int SORTED_MAX = 1_024;
+    static final int SORT_ON_DEMAND_KEYS_MAX = 1_024;
 
     /** Ordering this many keys takes a few milliseconds. */
     private static final int LAZY_BUILD_KEYS_MAX = 10_000;
@@ -34,7 +34,7 @@ final class SlotOrders {
     private final SlotIndex index;
     private final OrderedKeys[][] orders = new OrderedKeys[Slots.ALL][];
     private final List<Watcher> cursors = new ArrayList<>();
-    private int built;
+    private int builtCount;
     private boolean hasStarted;
 
     /** A cursor that must not see later writes, and so records what they change. */
@@ -51,7 +51,7 @@ final class SlotOrders {
     /** Returns null for a small slot. */
     @Nullable
     OrderedKeys of(int space, int slot) {
-        buildIfLarge(slot, sortedMax());
+        buildIfLarge(slot, sortOnDemandKeysMax());
         OrderedKeys[] spaces = orders[slot];
         return spaces == null ? null : spaces[space];
     }
@@ -68,8 +68,8 @@ final class SlotOrders {
     }
 
     /** A sorted index for every slot would be one more copy of all keys, and fill the heap with the leaves' entries. */
-    private int sortedMax() {
-        return built < MEDIUM_ORDERS_MAX ? SORTED_MAX : LAZY_BUILD_KEYS_MAX;
+    private int sortOnDemandKeysMax() {
+        return builtCount < MEDIUM_ORDERS_MAX ? SORT_ON_DEMAND_KEYS_MAX : LAZY_BUILD_KEYS_MAX;
     }
 
     private void buildIfLarge(int slot, int entriesMax) {
@@ -93,7 +93,7 @@ final class SlotOrders {
         }
         OrderedKeys[] spaces = orders[key.slot];
         if (spaces == null) {
-            buildIfLarge(key.slot, sortedMax());
+            buildIfLarge(key.slot, sortOnDemandKeysMax());
         } else if (hasRow) {
             spaces[key.space].add(key.slot, key.bytes, key.from, key.length);
         } else {
@@ -108,7 +108,7 @@ final class SlotOrders {
             spaces[space] = new OrderedKeys(memory);
         }
         orders[slot] = spaces;
-        built++;
+        builtCount++;
         index.forEach(slot, (page, i) -> {
             if (page.location(i) != RowLocation.NONE) {
                 byte[] key = page.key(i);
@@ -119,12 +119,12 @@ final class SlotOrders {
 
     private void freeIfSmall(int slot) {
         OrderedKeys[] spaces = orders[slot];
-        if (spaces != null && cursors.isEmpty() && index.entries(slot) < SORTED_MAX / 4) {
+        if (spaces != null && cursors.isEmpty() && index.entries(slot) < SORT_ON_DEMAND_KEYS_MAX / 4) {
             for (OrderedKeys order : spaces) {
                 order.free();
             }
             orders[slot] = null;
-            built--;
+            builtCount--;
         }
     }
 

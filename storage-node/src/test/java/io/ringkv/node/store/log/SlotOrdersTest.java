@@ -29,7 +29,7 @@ class SlotOrdersTest {
         orders.started();
         int last = SlotOrders.MEDIUM_ORDERS_MAX;
         for (int slot = 0; slot <= last; slot++) {
-            fill(slot, SlotOrders.SORTED_MAX + 1);
+            fill(slot, SlotOrders.SORT_ON_DEMAND_KEYS_MAX + 1);
         }
         assertThat(orders.of(0, last - 1)).isNotNull();
         assertThat(orders.of(0, last)).isNull();
