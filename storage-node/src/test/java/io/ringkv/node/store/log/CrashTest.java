@@ -50,7 +50,7 @@ class CrashTest {
      * @param first the oldest state that recovery may give
      * @param last the newest state that recovery may give
      */
-    private record Crash(MemoryFiles files, byte[] mark, int first, int last) {}
+    private record Crash(MemoryFiles files, byte[] syncMark, int first, int last) {}
 
     private LogStore open(Path directory, MemoryFiles files) {
         return LogRecovery.open(directory, files, TINY, Runnable::run);
@@ -94,7 +94,7 @@ class CrashTest {
         }
     }
 
-    private byte[] mark() {
+    private byte[] syncMark() {
         try {
             return Files.readAllBytes(temp.resolve(SyncMark.FILE));
         } catch (IOException e) {
@@ -120,7 +120,7 @@ class CrashTest {
 
     private void assertRecovers(Crash crash) throws IOException {
         Path directory = Files.createTempDirectory(temp, "crash");
-        Files.write(directory.resolve(SyncMark.FILE), crash.mark);
+        Files.write(directory.resolve(SyncMark.FILE), crash.syncMark);
         List<String> found;
         try (LogStore store = open(directory, crash.files)) {
             found = content(store);
@@ -134,11 +134,11 @@ class CrashTest {
     }
 
     @Test
-    void a_process_may_be_killed_before_any_change_of_a_file() throws IOException {
+    void the_store_recovers_from_a_kill_before_any_file_operation() throws IOException {
         MemoryFiles files = new MemoryFiles();
         run(files, () -> {
             int last = states.size() - 1;
-            crashes.add(new Crash(files.afterKill(), mark(), Math.max(0, last - 1), last));
+            crashes.add(new Crash(files.afterKill(), syncMark(), Math.max(0, last - 1), last));
         });
         assertThat(crashes).hasSizeGreaterThan(WRITES);
         for (Crash crash : crashes) {
@@ -147,12 +147,12 @@ class CrashTest {
     }
 
     @Test
-    void the_power_may_fail_before_any_change_of_a_file() throws IOException {
+    void the_store_recovers_from_a_power_cut_before_any_file_operation() throws IOException {
         MemoryFiles files = new MemoryFiles();
         run(
                 files,
                 () -> crashes.add(new Crash(
-                        files.afterPowerCut(random.split()), mark(), synced, states.size() - 1)));
+                        files.afterPowerCut(random.split()), syncMark(), synced, states.size() - 1)));
         assertThat(crashes).hasSizeGreaterThan(WRITES);
         for (Crash crash : crashes) {
             assertRecovers(crash);
@@ -179,9 +179,9 @@ class CrashTest {
             assertThatThrownBy(store::sync)
                     .hasMessageContaining("No space left on device; make room");
             int last = states.size() - 1;
-            byte[] mark = mark();
+            byte[] syncMark = syncMark();
             store.close();
-            assertRecovers(new Crash(files.afterKill(), mark, last - 1, last));
+            assertRecovers(new Crash(files.afterKill(), syncMark, last - 1, last));
             Files.delete(temp.resolve(SyncMark.FILE));
         }
     }

@@ -55,7 +55,7 @@ class DamageTest {
     }
 
     /** Creates the store of a killed process: synced rows in one segment, and unsynced ones after them. */
-    private void leaveOneSegment() {
+    private void crashWithOneSegment() {
         Path live = temp.resolve("live");
         try (LogStore store = open(live, ONE_SEGMENT)) {
             fill(store, 1, 0, SYNCED);
@@ -69,7 +69,7 @@ class DamageTest {
     }
 
     /** Creates a synced store with a saved index, and a log that continues after it. */
-    private void leaveManySegments() {
+    private void crashWithManySegments() {
         Path live = temp.resolve("live");
         try (LogStore store = open(live, MANY_SEGMENTS)) {
             fill(store, 2, 0, 20);
@@ -111,7 +111,7 @@ class DamageTest {
 
     @Test
     void a_log_truncated_after_the_synced_rows_keeps_a_prefix_of_the_others() {
-        leaveOneSegment();
+        crashWithOneSegment();
         for (int length = size(segment()) - 1; length >= syncedBytes; length--) {
             copy(original, damaged);
             truncate(segment(), length);
@@ -123,7 +123,7 @@ class DamageTest {
 
     @Test
     void a_log_cut_before_the_last_synced_row_is_corrupt() {
-        leaveOneSegment();
+        crashWithOneSegment();
         for (int length = 0; length < syncedBytes; length += 97) {
             copy(original, damaged);
             truncate(segment(), length);
@@ -135,7 +135,7 @@ class DamageTest {
 
     @Test
     void a_bit_flipped_in_the_log_is_corrupt_or_leaves_a_prefix_and_a_suspect_store() {
-        leaveOneSegment();
+        crashWithOneSegment();
         int length = size(segment());
         int refused = 0;
         for (int at = 0; at < length; at += 7) {
@@ -163,7 +163,7 @@ class DamageTest {
     }
 
     /** Only a saved index may name the newest segment. Otherwise its loss shows only as missing synced writes. */
-    private String newestOfLog() throws IOException {
+    private String newestLogSegment() throws IOException {
         String newest = "";
         for (Path file : withSuffix(original, ".seg")) {
             byte[] text = Files.readAllBytes(file);
@@ -175,9 +175,9 @@ class DamageTest {
     }
 
     @Test
-    void a_missing_file_is_named() throws IOException {
-        leaveManySegments();
-        String newest = newestOfLog();
+    void the_error_names_a_missing_file() throws IOException {
+        crashWithManySegments();
+        String newest = newestLogSegment();
         for (Path file : withSuffix(original, "")) {
             String setDirectories = file.getFileName().toString();
             boolean isEmpty = Files.size(file) == 0;
@@ -194,8 +194,8 @@ class DamageTest {
     }
 
     @Test
-    void a_short_file_is_named() throws IOException {
-        leaveManySegments();
+    void the_error_names_a_truncated_file() throws IOException {
+        crashWithManySegments();
         for (Path file : withSuffix(original, ".seg")) {
             if (Files.size(file) > 0) {
                 copy(original, damaged);
@@ -207,7 +207,7 @@ class DamageTest {
 
     @Test
     void a_bit_flipped_in_the_saved_index_is_corrupt_unless_it_is_unused() {
-        leaveManySegments();
+        crashWithManySegments();
         int length = size(original.resolve(IndexFormat.FILE));
         int refused = 0;
         for (int at = 0; at < length; at += 61) {
@@ -230,7 +230,7 @@ class DamageTest {
 
     @Test
     void a_damaged_row_that_the_saved_index_covers_fails_only_its_own_reads() {
-        leaveManySegments();
+        crashWithManySegments();
         String first = get(open(damaged, MANY_SEGMENTS), 2, "key-00000");
         copy(original, damaged);
         Path oldest = withSuffix(damaged, ".seg").get(0);
@@ -247,8 +247,8 @@ class DamageTest {
     }
 
     @Test
-    void a_damaged_sync_mark_alone_refuses_nothing() {
-        leaveOneSegment();
+    void a_store_opens_if_only_its_sync_mark_is_damaged() {
+        crashWithOneSegment();
         flipBit(damaged.resolve(SyncMark.FILE), 3, 0);
         assertThat(openAndScan()).isEqualTo(all);
     }

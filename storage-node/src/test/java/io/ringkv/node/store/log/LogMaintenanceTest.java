@@ -70,18 +70,18 @@ class LogMaintenanceTest {
     void the_disk_use_stays_bounded_while_the_same_keys_are_rewritten() throws IOException {
         try (LogStore store = open()) {
             rewrite(store, 0);
-            long once = bytesOfFiles();
+            long initialBytes = bytesOfFiles();
             for (int round = 1; round <= 30; round++) {
                 rewrite(store, round);
-                assertThat(bytesOfFiles()).as("round %d", round).isLessThan(4 * once);
+                assertThat(bytesOfFiles()).as("round %d", round).isLessThan(4 * initialBytes);
             }
             assertThat(scan(store, 0)).hasSize((KEYS + 2) / 3).allMatch(endsWith(30));
-            assertThat(store.bytesOnDisk()).isLessThan(4 * once);
+            assertThat(store.bytesOnDisk()).isLessThan(4 * initialBytes);
         }
     }
 
     @Test
-    void a_deleted_key_stays_deleted_though_its_delete_was_cleaned_away() throws IOException {
+    void a_deleted_key_stays_deleted_after_its_delete_record_was_compacted() throws IOException {
         LogStore store = open();
         put(store, 1, "deleted", "old");
         put(store, 1, "kept", "old");
@@ -153,12 +153,12 @@ class LogMaintenanceTest {
             for (int i = 0; i < KEYS / 3; i++) {
                 put(store, i % 3, "k" + i, ROW);
             }
-            for (int rest = 0; rest < 1_000; rest++) {
+            for (int tick = 0; tick < 1_000; tick++) {
                 store.runMaintenance(false);
             }
             assertThat(Files.getLastModifiedTime(index)).isGreaterThan(saved);
             byte[] idle = Files.readAllBytes(index);
-            for (int rest = 0; rest < 1_000; rest++) {
+            for (int tick = 0; tick < 1_000; tick++) {
                 store.runMaintenance(false);
             }
             assertThat(Files.readAllBytes(index))
@@ -176,7 +176,7 @@ class LogMaintenanceTest {
             for (int i = 0; !Files.exists(unfinished); i++) {
                 put(store, 0, "k" + i % KEYS, ROW + 1);
             }
-            for (int rest = 0; rest < 10; rest++) {
+            for (int tick = 0; tick < 10; tick++) {
                 store.runMaintenance(false);
             }
             assertThat(unfinished).doesNotExist();
@@ -184,8 +184,8 @@ class LogMaintenanceTest {
         }
     }
 
-    private static void rest(LogStore store, int times, boolean diskIsFull) {
-        for (int rest = 0; rest < times; rest++) {
+    private static void tick(LogStore store, int times, boolean diskIsFull) {
+        for (int tick = 0; tick < times; tick++) {
             store.runMaintenance(diskIsFull);
         }
     }
@@ -201,9 +201,9 @@ class LogMaintenanceTest {
             for (int i = 0; i < KEYS; i += 3) {
                 delete(store, 0, "k" + i);
             }
-            rest(store, 1_000, false);
+            tick(store, 1_000, false);
             assertThat(bytesOfFiles()).as("too little garbage to compact while the disk has space").isGreaterThan(before);
-            rest(store, 100, true);
+            tick(store, 100, true);
             assertThat(bytesOfFiles()).isLessThan(before * 3 / 4);
         }
         try (LogStore store = open()) {
@@ -219,9 +219,9 @@ class LogMaintenanceTest {
             for (int i = 0; i < KEYS; i += 3) {
                 delete(store, 0, "k" + i);
             }
-            rest(store, 100, false);
+            tick(store, 100, false);
             files.fillUpAfter(20_000);
-            rest(store, 100, true);
+            tick(store, 100, true);
             for (int i = 1; i < 300; i += 3) {
                 delete(store, 1, "k" + i);
             }
@@ -245,11 +245,11 @@ class LogMaintenanceTest {
     }
 
     @Test
-    void damage_to_a_dead_row_does_not_stop_the_cleaning() {
+    void damage_to_a_dead_row_does_not_stop_compaction() {
         try (LogStore store = open()) {
             Path first = firstSegmentWithOneDeadRow(store);
             DamagedFiles.flipBit(first, SegmentHeader.BYTES + Records.BATCH_HEADER_BYTES + 50, 3);
-            rest(store, 100, true);
+            tick(store, 100, true);
             assertThat(first).doesNotExist();
         }
         try (LogStore store = open()) {
@@ -263,7 +263,7 @@ class LogMaintenanceTest {
         try (LogStore store = open()) {
             Path first = firstSegmentWithOneDeadRow(store);
             DamagedFiles.flipBit(first, SegmentHeader.BYTES + Records.BATCH_HEADER_BYTES + 200, 3);
-            assertThatThrownBy(() -> rest(store, 100, true))
+            assertThatThrownBy(() -> tick(store, 100, true))
                     .hasMessageContaining("slot 5 is damaged in " + first.getFileName());
             assertThat(first).exists();
         }

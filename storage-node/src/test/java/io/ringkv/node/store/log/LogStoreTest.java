@@ -57,14 +57,14 @@ class LogStoreTest extends KeyValueStoreContract {
 
     @Test
     void a_snapshot_is_aborted_when_its_old_row_locations_need_too_much_memory() {
-        LogConfig little = new LogConfig(16 << 10, 1 << 20, 2, 4 << 20);
-        try (KeyValueStore small = LogStore.open(temp.resolve("small"), little);
-                RowSnapshot frozen = small.snapshot(SlotSet.ALL)) {
+        LogConfig smallIndexConfig = new LogConfig(16 << 10, 1 << 20, 2, 4 << 20);
+        try (KeyValueStore small = LogStore.open(temp.resolve("small"), smallIndexConfig);
+                RowSnapshot snapshot = small.snapshot(SlotSet.ALL)) {
             fill(small, 1, 0, 1_000);
-            assertThat(frozen.isInvalidated()).isFalse();
+            assertThat(snapshot.isInvalidated()).isFalse();
             fill(small, 1, 1_000, 20_000);
-            assertThat(frozen.isInvalidated()).isTrue();
-            assertThatThrownBy(frozen::next).isInstanceOf(IllegalStateException.class);
+            assertThat(snapshot.isInvalidated()).isTrue();
+            assertThatThrownBy(snapshot::next).isInstanceOf(IllegalStateException.class);
             assertThat(scan(small, 1)).hasSize(20_000);
         }
     }
@@ -85,10 +85,10 @@ class LogStoreTest extends KeyValueStoreContract {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void a_full_index_accepts_deletes_and_has_space_after_their_purge(int step) {
-        LogConfig little = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
+        LogConfig smallIndexConfig = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
         int slot = Slots.ofDatabase(1);
         int keys = 0;
-        try (KeyValueStore small = LogStore.open(temp.resolve("small"), little)) {
+        try (KeyValueStore small = LogStore.open(temp.resolve("small"), smallIndexConfig)) {
             for (; small.bytesLeft() > 0; keys++) {
                 change(small, keys, 1, keys + 1, (batch, key) -> {
                     batch.put(RowSpace.DATA, slot, key, key);
@@ -99,9 +99,9 @@ class LogStoreTest extends KeyValueStoreContract {
                 batch.removeFromKeyList(slot, key);
                 batch.put(RowSpace.TOMBSTONE, slot, Arrays.copyOf(key, 16), key);
             });
-            assertThat(small.bytesLeft()).isBetween(-little.indexBytesMax(), -1L);
+            assertThat(small.bytesLeft()).isBetween(-smallIndexConfig.indexBytesMax(), -1L);
         }
-        try (KeyValueStore small = LogStore.open(temp.resolve("small"), little)) {
+        try (KeyValueStore small = LogStore.open(temp.resolve("small"), smallIndexConfig)) {
             change(small, 0, step, keys, (batch, key) -> {
                 batch.delete(RowSpace.DATA, slot, key);
                 batch.delete(RowSpace.TOMBSTONE, slot, Arrays.copyOf(key, 16));
@@ -125,8 +125,8 @@ class LogStoreTest extends KeyValueStoreContract {
         fill(store, 1, 0, 2000);
         store.close();
         syncing.join();
-        try (KeyValueStore again = open()) {
-            assertThat(scan(again, 1)).hasSize(2000);
+        try (KeyValueStore reopened = open()) {
+            assertThat(scan(reopened, 1)).hasSize(2000);
         }
     }
 }

@@ -28,13 +28,13 @@ final class MemoryFiles implements LogFiles {
         private MemoryFileContent afterPowerCut(SplittableRandom random) {
             MemoryFileContent survivor = new MemoryFileContent();
             boolean grew = written.length > synced.length && random.nextBoolean();
-            int longest = grew
+            int survivingLength = grew
                     ? synced.length + random.nextInt(written.length - synced.length + 1)
                     : synced.length;
-            survivor.written = Arrays.copyOf(synced, longest);
-            for (int page = 0; page < longest; page += PAGE_BYTES) {
+            survivor.written = Arrays.copyOf(synced, survivingLength);
+            for (int page = 0; page < survivingLength; page += PAGE_BYTES) {
                 if (random.nextBoolean()) {
-                    int end = Math.min(page + PAGE_BYTES, Math.min(longest, written.length));
+                    int end = Math.min(page + PAGE_BYTES, Math.min(survivingLength, written.length));
                     System.arraycopy(
                             written, page, survivor.written, page, Math.max(0, end - page));
                 }

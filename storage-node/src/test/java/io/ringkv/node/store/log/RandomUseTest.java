@@ -43,7 +43,7 @@ class RandomUseTest {
         return key.length % 5 == 0 ? Arrays.copyOf(key, 90 * key.length) : key;
     }
 
-    private void change(StoreBatch batch, StoreBatch twin) {
+    private void change(StoreBatch batch, StoreBatch modelBatch) {
         int i = random.nextInt(SLOTS.length);
         int slot = SLOTS[i];
         byte[] key = key(i);
@@ -51,49 +51,49 @@ class RandomUseTest {
         int action = random.nextInt(16);
         byte[] row = new byte[random.nextInt(200)];
         random.nextBytes(row);
-        for (StoreBatch one : List.of(batch, twin)) {
+        for (StoreBatch target : List.of(batch, modelBatch)) {
             if (action < 11) {
-                one.put(space, slot, key, row);
+                target.put(space, slot, key, row);
             } else if (action < 14) {
-                one.delete(space, slot, key);
+                target.delete(space, slot, key);
             }
             if (space == RowSpace.DATA && action % 4 == 0) {
-                one.addToKeyList(slot, key);
+                target.addToKeyList(slot, key);
             } else if (space == RowSpace.DATA && action % 4 == 1) {
-                one.removeFromKeyList(slot, key);
+                target.removeFromKeyList(slot, key);
             }
         }
     }
 
     private void changeBoth(KeyValueStore store) {
         StoreBatch batch = store.newBatch();
-        StoreBatch twin = model.newBatch();
+        StoreBatch modelBatch = model.newBatch();
         for (int i = random.nextInt(40); i >= 0; i--) {
-            change(batch, twin);
+            change(batch, modelBatch);
         }
         store.write(batch);
-        model.write(twin);
+        model.write(modelBatch);
     }
 
     /** A slot without keys loses its pages, perhaps while the index is saved. */
     private void emptyBoth(KeyValueStore store, int slot) {
-        for (KeyValueStore one : List.of(store, model)) {
-            StoreBatch batch = one.newBatch();
+        for (KeyValueStore target : List.of(store, model)) {
+            StoreBatch batch = target.newBatch();
             for (RowSpace space : RowSpace.values()) {
-                try (RowCursor rows = one.scan(space, slot, null)) {
+                try (RowCursor rows = target.scan(space, slot, null)) {
                     while (rows.next()) {
                         batch.delete(space, slot, rows.key());
                     }
                 }
             }
-            try (KeyCursor keys = one.scanKeyList(Slots.databaseOf(slot), null, false)) {
+            try (KeyCursor keys = target.scanKeyList(Slots.databaseOf(slot), null, false)) {
                 while (keys.next()) {
                     if (keys.slot() == slot) {
                         batch.removeFromKeyList(slot, keys.key());
                     }
                 }
             }
-            one.write(batch);
+            target.write(batch);
         }
     }
 
@@ -158,7 +158,7 @@ class RandomUseTest {
     }
 
     @Test
-    void rows_lists_and_cursors_are_those_of_a_store_in_memory() {
+    void rows_key_lists_and_cursors_match_a_memory_store() {
         LogStore store = LogStore.open(temp, LogStoreTest.SMALL);
         for (int round = 0; round < ROUNDS; round++) {
             changeBoth(store);

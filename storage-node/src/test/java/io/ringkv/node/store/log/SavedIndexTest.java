@@ -63,15 +63,15 @@ class SavedIndexTest {
         }
     }
 
-    private int listAt() throws IOException {
+    private int segmentListAt() throws IOException {
         return (int) IndexFormat.segmentListAt(Files.readAllBytes(index));
     }
 
     @Test
-    void a_file_without_a_table_is_read_whole() throws IOException {
-        int listAt = listAt();
-        int list = LittleEndian.getInt(Files.readAllBytes(index), listAt);
-        truncate(index, listAt + IndexFormat.PART_HEADER_BYTES + list);
+    void an_index_file_without_a_page_table_is_read_in_full() throws IOException {
+        int segmentListAt = segmentListAt();
+        int segmentListBytes = LittleEndian.getInt(Files.readAllBytes(index), segmentListAt);
+        truncate(index, segmentListAt + IndexFormat.PART_HEADER_BYTES + segmentListBytes);
         for (int start = 0; start < 2; start++) {
             try (LogStore store = open()) {
                 assertAllRows(store);
@@ -86,8 +86,8 @@ class SavedIndexTest {
             for (int slot = SLOTS; slot < Slots.ALL; slot++) {
                 Rows.put(store, slot, "one", "of " + slot);
             }
-            for (boolean isThere : List.of(true, false)) {
-                for (int i = 0; Files.exists(table) != isThere; i++) {
+            for (boolean shouldExist : List.of(true, false)) {
+                for (int i = 0; Files.exists(table) != shouldExist; i++) {
                     assertThat(i).isLessThan(100_000);
                     Rows.put(store, SLOTS, "other", "x".repeat(1_000));
                 }
@@ -106,9 +106,9 @@ class SavedIndexTest {
     @Test
     void a_truncated_page_table_is_corrupt() throws IOException {
         int length = size(index);
-        int tableAt = listAt()
+        int tableAt = segmentListAt()
                 + IndexFormat.PART_HEADER_BYTES
-                + LittleEndian.getInt(Files.readAllBytes(index), listAt());
+                + LittleEndian.getInt(Files.readAllBytes(index), segmentListAt());
         for (int cut : List.of(
                 1,
                 IndexTable.LAST_PART_BYTES + IndexFormat.PART_HEADER_BYTES,
