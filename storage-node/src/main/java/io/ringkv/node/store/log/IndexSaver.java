@@ -4,7 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.store.log.index.HashPage;
 import io.ringkv.node.store.log.index.IndexWalk;
 import io.ringkv.node.store.log.index.KeyLeaf;
-import io.ringkv.node.store.log.index.ListWalk;
+import io.ringkv.node.store.log.index.KeyListWalk;
 import io.ringkv.node.store.log.segment.LittleEndian;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
@@ -50,7 +50,7 @@ final class IndexSaver {
     private int savesStarted;
     private int lastCompletedSave;
     private @Nullable IndexWalk walk;
-    private ListWalk leaves;
+    private KeyListWalk leaves;
     /** The {@code RowSpace.SLOT} rows of the slots below this one have been copied. */
     private int slot;
 
@@ -70,7 +70,7 @@ final class IndexSaver {
         this.files = files;
         this.segments = segments;
         this.logState = logState;
-        this.leaves = new ListWalk(logState::keyList);
+        this.leaves = new KeyListWalk(logState::keyList);
         this.syncs = syncs;
         this.guard = guard;
         this.background = background;
@@ -95,7 +95,7 @@ final class IndexSaver {
         savesStarted++;
         replayStart = position;
         walk = new IndexWalk(logState.index);
-        leaves = new ListWalk(logState::keyList);
+        leaves = new KeyListWalk(logState::keyList);
         slot = 0;
         newPart(0);
         work = background.run(writer::begin);

@@ -74,10 +74,10 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
     /** Returns the next key that has a row, or had one. */
     private byte @Nullable [] nextKey() {
         OrderedKeys.Cursor liveKeys = keys;
-        if (liveKeys == null || expectedModCount != sortedKeys.changes()) {
+        if (liveKeys == null || expectedModCount != sortedKeys.modCount()) {
             liveKeys = sortedKeys.cursor(after, false);
             keys = liveKeys;
-            expectedModCount = sortedKeys.changes();
+            expectedModCount = sortedKeys.modCount();
             if (liveKeys.next() && Arrays.equals(liveKeys.key(), after)) {
                 liveKeys.next();
             }

@@ -86,13 +86,13 @@ final class LogState {
      * even if the page's flag is unchanged. The log has all changes in between.
      */
     private void addToKeyList() {
-        if (index.list(key, true) || isReplaying) {
+        if (index.setListed(key, true) || isReplaying) {
             keyList[Slots.databaseOf(key.slot)].add(key.slot, key.bytes, key.from, key.length);
         }
     }
 
     private void removeFromKeyList() {
-        if (index.list(key, false) || isReplaying) {
+        if (index.setListed(key, false) || isReplaying) {
             keyList[Slots.databaseOf(key.slot)].remove(key.bytes, key.from, key.length);
         }
     }

@@ -4,7 +4,7 @@ import io.ringkv.node.store.log.index.HashPage;
 import io.ringkv.node.store.log.index.IndexWalk;
 import io.ringkv.node.store.log.index.KeyLeaf;
 import io.ringkv.node.store.log.index.KeyRef;
-import io.ringkv.node.store.log.index.ListWalk;
+import io.ringkv.node.store.log.index.KeyListWalk;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.UnreadPages;
@@ -44,7 +44,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
     private int pages;
 
     private final IndexWalk walk;
-    private final ListWalk leaves;
+    private final KeyListWalk leaves;
     private boolean isFullyLoaded;
 
     SavedIndex(
@@ -64,7 +64,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
         this.leaf = new KeyLeaf(memory);
         this.key = new KeyRef(storeId);
         this.walk = new IndexWalk(logState.index);
-        this.leaves = new ListWalk(logState::keyList);
+        this.leaves = new KeyListWalk(logState::keyList);
     }
 
     /** Registers all pages with the index, without reading them. */
@@ -126,7 +126,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
                 }
             }
             if (merged.listed(i)) {
-                logState.index.list(key, true);
+                logState.index.setListed(key, true);
             }
         }
         memory.freePage(memoryPage, merged.size());

@@ -22,7 +22,7 @@ public final class OrderedKeys {
     private final KeyLeaf target;
     private final TreeMap<byte[], Integer> leaves = new TreeMap<>(Arrays::compareUnsigned);
     private UnreadPages unread = UnreadPages.NONE;
-    private long changes;
+    private long modCount;
 
     public OrderedKeys(PageMemory memory) {
         this.memory = memory;
@@ -51,7 +51,7 @@ public final class OrderedKeys {
 
     /** Adds a key, or gives it another slot. */
     public void add(int slot, byte[] bytes, int from, int length) {
-        changes++;
+        modCount++;
         byte[] key = Arrays.copyOfRange(bytes, from, from + length);
         if (leaves.isEmpty()) {
             leaves.put(LOWEST, newLeaf());
@@ -82,7 +82,7 @@ public final class OrderedKeys {
         if (at < 0 || found == null) {
             return;
         }
-        changes++;
+        modCount++;
         leaf.remove(at);
         if (leaf.count() == 0 && (found.getKey() != LOWEST || leaves.size() == 1)) {
             leaves.remove(found.getKey());
@@ -141,17 +141,17 @@ public final class OrderedKeys {
     }
 
     /** An insert at the end moves only the last key, so that sequential inserts produce full leaves. */
-    private void split(Map.Entry<byte[], Integer> old, int wanted) {
+    private void split(Map.Entry<byte[], Integer> old, int insertPosition) {
         int count = leaf.count();
-        int half = wanted == count ? count - 1 : Math.max(1, count / 2);
+        int half = insertPosition == count ? count - 1 : Math.max(1, count / 2);
         byte[] first = leaf.key(half);
-        byte[] middle = Arrays.copyOf(first, Arrays.mismatch(leaf.key(half - 1), first) + 1);
+        byte[] separator = Arrays.copyOf(first, Arrays.mismatch(leaf.key(half - 1), first) + 1);
         int left = newLeaf();
         appendTo(left, old.getValue(), 0, half);
         int right = newLeaf();
         appendTo(right, old.getValue(), half, count);
         leaves.put(old.getKey(), left);
-        leaves.put(middle, right);
+        leaves.put(separator, right);
         memory.freePage(old.getValue(), KeyLeaf.BYTES);
     }
 
@@ -184,14 +184,14 @@ public final class OrderedKeys {
     }
 
     public void free() {
-        changes++;
+        modCount++;
         leaves.values().forEach(page -> memory.freePage(page, KeyLeaf.BYTES));
         leaves.clear();
     }
 
     /** Returns a modification count. */
-    public long changes() {
-        return changes;
+    public long modCount() {
+        return modCount;
     }
 
     /** @param from inclusive; exclusive if backwards; null starts at the first key, or at the last one if backwards */
@@ -203,7 +203,7 @@ public final class OrderedKeys {
     public final class Cursor implements KeyCursor {
         private final KeyLeaf currentLeaf = new KeyLeaf(memory);
         private final boolean backwards;
-        private final long changesAtOpen = changes;
+        private final long expectedModCount = modCount;
         private Map.@Nullable Entry<byte[], Integer> entry;
         private int next;
         private int current = -1;
@@ -227,7 +227,7 @@ public final class OrderedKeys {
 
         @Override
         public boolean next() {
-            if (changesAtOpen != changes) {
+            if (expectedModCount != modCount) {
                 throw new IllegalStateException("the keys were modified while the cursor was open");
             }
             current = -1;

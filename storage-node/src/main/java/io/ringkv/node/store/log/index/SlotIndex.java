@@ -34,7 +34,7 @@ public final class SlotIndex {
     /** The entry counts of all slots, by row space. */
     private final long[] entriesBySpace = new long[SPACES];
 
-    private final SavedPages restored;
+    private final DirectoryRestorer restored;
     private int restoredSlot = -1;
     private boolean isRestoring;
     private UnreadPages unread = UnreadPages.NONE;
@@ -46,7 +46,7 @@ public final class SlotIndex {
         this.page = new HashPage(memory);
         this.target = new HashPage(memory);
         this.moved = new KeyRef(seed);
-        this.restored = new SavedPages(memory);
+        this.restored = new DirectoryRestorer(memory);
         moved.bytes = new byte[HashPage.KEY_BYTES_MAX];
     }
 
@@ -124,7 +124,7 @@ public final class SlotIndex {
     }
 
     /** Sets the flag that says whether the key is in the key list. Returns whether that changes anything. */
-    public boolean list(KeyRef key, boolean listed) {
+    public boolean setListed(KeyRef key, boolean listed) {
         int entry = find(key);
         if (entry < 0 && listed) {
             entry = add(key, RowLocation.NONE);

@@ -6,7 +6,7 @@ import java.util.Arrays;
  * Rebuilds a slot's directory from its saved pages, which arrive in hash order. The slot may have been emptied and
  * filled again during the save. Then some hash ranges have no page, and others have more than one.
  */
-final class SavedPages {
+final class DirectoryRestorer {
     /** The hash space, in units of the smallest range that a page can cover. */
     private static final int HASH_UNITS = 1 << SlotIndex.DEPTH_MAX;
 
@@ -15,7 +15,7 @@ final class SavedPages {
     private int[] directory = {};
     private int next = HASH_UNITS;
 
-    SavedPages(PageMemory memory) {
+    DirectoryRestorer(PageMemory memory) {
         this.memory = memory;
         this.page = new HashPage(memory);
     }
