@@ -12,7 +12,7 @@ import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.StoreGuard;
-import io.ringkv.node.store.log.segment.Syncs;
+import io.ringkv.node.store.log.segment.LogSyncer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +42,7 @@ final class IndexSaver {
     private final IndexWriter writer;
     private final Segments segments;
     private final LogState logState;
-    private final Syncs syncs;
+    private final LogSyncer syncs;
     private final StoreGuard guard;
     private final SerialIoExecutor background;
     private final AtomicInteger partsWaiting = new AtomicInteger();
@@ -63,7 +63,7 @@ final class IndexSaver {
             LogFiles files,
             Segments segments,
             LogState logState,
-            Syncs syncs,
+            LogSyncer syncs,
             StoreGuard guard,
             SerialIoExecutor background,
             long storeId) {

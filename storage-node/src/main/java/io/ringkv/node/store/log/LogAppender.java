@@ -5,7 +5,7 @@ import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentHeader;
 import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
-import io.ringkv.node.store.log.segment.Syncs;
+import io.ringkv.node.store.log.segment.LogSyncer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import java.io.IOException;
 final class LogAppender {
     private final SegmentPreallocator preallocator;
     private final Segments segments;
-    private final Syncs syncs;
+    private final LogSyncer syncs;
     private final long storeId;
     private final LogConfig config;
     private final FileAppender appender;
@@ -33,7 +33,7 @@ final class LogAppender {
     LogAppender(
             SegmentPreallocator preallocator,
             Segments segments,
-            Syncs syncs,
+            LogSyncer syncs,
             long storeId,
             Replay replay,
             FileAppender appender,

@@ -10,7 +10,7 @@ import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.StoreId;
-import io.ringkv.node.store.log.segment.Syncs;
+import io.ringkv.node.store.log.segment.LogSyncer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ final class LogRecovery {
     final long storeId;
     final LogState logState;
     final Replay replay;
-    final Syncs syncs;
+    final LogSyncer syncs;
     private final LogFiles files;
     private final FileAppender appender = new FileAppender();
     final @Nullable SavedIndex savedIndex;
@@ -66,7 +66,7 @@ final class LogRecovery {
         replay.syncAndCleanUp();
         SyncMark mark = SyncMark.open(directory);
         mark.raiseTo(replay.lastBatch());
-        this.syncs = new Syncs(files, mark);
+        this.syncs = new LogSyncer(files, mark);
     }
 
     private SavedIndex restore(IndexFile file) throws IOException {

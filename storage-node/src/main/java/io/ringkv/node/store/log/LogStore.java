@@ -21,7 +21,7 @@ import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.StoreGuard;
-import io.ringkv.node.store.log.segment.Syncs;
+import io.ringkv.node.store.log.segment.LogSyncer;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ public final class LogStore implements KeyValueStore {
     private final Segments segments;
     private final LogState logState;
     private final LogAppender log;
-    private final Syncs syncs;
+    private final LogSyncer syncs;
     private final RowReader rows;
     private final Scans scans;
     private final SerialIoExecutor background;

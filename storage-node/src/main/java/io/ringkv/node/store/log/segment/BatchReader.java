@@ -36,12 +36,12 @@ public final class BatchReader {
     public boolean next() throws IOException {
         begin += length;
         length = 0;
-        if (!has(Records.BATCH_HEADER_BYTES) || !Records.isBatchHeader(data, begin, crc)) {
+        if (!ensureBuffered(Records.BATCH_HEADER_BYTES) || !Records.isBatchHeader(data, begin, crc)) {
             return false;
         }
         int announced = Records.batchLength(data, begin);
         if (announced < Records.BATCH_HEADER_BYTES
-                || !has(announced)
+                || !ensureBuffered(announced)
                 || !Records.areIntact(data, begin, crc)) {
             return false;
         }
@@ -55,20 +55,20 @@ public final class BatchReader {
     }
 
     /** Whether this many bytes follow. Reads them if they are not buffered yet. */
-    private boolean has(int bytes) throws IOException {
+    private boolean ensureBuffered(int bytes) throws IOException {
         if (bytes > limit - offset()) {
             return false;
         }
         if (end - begin < bytes) {
             byte[] target = bytes > data.length ? new byte[bytes] : data;
-            int kept = Math.max(0, end - begin);
-            if (kept > 0) {
-                System.arraycopy(data, begin, target, 0, kept);
+            int unreadBytes = Math.max(0, end - begin);
+            if (unreadBytes > 0) {
+                System.arraycopy(data, begin, target, 0, unreadBytes);
             }
             at += begin;
             data = target;
             begin = 0;
-            end = kept;
+            end = unreadBytes;
             fill();
         }
         return end - begin >= bytes;

@@ -8,13 +8,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Makes the log durable. One thread adds segments and records what it has written, and another thread may sync. */
-public final class Syncs {
+public final class LogSyncer {
     private final LogFiles files;
     private final SyncMark mark;
     private final Queue<Segment> unsynced = new ConcurrentLinkedQueue<>();
     private volatile long written;
 
-    public Syncs(LogFiles files, SyncMark mark) {
+    public LogSyncer(LogFiles files, SyncMark mark) {
         this.files = files;
         this.mark = mark;
     }
