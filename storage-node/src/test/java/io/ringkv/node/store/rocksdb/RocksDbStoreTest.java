@@ -61,8 +61,8 @@ class RocksDbStoreTest extends KeyValueStoreContract {
         for (Path log : DamagedFiles.withSuffix(killed, ".log")) {
             Files.delete(log);
         }
-        try (KeyValueStore again = RocksDbStore.open(killed, RocksDbConfig.DEFAULT)) {
-            assertThat(get(again, 1, "a")).isEqualTo("1");
+        try (KeyValueStore reopened = RocksDbStore.open(killed, RocksDbConfig.DEFAULT)) {
+            assertThat(get(reopened, 1, "a")).isEqualTo("1");
         }
     }
 
@@ -131,8 +131,8 @@ class RocksDbStoreTest extends KeyValueStoreContract {
         fill(store, 1, 0, 2000);
         store.close();
         syncing.join();
-        try (KeyValueStore again = open()) {
-            assertThat(scan(again, 1)).hasSize(2000);
+        try (KeyValueStore reopened = open()) {
+            assertThat(scan(reopened, 1)).hasSize(2000);
         }
     }
 }
