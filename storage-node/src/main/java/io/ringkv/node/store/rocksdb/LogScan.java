@@ -50,7 +50,7 @@ public final class LogScan {
             ByteBuffer.allocate(WRITE_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
     private boolean inWrite;
-    private boolean lostSome;
+    private boolean hasSkippedData;
     private long nextSequence;
     private long firstAfterHole;
     /** Logs that have no write from before the hole. */
@@ -89,11 +89,11 @@ public final class LogScan {
 
     /** Whether a synced change is missing according to the logs. Logs without any write prove nothing. */
     boolean lacksSynced(long synced) {
-        return nextSequence > 0 && last() < synced || hasHole() && firstAfterHole <= synced + 1;
+        return nextSequence > 0 && lastSequence() < synced || hasHole() && firstAfterHole <= synced + 1;
     }
 
     /** Returns the number of the last change before the first hole; 0 if the logs have none. */
-    long last() {
+    long lastSequence() {
         return Math.max(0, nextSequence - 1);
     }
 
@@ -101,7 +101,7 @@ public final class LogScan {
      * Removes the records on which RocksDB would hang, and the logs after a hole. RocksDB itself drops those logs only
      * if the log before them is torn. It does not notice a hole after a log that ends with a complete write.
      */
-    void cutOff() throws IOException {
+    void truncateDamagedLogs() throws IOException {
         if (hangingLog != null) {
             truncate(hangingLog, hangingAt);
         }
@@ -129,7 +129,7 @@ public final class LogScan {
                 readBlock(log, at, block.flip().limit());
             }
         }
-        lostSome |= nextSequence == before;
+        hasSkippedData |= nextSequence == before;
         if (hasHole() && nextSequence == before) {
             logsAfterHole.add(log);
         }
@@ -148,7 +148,7 @@ public final class LogScan {
             int recordEnd = at + HEADER_BYTES + length;
             if (type == NO_RECORD || recordEnd > end || !checksumMatches(at, length)) {
                 inWrite = false;
-                lostSome = true;
+                hasSkippedData = true;
                 return;
             }
             addRecord(type, at + HEADER_BYTES, length);
@@ -177,15 +177,15 @@ public final class LogScan {
         writeHeader.put(block.array(), from, Math.min(length, writeHeader.remaining()));
         if (type == FULL || type == LAST) {
             inWrite = false;
-            wrote(writeHeader.getLong(0), writeHeader.getInt(Long.BYTES));
+            onWrite(writeHeader.getLong(0), writeHeader.getInt(Long.BYTES));
         }
     }
 
-    private void wrote(long number, int changes) {
+    private void onWrite(long number, int changes) {
         if (hasHole()) {
             return;
         }
-        if (nextSequence == 0 ? lostSome : number != nextSequence) {
+        if (nextSequence == 0 ? hasSkippedData : number != nextSequence) {
             firstAfterHole = number;
         } else {
             nextSequence = number + changes;

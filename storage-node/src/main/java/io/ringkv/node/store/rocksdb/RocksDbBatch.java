@@ -107,7 +107,7 @@ final class RocksDbBatch implements StoreBatch {
     }
 
     /** Returns the batch as RocksDB takes it; the caller closes it. */
-    WriteBatch batch() {
+    WriteBatch toWriteBatch() {
         Bytes.putInt(data, COUNT_AT, Integer.reverseBytes(changes));
         return new WriteBatch(Arrays.copyOf(data, end));
     }

@@ -27,7 +27,7 @@ import java.util.List;
 
 /**
  * Rows on disk, in RocksDB with its log, tables, checksums and bloom filters. Any number of threads may read.
- * {@link RocksDbOpening} checks the store when it is opened.
+ * {@link RocksDbOpener} checks the store when it is opened.
  */
 public final class RocksDbStore implements KeyValueStore {
 
@@ -58,7 +58,7 @@ public final class RocksDbStore implements KeyValueStore {
      * Opens the store and creates it in an empty or missing directory. Throws if the store is damaged or already open.
      */
     public static RocksDbStore open(Path directory, RocksDbConfig config) {
-        return RocksDbOpening.open(directory, config);
+        return RocksDbOpener.open(directory, config);
     }
 
     @Override
@@ -85,8 +85,8 @@ public final class RocksDbStore implements KeyValueStore {
         long startedAt = System.nanoTime();
         change("write to the store", () -> {
             if (!changes.isEmpty()) {
-                try (WriteBatch whole = changes.batch()) {
-                    writes.write(whole);
+                try (WriteBatch writeBatch = changes.toWriteBatch()) {
+                    writes.write(writeBatch);
                 }
             }
         });
@@ -161,7 +161,7 @@ public final class RocksDbStore implements KeyValueStore {
         gate.enter();
         try {
             RocksDbCursor cursor =
-                    new RocksDbCursor(db, gate, directory, this::forget, begin, end, backwards);
+                    new RocksDbCursor(db, gate, directory, this::unregister, begin, end, backwards);
             synchronized (cursors) {
                 cursors.add(cursor);
             }
@@ -190,7 +190,7 @@ public final class RocksDbStore implements KeyValueStore {
             }
             readOptions.close();
             writes.close();
-            RocksDbOpening.close(directory, db, tuning, mark);
+            RocksDbOpener.close(directory, db, tuning, mark);
         });
     }
 
@@ -206,7 +206,7 @@ public final class RocksDbStore implements KeyValueStore {
         }
     }
 
-    private void forget(RocksDbCursor cursor) {
+    private void unregister(RocksDbCursor cursor) {
         synchronized (cursors) {
             cursors.remove(cursor);
         }

@@ -19,11 +19,11 @@ import java.nio.file.Path;
  * hangs. This class refuses tables or logs without CURRENT, and logs that end before the last synced write. It does so
  * before any readable data is dropped. It also cuts off the records on which RocksDB would hang.
  */
-final class RocksDbOpening {
+final class RocksDbOpener {
 
     private static final String CURRENT = "CURRENT";
 
-    private RocksDbOpening() {}
+    private RocksDbOpener() {}
 
     static RocksDbStore open(Path directory, RocksDbConfig config) {
         RocksDbLibrary.load(directory.resolveSibling("native"));
@@ -63,10 +63,10 @@ final class RocksDbOpening {
         LogScan logs = LogScan.of(directory);
         long synced = SyncMark.numberIn(directory);
         if (logs.lacksSynced(synced)) {
-            throw truncatedLogError(directory, logs.last(), synced);
+            throw truncatedLogError(directory, logs.lastSequence(), synced);
         }
         try {
-            logs.cutOff();
+            logs.truncateDamagedLogs();
         } catch (IOException e) {
             throw StoreErrors.of("cut off the damaged end of the log", directory, e);
         }
@@ -74,8 +74,8 @@ final class RocksDbOpening {
 
     /** Closes everything, even if one step fails. */
     static void close(Path directory, RocksDB db, RocksDbTuning tuning, @Nullable SyncMark mark) {
-        try (SyncMark last = mark;
-                RocksDbTuning second = tuning) {
+        try (SyncMark closeMark = mark;
+                RocksDbTuning closeTuning = tuning) {
             db.closeE();
         } catch (RocksDBException e) {
             throw StoreErrors.of("close the store", directory, e);
@@ -89,8 +89,8 @@ final class RocksDbOpening {
             if (Files.exists(directory.resolve(CURRENT))) {
                 return false;
             }
-            try (DirectoryStream<Path> left = Files.newDirectoryStream(directory, "*.{sst,log}")) {
-                if (left.iterator().hasNext() || hasMark(directory)) {
+            try (DirectoryStream<Path> dataFiles = Files.newDirectoryStream(directory, "*.{sst,log}")) {
+                if (dataFiles.iterator().hasNext() || hasMark(directory)) {
                     throw new StoreException(
                             Kind.CORRUPT,
                             "the store at " + directory
