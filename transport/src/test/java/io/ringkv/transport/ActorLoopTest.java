@@ -32,8 +32,8 @@ class ActorLoopTest {
 
     @AfterEach
     void closeAll() throws Exception {
-        for (AutoCloseable one : open) {
-            one.close();
+        for (AutoCloseable resource : open) {
+            resource.close();
         }
         loop.close();
     }
@@ -87,20 +87,20 @@ class ActorLoopTest {
     void the_age_of_a_turn_is_never_below_zero_while_turns_end_on_another_thread()
             throws IOException {
         start(0);
-        AtomicBoolean over = new AtomicBoolean();
-        turnUntil(over);
-        long least = Long.MAX_VALUE;
+        AtomicBoolean done = new AtomicBoolean();
+        runTurnsUntil(done);
+        long minAgeNanos = Long.MAX_VALUE;
         for (int i = 0; i < 2_000_000; i++) {
-            least = Math.min(least, loop.turnAgeNanos());
+            minAgeNanos = Math.min(minAgeNanos, loop.turnAgeNanos());
         }
-        over.set(true);
-        assertThat(least).isNotNegative();
+        done.set(true);
+        assertThat(minAgeNanos).isNotNegative();
     }
 
-    private void turnUntil(AtomicBoolean over) {
+    private void runTurnsUntil(AtomicBoolean done) {
         loop.execute(current -> {
-            if (!over.get()) {
-                turnUntil(over);
+            if (!done.get()) {
+                runTurnsUntil(done);
             }
         });
     }
@@ -194,7 +194,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void aBrowserGetsAnHttpErrorAndIsCutOff() throws Exception {
+    void aBrowserGetsAnHttpErrorAndIsDisconnected() throws Exception {
         start(0);
         Socket socket = connect();
         send(socket, "GET /a HTTP/1.1\r\nHost: x\r\n\r\nGET a\r\n");
@@ -212,7 +212,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void anErrorThatClosesIsTheLastReply() throws Exception {
+    void anErrorThatClosesTheConnectionIsTheLastReply() throws Exception {
         start(0);
         Socket socket = connect();
         send(socket, "GET later\nGET " + "x".repeat(9000) + "\nGET c\n");
@@ -222,7 +222,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void taggedRepliesOvertakeOnceThatIsAgreed() throws Exception {
+    void taggedRepliesMayComeOutOfOrderOnceNegotiated() throws Exception {
         start(0);
         assertThat(netcat("HELLO --ooo 1\n@1 GET later\n@2 GET b\n"))
                 .isEqualTo("OK\n@2 VALUE 1\nb\n@1 VALUE 5\nlater\n");
@@ -296,7 +296,7 @@ class ActorLoopTest {
         Socket socket = connect();
         send(socket, "GET later\n".repeat(5_000));
         assertThat(read(socket, 5_000 * 14)).hasSize(70_000);
-        assertThat(actor.peakHeld.get()).isLessThanOrEqualTo(1024);
+        assertThat(actor.peakDelayed.get()).isLessThanOrEqualTo(1024);
     }
 
     @Test
@@ -311,7 +311,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void anActorThatThrowsGetsNothingMore() throws Exception {
+    void anActorThatThrowsGetsNoMoreEvents() throws Exception {
         start(0);
         Socket socket = connect();
         send(socket, "DELETE a\nGET b\n");
@@ -321,7 +321,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void aPortInUseIsNamedWithWhatToDo() throws Exception {
+    void aPortInUseIsReportedWithAdvice() throws Exception {
         start(0);
         try (ActorLoop second = ActorLoop.create("second", Limits.DEFAULT, failure::set)) {
             assertThatThrownBy(() -> second.bind("127.0.0.1", loop.boundPort()))
@@ -376,7 +376,7 @@ class ActorLoopTest {
     }
 
     @Test
-    void unfinishedWorkDoesNotKeepTheLoopFromItsSockets() throws IOException {
+    void pendingWorkDoesNotStarveSocketReads() throws IOException {
         start(0);
         Socket socket = connect();
         send(socket, "@1 PING\n");

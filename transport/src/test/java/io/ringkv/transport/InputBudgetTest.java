@@ -26,13 +26,13 @@ import java.util.stream.IntStream;
 @Timeout(60)
 class InputBudgetTest {
     private static final int VALUE_BYTES = 1 << 20;
-    private static final int HALF_BYTES = 1_000_000;
+    private static final int PARTIAL_BYTES = 1_000_000;
     private static final long BYTES_MAX = 7L << 19;
     private static final String PUT = "PUT --length=" + VALUE_BYTES + " k\n";
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
-    private final AtomicReference<Long> most = new AtomicReference<>(0L);
-    private final AtomicReference<Long> current = new AtomicReference<>(0L);
+    private final AtomicReference<Long> peakBytes = new AtomicReference<>(0L);
+    private final AtomicReference<Long> heldBytes = new AtomicReference<>(0L);
     private final List<Socket> open = new ArrayList<>();
     private final AtomicLong clock = new AtomicLong();
     private final ActorLoop loop = ActorLoop.create(BYTES_MAX, clock::get, failure::set);
@@ -41,8 +41,8 @@ class InputBudgetTest {
     @BeforeEach
     void start() throws IOException {
         actor.eachTurn(() -> {
-            current.set(loop.partialRequestBytes());
-            most.accumulateAndGet(loop.partialRequestBytes(), Math::max);
+            heldBytes.set(loop.partialRequestBytes());
+            peakBytes.accumulateAndGet(loop.partialRequestBytes(), Math::max);
         });
         loop.bind("127.0.0.1", 0);
         loop.run(actor);
@@ -50,12 +50,12 @@ class InputBudgetTest {
 
     @AfterEach
     void end() throws IOException {
-        for (Socket one : open) {
-            one.close();
+        for (Socket socket : open) {
+            socket.close();
         }
         loop.close();
         assertThat(failure).hasNullValue();
-        assertThat(most.get()).isLessThanOrEqualTo(BYTES_MAX);
+        assertThat(peakBytes.get()).isLessThanOrEqualTo(BYTES_MAX);
     }
 
     private Socket connect() throws IOException {
@@ -78,20 +78,20 @@ class InputBudgetTest {
 
     private Socket sendIncompleteRequest() throws IOException {
         Socket socket = connect();
-        send(socket, PUT + "x".repeat(HALF_BYTES));
+        send(socket, PUT + "x".repeat(PARTIAL_BYTES));
         return socket;
     }
 
-    private void fill() throws IOException {
+    private void fillBudget() throws IOException {
         sendIncompleteRequest();
         sendIncompleteRequest();
         sendIncompleteRequest();
-        awaitHeld(3L * HALF_BYTES);
+        awaitHeld(3L * PARTIAL_BYTES);
         actor.awaitReads();
     }
 
     private void awaitHeld(long bytes) {
-        Wait.until(() -> current.get() >= bytes);
+        Wait.until(() -> heldBytes.get() >= bytes);
     }
 
     /** Sends one more byte of each request, and waits until the process has counted them. */
@@ -108,40 +108,40 @@ class InputBudgetTest {
     }
 
     @Test
-    void stalledClientsAreClosedForActiveOnes() throws IOException {
-        fill();
+    void stalledClientsAreClosedToFreeMemoryForActiveOnes() throws IOException {
+        fillBudget();
         clock.addAndGet(InputBudget.STALLED_NANOS);
         for (Socket late : List.of(sendIncompleteRequest(), sendIncompleteRequest())) {
-            assertServedAfter(late, HALF_BYTES);
+            assertServedAfter(late, PARTIAL_BYTES);
         }
         assertThat(actor.disconnects).hasValueBetween(1, 3);
     }
 
     @Test
     void aClientThatKeepsSendingIsNotClosed() throws IOException {
-        fill();
+        fillBudget();
         Socket slow = open.get(0);
         clock.addAndGet(InputBudget.STALLED_NANOS);
         drip(List.of(slow));
         sendIncompleteRequest();
         sendIncompleteRequest();
         Wait.until(() -> actor.disconnects.get() == 2);
-        assertServedAfter(slow, HALF_BYTES + 1);
+        assertServedAfter(slow, PARTIAL_BYTES + 1);
     }
 
     @Test
     void withoutStalledClientsTheNewRequestIsRejected() throws IOException {
-        fill();
+        fillBudget();
         clock.addAndGet(InputBudget.STALLED_NANOS - 1);
         Socket fourth = connect();
-        send(fourth, "@a " + PUT + "x".repeat(HALF_BYTES));
+        send(fourth, "@a " + PUT + "x".repeat(PARTIAL_BYTES));
         assertThat(line(fourth)).startsWith("@a ERR BUSY OVERLOADED ");
     }
 
     @Test
     void aRequestThatIsServedHoldsNothing() throws IOException {
         for (int i = 0; i < 10; i++) {
-            assertServedAfter(sendIncompleteRequest(), HALF_BYTES);
+            assertServedAfter(sendIncompleteRequest(), PARTIAL_BYTES);
         }
         assertThat(actor.disconnects).hasValue(0);
         Socket last = connect();
@@ -151,29 +151,29 @@ class InputBudgetTest {
 
     @Test
     void aClosedConnectionHoldsNothing() throws IOException {
-        fill();
-        for (Socket one : open) {
-            one.close();
+        fillBudget();
+        for (Socket socket : open) {
+            socket.close();
         }
-        Wait.until(() -> current.get() == 0);
+        Wait.until(() -> heldBytes.get() == 0);
     }
 
     @Test
     void incompleteLinesCountToo() throws IOException {
-        Socket one = connect();
-        send(one, "GET " + "x".repeat(4000));
+        Socket socket = connect();
+        send(socket, "GET " + "x".repeat(4000));
         awaitHeld(4000);
     }
 
     /** Clients that trickle a few bytes now and then must not lock out all others. */
     @Test
     void tricklingClientsAreEventuallyClosed() throws IOException {
-        fill();
+        fillBudget();
         clock.addAndGet(InputBudget.SLOW_NANOS);
         drip(open);
-        Socket whole = connect();
-        send(whole, PUT + "x".repeat(VALUE_BYTES) + "\n");
-        assertThat(line(whole)).isEqualTo("PONG");
+        Socket completeSender = connect();
+        send(completeSender, PUT + "x".repeat(VALUE_BYTES) + "\n");
+        assertThat(line(completeSender)).isEqualTo("PONG");
     }
 
     /** Returns an MGET whose keys lie in many slots, so that the actor gets a GET for each. */
@@ -200,26 +200,26 @@ class InputBudgetTest {
 
     @Test
     void aCompletedCommandHoldsNothing() throws IOException {
-        Socket one = connect();
-        send(one, mget("first", 4_000));
-        assertThat(line(one)).isEqualTo("*4000");
+        Socket socket = connect();
+        send(socket, mget("first", 4_000));
+        assertThat(line(socket)).isEqualTo("*4000");
         actor.awaitReads();
-        assertThat(current.get()).isZero();
+        assertThat(heldBytes.get()).isZero();
     }
 
     @Test
-    void aRedisClientThatLeavesAfterAWaitHasAbandonedItsRequests() throws IOException {
-        Socket typed = connect();
-        Socket redis = connect();
-        send(typed, "GET never\n");
-        send(redis, "*2\r\n$3\r\nGET\r\n$5\r\nnever\r\n");
+    void aRedisClientThatDisconnectsAfterWaitingAbandonsItsRequests() throws IOException {
+        Socket textClient = connect();
+        Socket redisClient = connect();
+        send(textClient, "GET never\n");
+        send(redisClient, "*2\r\n$3\r\nGET\r\n$5\r\nnever\r\n");
         Wait.until(() -> actor.requests.get() == 2);
         long before = actor.ticks.get();
         Wait.until(() -> actor.ticks.get() > before + 10);
-        typed.close();
+        textClient.close();
         actor.awaitReads();
         assertThat(actor.abandonments).hasValue(0);
-        redis.close();
+        redisClient.close();
         Wait.until(() -> actor.abandonments.get() == 1);
     }
 }

@@ -33,7 +33,7 @@ class LogLevelsTest {
     }
 
     @Test
-    void aLevelIsSetAndTheOldOneIsNamed() {
+    void settingALevelReturnsTheOldOne() {
         Reply first = setLevel(true, LOGGER, "debug");
         assertThat(first.field("new")).isEqualTo("DEBUG");
         assertThat(LoggerFactory.getLogger(LOGGER).isDebugEnabled()).isTrue();

@@ -40,7 +40,7 @@ class LoginTest {
                 .with("default", List.of("off"));
         loop.bind("127.0.0.1", 0);
         loop.run(new TestActor(loop.network(), 0));
-        admit(users);
+        enforceUsers(users);
     }
 
     @AfterEach
@@ -48,7 +48,7 @@ class LoginTest {
         loop.close();
     }
 
-    private void admit(Users changed) {
+    private void enforceUsers(Users changed) {
         loop.execute(actor -> loop.network().enforceUsers(changed));
     }
 
@@ -72,13 +72,13 @@ class LoginTest {
     @Test
     void requests_wait_for_the_login_before_them() throws IOException {
         String denied = "ERR AUTH NOT_AUTHORIZED";
-        String unknown = "ERR AUTH NOT_LOGGED_IN";
+        String notLoggedIn = "ERR AUTH NOT_LOGGED_IN";
         for (int i = 0; i < 2; i++) {
             assertThat(replies("GET a\nAUTH alice pw\nGET a\nGET b\nPUT a x\n"))
-                    .containsExactly(unknown, "OK user=alice", "VALUE 1", "a", denied, denied);
+                    .containsExactly(notLoggedIn, "OK user=alice", "VALUE 1", "a", denied, denied);
         }
         assertThat(replies("AUTH alice no\nGET a\nAUTH bob pw\n"))
-                .containsExactly(unknown, unknown, unknown);
+                .containsExactly(notLoggedIn, notLoggedIn, notLoggedIn);
     }
 
     @Test
@@ -97,7 +97,7 @@ class LoginTest {
     void the_connection_of_a_deleted_user_is_closed() throws IOException {
         try (Socket socket = send("AUTH alice pw\n")) {
             assertThat(socket.getInputStream().read()).isEqualTo('O');
-            admit(users.without(List.of("alice")));
+            enforceUsers(users.without(List.of("alice")));
             assertThat(socket.getInputStream().readAllBytes()).isNotEmpty();
         }
     }
@@ -111,19 +111,19 @@ class LoginTest {
     })
     void requests_wait_until_the_users_are_known_and_are_then_authorized(String sent, String reply)
             throws IOException {
-        admitNow(Users.UNKNOWN);
+        enforceUsersAndWait(Users.UNKNOWN);
         try (Socket socket = send(sent.translateEscapes())) {
             socket.shutdownOutput();
             // The loop has read the first connection once it has replied on a later one.
             assertThat(replies("QUIT\n")).containsExactly("OK");
-            admit(users);
+            enforceUsers(users);
             assertThat(socket.getInputStream().readAllBytes()).asString().startsWith(reply);
         }
     }
 
-    private void admitNow(Users changed) {
+    private void enforceUsersAndWait(Users changed) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        admit(changed);
+        enforceUsers(changed);
         loop.execute(actor -> done.complete(true));
         done.join();
     }

@@ -41,8 +41,8 @@ class OutputBudgetTest {
 
     @AfterEach
     void end() throws IOException {
-        for (Socket one : open) {
-            one.close();
+        for (Socket socket : open) {
+            socket.close();
         }
         loop.close();
         assertThat(failure).hasNullValue();
@@ -143,12 +143,12 @@ class OutputBudgetTest {
 
     @Test
     void unsentBytesNeverExceedTheLimit() throws Exception {
-        AtomicReference<Long> most = new AtomicReference<>(0L);
-        actor.eachTurn(() -> most.accumulateAndGet(loop.unsentBytes(), Math::max));
+        AtomicReference<Long> peakBytes = new AtomicReference<>(0L);
+        actor.eachTurn(() -> peakBytes.accumulateAndGet(loop.unsentBytes(), Math::max));
         connectNonReaders();
         awaitClosed(1);
         // The slack is for the reply lines around the values.
-        assertThat(most.get()).isBetween(BYTES_MAX / 2, BYTES_MAX + (1 << 20));
+        assertThat(peakBytes.get()).isBetween(BYTES_MAX / 2, BYTES_MAX + (1 << 20));
     }
 
     @Test

@@ -42,7 +42,7 @@ class OverloadTest {
     }
 
     /** All requests have arrived before the loop reads the first. */
-    private void allGet(String key) throws IOException {
+    private void runPipelinedGets(String key) throws IOException {
         loop.bind("127.0.0.1", 0);
         for (int i = 0; i < CLIENTS; i++) {
             sockets.add(new Socket("127.0.0.1", loop.boundPort()));
@@ -62,42 +62,42 @@ class OverloadTest {
 
     @Test
     void few_requests_are_in_flight() throws IOException {
-        allGet("later");
+        runPipelinedGets("later");
 
-        assertThat(actor.peakHeld.get())
+        assertThat(actor.peakDelayed.get())
                 .isLessThanOrEqualTo(GlobalInFlightLimit.IN_FLIGHT_MAX
                         + CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE);
     }
 
     @Test
     void throttled_requests_do_not_count_toward_the_input_budget() throws IOException {
-        AtomicLong whileAllWait = new AtomicLong(-1);
+        AtomicLong inputBytesWhileThrottled = new AtomicLong(-1);
         actor.eachTurn(() -> {
             if (actor.requests.get() >= CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE) {
-                whileAllWait.compareAndSet(-1, loop.partialRequestBytes());
+                inputBytesWhileThrottled.compareAndSet(-1, loop.partialRequestBytes());
             }
         });
 
         // With lines of 16 bytes, every read ends at a line end, so no request is incomplete.
-        allGet("later-still");
+        runPipelinedGets("later-still");
 
-        assertThat(whileAllWait.get()).isZero();
+        assertThat(inputBytesWhileThrottled.get()).isZero();
     }
 
     @Test
     void turns_stay_short() throws IOException {
         AtomicLong before = new AtomicLong();
-        AtomicLong most = new AtomicLong();
+        AtomicLong peakRequestsPerTurn = new AtomicLong();
         actor.eachTurn(() -> {
             long requests = actor.requests.get();
-            most.accumulateAndGet(requests - before.getAndSet(requests), Math::max);
+            peakRequestsPerTurn.accumulateAndGet(requests - before.getAndSet(requests), Math::max);
         });
 
-        allGet("k");
+        runPipelinedGets("k");
 
         // A client may get one slice of requests for the rest of its last read, and one for the
         // next read.
-        assertThat(most.get())
+        assertThat(peakRequestsPerTurn.get())
                 .isLessThanOrEqualTo(
                         ReadSlice.TURN_REQUESTS_MAX + 2 * CLIENTS * ReadSlice.REQUESTS_MIN);
     }

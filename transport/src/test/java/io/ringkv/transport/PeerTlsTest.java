@@ -47,7 +47,7 @@ class PeerTlsTest {
             long before = actor.connects.get();
             loop.execute(it ->
                     connection.set(loop.network().connect("127.0.0.1", other.loop.boundPort())));
-            Wait.until(() -> actor.connects.get() > before || !actor.problem.isEmpty());
+            Wait.until(() -> actor.connects.get() > before || !actor.connectFailure.isEmpty());
             loop.execute(it -> loop.network().request(connection.get(), request));
         }
     }
@@ -73,9 +73,9 @@ class PeerTlsTest {
 
     @AfterEach
     void close() {
-        for (Server one : open) {
-            one.loop.close();
-            one.tls.close();
+        for (Server server : open) {
+            server.loop.close();
+            server.tls.close();
         }
     }
 
@@ -84,11 +84,11 @@ class PeerTlsTest {
     }
 
     /** Asserts that the dialing actor sees one connection, whose first request gets a reply. */
-    private static void assertReaches(Server one, Server other) throws InterruptedException {
-        long replies = one.actor.replies.get();
-        one.dial(other, get("k"));
-        Wait.until(() -> one.actor.replies.get() > replies);
-        assertThat(one.actor.problem).isEmpty();
+    private static void assertReaches(Server server, Server other) throws InterruptedException {
+        long replies = server.actor.replies.get();
+        server.dial(other, get("k"));
+        Wait.until(() -> server.actor.replies.get() > replies);
+        assertThat(server.actor.connectFailure).isEmpty();
     }
 
     @Test
@@ -106,28 +106,28 @@ class PeerTlsTest {
 
     @Test
     void a_server_with_another_secret_gets_the_same_error_as_without_tls() throws Exception {
-        Server stranger = tlsOnlyServer("guess");
-        for (Server one : List.of(tlsOnlyServer("s3cret"), plaintextServer())) {
-            one.actor.first = get("k");
-            one.loop.execute(
-                    it -> one.loop.network().connect("127.0.0.1", stranger.loop.boundPort()));
-            Wait.until(() -> one.actor.disconnects.get() > 0);
-            assertThat(one.actor.error).contains("secret does not match", "--secret-file");
-            assertThat(one.actor.connects).hasValue(1);
-            assertThat(one.actor.replies).hasValue(1);
+        Server wrongSecretServer = tlsOnlyServer("guess");
+        for (Server server : List.of(tlsOnlyServer("s3cret"), plaintextServer())) {
+            server.actor.firstRequest = get("k");
+            server.loop.execute(
+                    it -> server.loop.network().connect("127.0.0.1", wrongSecretServer.loop.boundPort()));
+            Wait.until(() -> server.actor.disconnects.get() > 0);
+            assertThat(server.actor.error).contains("secret does not match", "--secret-file");
+            assertThat(server.actor.connects).hasValue(1);
+            assertThat(server.actor.replies).hasValue(1);
         }
-        assertThat(stranger.actor.requests).hasValue(0);
+        assertThat(wrongSecretServer.actor.requests).hasValue(0);
     }
 
     @Test
     void a_server_without_a_secret_is_told_that_it_needs_one() throws Exception {
-        assertThat(talk(tlsOnlyServer("s3cret"), "HELLO --role=node --node=n9 1\n"))
+        assertThat(sendAndReadAll(tlsOnlyServer("s3cret"), "HELLO --role=node --node=n9 1\n"))
                 .startsWith("ERR AUTH TLS_REQUIRED : ")
                 .contains("--secret-file")
                 .doesNotContain("--tls");
     }
 
-    private static String talk(Server server, String bytes) throws IOException {
+    private static String sendAndReadAll(Server server, String bytes) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", server.loop.boundPort())) {
             socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
@@ -137,12 +137,12 @@ class PeerTlsTest {
     @Test
     void plaintext_clients_get_an_error_in_their_own_protocol() throws Exception {
         Server secure = tlsOnlyServer("s3cret");
-        assertThat(talk(secure, "\nAUTH app s3cret\nGET k\n"))
+        assertThat(sendAndReadAll(secure, "\nAUTH app s3cret\nGET k\n"))
                 .startsWith("ERR AUTH TLS_REQUIRED : TLS is required here")
                 .contains("sent a password, change it")
                 .hasLineCount(1);
-        assertThat(talk(secure, "HELLO --role=client 1\n")).contains("(--tls)");
-        assertThat(talk(secure, "*1\r\n$4\r\nPING\r\n"))
+        assertThat(sendAndReadAll(secure, "HELLO --role=client 1\n")).contains("(--tls)");
+        assertThat(sendAndReadAll(secure, "*1\r\n$4\r\nPING\r\n"))
                 .startsWith("-ERR TLS is required here")
                 .endsWith("\r\n")
                 .hasLineCount(1);

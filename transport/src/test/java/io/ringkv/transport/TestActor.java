@@ -23,19 +23,19 @@ final class TestActor implements Actor {
     final AtomicLong abandonments = new AtomicLong();
     final AtomicLong replies = new AtomicLong();
     final AtomicLong connects = new AtomicLong();
-    final AtomicLong peakHeld = new AtomicLong();
+    final AtomicLong peakDelayed = new AtomicLong();
     /** Whether the actor reports work for another event loop turn. */
     volatile boolean isBusy;
 
     /** Why a connection could not be opened; empty if all could. */
-    volatile String problem = "";
+    volatile String connectFailure = "";
     /** The request that a new outbound connection sends at once; null for none. */
-    volatile @Nullable Request first;
+    volatile @Nullable Request firstRequest;
     /** The text of the last error reply that was received; empty if there was none. */
     volatile String error = "";
 
-    private final List<Runnable> held = new ArrayList<>();
-    private volatile Runnable turnEnds = () -> {};
+    private final List<Runnable> delayedReplies = new ArrayList<>();
+    private volatile Runnable onTurnEnd = () -> {};
     private final Network network;
     private final int valueBytes;
 
@@ -47,7 +47,7 @@ final class TestActor implements Actor {
 
     /** Runs this at the end of each turn from now on. */
     void eachTurn(Runnable what) {
-        turnEnds = what;
+        onTurnEnd = what;
     }
 
     /** Waits until the loop has read what was sent to it so far: it polls its sockets between two ticks. */
@@ -89,8 +89,8 @@ final class TestActor implements Actor {
             return;
         }
         if (key.startsWith("later")) {
-            held.add(respond);
-            peakHeld.accumulateAndGet(held.size(), Math::max);
+            delayedReplies.add(respond);
+            peakDelayed.accumulateAndGet(delayedReplies.size(), Math::max);
         } else {
             respond.run();
         }
@@ -99,7 +99,7 @@ final class TestActor implements Actor {
     @Override
     public void connected(long now, long connection) {
         connects.incrementAndGet();
-        Request initial = first;
+        Request initial = firstRequest;
         if (initial != null) {
             network.request(connection, initial);
         }
@@ -107,7 +107,7 @@ final class TestActor implements Actor {
 
     @Override
     public void notConnected(long now, long connection, String why) {
-        problem = why;
+        connectFailure = why;
         disconnected(now, connection);
     }
 
@@ -139,14 +139,14 @@ final class TestActor implements Actor {
     @Override
     public void tick(long now) {
         if (ticks.incrementAndGet() % 2 == 0) {
-            held.forEach(Runnable::run);
-            held.clear();
+            delayedReplies.forEach(Runnable::run);
+            delayedReplies.clear();
         }
     }
 
     @Override
     public void endTurn(long now) {
         turns.incrementAndGet();
-        turnEnds.run();
+        onTurnEnd.run();
     }
 }

@@ -16,7 +16,7 @@ public final class TestPorts {
     private static final int END = FIRST + 10_000;
 
     /** The rest of a range is for the metadata logs of the quickstart, up to 1,100 above a server's port. */
-    private static final int USED = 400;
+    private static final int USABLE_PORTS_PER_RANGE = 400;
 
     private static final int RANGE = 1_600;
     private static final ServerSocket CLAIM = claim();
@@ -39,8 +39,8 @@ public final class TestPorts {
 
     public static synchronized int next() {
         IOException last = null;
-        for (int tries = 0; tries < USED; tries++) {
-            int port = CLAIM.getLocalPort() + 1 + next++ % USED;
+        for (int tries = 0; tries < USABLE_PORTS_PER_RANGE; tries++) {
+            int port = CLAIM.getLocalPort() + 1 + next++ % USABLE_PORTS_PER_RANGE;
             try (ServerSocket free = listen(port)) {
                 return port;
             } catch (IOException taken) {

@@ -67,80 +67,80 @@ class TlsTest {
         loop.useTls(serverTls);
     }
 
-    private TestCertificate make() throws Exception {
-        TestCertificate made = TestCertificate.make();
-        made.writeCertificate(certificate);
-        made.writeKey(key);
-        return made;
+    private TestCertificate writeNewCertificate() throws Exception {
+        TestCertificate testCertificate = TestCertificate.make();
+        testCertificate.writeCertificate(certificate);
+        testCertificate.writeKey(key);
+        return testCertificate;
     }
 
     /** Sends lines and returns everything that comes until the other side closes. */
-    private static String talk(Socket socket, String lines) throws IOException {
+    private static String sendAndReadAll(Socket socket, String lines) throws IOException {
         try (socket) {
             socket.getOutputStream().write(lines.getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
     }
 
-    private Socket secure(TestCertificate trusted) throws Exception {
+    private Socket connectWithTls(TestCertificate trusted) throws Exception {
         return trusted.trusted().getSocketFactory().createSocket("127.0.0.1", loop.boundPort());
     }
 
     @Test
     void tls_is_detected_from_the_first_byte() throws Exception {
-        TestCertificate made = make();
+        TestCertificate testCertificate = writeNewCertificate();
         start();
         String requests = "PING\nGET a\nQUIT\n";
-        String plain = talk(new Socket("127.0.0.1", loop.boundPort()), requests);
+        String plain = sendAndReadAll(new Socket("127.0.0.1", loop.boundPort()), requests);
         assertThat(plain).hasSizeGreaterThan(VALUE_BYTES).startsWith("+PONG").contains("\nOK");
         // Reading to the end without an error shows that the server sent close_notify.
-        assertThat(talk(secure(made), requests)).isEqualTo(plain);
+        assertThat(sendAndReadAll(connectWithTls(testCertificate), requests)).isEqualTo(plain);
     }
 
     @Test
     void a_changed_certificate_serves_new_connections_once_its_key_matches() throws Exception {
-        TestCertificate first = make();
-        ServerTls offered = ServerTls.open(new Tls(certificate, key, false, null), "");
-        useTls(offered);
+        TestCertificate first = writeNewCertificate();
+        ServerTls reloadableTls = ServerTls.open(new Tls(certificate, key, false, null), "");
+        useTls(reloadableTls);
         loop.bind("127.0.0.1", 0);
         loop.run(new TestActor(loop.network(), 1));
         TestCertificate second = TestCertificate.make();
         second.writeCertificate(certificate);
-        offered.reload();
-        assertThat(talk(secure(first), "QUIT\n")).startsWith("OK");
+        reloadableTls.reload();
+        assertThat(sendAndReadAll(connectWithTls(first), "QUIT\n")).startsWith("OK");
         second.writeKey(key);
-        offered.reload();
-        assertThat(talk(secure(second), "QUIT\n")).startsWith("OK");
-        assertThatThrownBy(() -> talk(secure(first), "QUIT\n")).isInstanceOf(SSLException.class);
+        reloadableTls.reload();
+        assertThat(sendAndReadAll(connectWithTls(second), "QUIT\n")).startsWith("OK");
+        assertThatThrownBy(() -> sendAndReadAll(connectWithTls(first), "QUIT\n")).isInstanceOf(SSLException.class);
     }
 
     @Test
     void an_ed25519_certificate_serves_connections() throws Exception {
-        TestCertificate made = TestCertificate.ed25519();
-        made.writeCertificate(certificate);
-        made.writeKey(key);
+        TestCertificate testCertificate = TestCertificate.ed25519();
+        testCertificate.writeCertificate(certificate);
+        testCertificate.writeKey(key);
         start();
 
-        assertThat(talk(secure(made), "QUIT\n")).startsWith("OK");
+        assertThat(sendAndReadAll(connectWithTls(testCertificate), "QUIT\n")).startsWith("OK");
     }
 
     @Test
     void a_changed_certificate_that_has_expired_does_not_replace_a_valid_one() throws Exception {
-        TestCertificate first = make();
+        TestCertificate first = writeNewCertificate();
         start();
         TestCertificate expired = first.sign("localhost", Duration.ofHours(2));
         expired.writeCertificate(certificate);
         expired.writeKey(key);
         requireNonNull(tls).reload();
-        assertThat(talk(secure(first), "QUIT\n")).startsWith("OK");
-        TestCertificate second = make();
+        assertThat(sendAndReadAll(connectWithTls(first), "QUIT\n")).startsWith("OK");
+        TestCertificate second = writeNewCertificate();
         requireNonNull(tls).reload();
-        assertThat(talk(secure(second), "QUIT\n")).startsWith("OK");
+        assertThat(sendAndReadAll(connectWithTls(second), "QUIT\n")).startsWith("OK");
     }
 
     @Test
     void mismatched_files_are_reported_at_startup() throws Exception {
-        make();
+        writeNewCertificate();
         TestCertificate.make().writeKey(key);
         assertThatThrownBy(this::start)
                 .isInstanceOf(IOException.class)
