@@ -61,7 +61,7 @@ final class AcceptedConnection extends PausableConnection {
     AcceptedConnection(
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
         super(id, owner);
-        this.localReplies = owner.localAnswers();
+        this.localReplies = owner.localReplies();
         this.clock = owner.turns().clock();
         this.loopback = channel.remoteAddress() instanceof InetSocketAddress from
                 && from.getAddress().isLoopbackAddress();
@@ -71,7 +71,7 @@ final class AcceptedConnection extends PausableConnection {
         this.outputShare = owner.outputBudget().share(this);
         this.inputShare = owner.inputBudget().share(this);
         this.admission = new Admission(owner.users());
-        this.passwordRequests = owner.secretRequests();
+        this.passwordRequests = owner.passwordRequests();
         this.negotiator = new ProtocolNegotiator(
                 id, clientAddress, admission.login(), limits, inputShare, owner.clientCounts());
         this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
@@ -199,7 +199,7 @@ final class AcceptedConnection extends PausableConnection {
     private void serve(long now, Actor actor, Request request) {
         long sequence = pipeline.arrived(request);
         if (!isServer && admission.rejectsOverLimit(request)) {
-            answer(sequence, Connections.tooManyConnections());
+            sendReply(sequence, Connections.tooManyConnections());
             closeAfterReplies();
             return;
         }
@@ -209,7 +209,7 @@ final class AcceptedConnection extends PausableConnection {
         }
         Reply local = localReplies.replyTo(request, loopback || isServer);
         if (local != null) {
-            answer(sequence, local);
+            sendReply(sequence, local);
             if (request.verb() == Verb.QUIT) {
                 closeAfterReplies();
             }
@@ -247,7 +247,7 @@ final class AcceptedConnection extends PausableConnection {
                 turns().input(actor ->
                         actor.request(System.nanoTime(), id(), sequence, hashedRequest));
             } else if (next instanceof Refusal refusal && refusal.reply() != null) {
-                answer(sequence, refusal.reply());
+                sendReply(sequence, refusal.reply());
             }
             checkResume();
         });
@@ -257,7 +257,7 @@ final class AcceptedConnection extends PausableConnection {
         Reply reply = refusal.reply();
         byte[] raw = refusal.raw();
         if (reply != null) {
-            answer(pipeline.refused(reply.tag()), reply);
+            sendReply(pipeline.refused(reply.tag()), reply);
         } else if (raw != null && channel() != null) {
             // Raw bytes are only ever the first reply on a connection, so no other reply is due
             // before them.
@@ -294,7 +294,7 @@ final class AcceptedConnection extends PausableConnection {
 
     // ---- replies out
 
-    void answer(long sequence, Reply reply) {
+    void sendReply(long sequence, Reply reply) {
         if (closing() || channel() == null) {
             return;
         }
@@ -328,7 +328,7 @@ final class AcceptedConnection extends PausableConnection {
         }
     }
 
-    void allowOvertaking() {
+    void allowOutOfOrderReplies() {
         pipeline.allowOvertaking();
     }
 

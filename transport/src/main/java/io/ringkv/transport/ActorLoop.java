@@ -217,14 +217,14 @@ public final class ActorLoop implements AutoCloseable {
      */
     public CompletableFuture<Reply> submit(Request request) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.own().submit(actor, request, reply));
+        execute(actor -> connections.inProcessRequests().submit(actor, request, reply));
         return reply;
     }
 
     /** Sends a request on behalf of an HTTP client. The reply is an error if that user lacks the permission. */
-    public CompletableFuture<Reply> submit(Request request, HttpCaller visitor) {
+    public CompletableFuture<Reply> submit(Request request, HttpCaller caller) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.own().submit(actor, request, visitor, reply));
+        execute(actor -> connections.inProcessRequests().submit(actor, request, caller, reply));
         return reply;
     }
 
@@ -232,8 +232,8 @@ public final class ActorLoop implements AutoCloseable {
      * Sends a request on behalf of an HTTP client, and delivers pushes to it until either side cancels the
      * subscription.
      */
-    public void subscribe(Request request, HttpCaller visitor, Subscriber subscriber) {
-        execute(actor -> connections.subscribe(actor, request, visitor, subscriber));
+    public void subscribe(Request request, HttpCaller caller, Subscriber subscriber) {
+        execute(actor -> connections.subscribe(actor, request, caller, subscriber));
     }
 
     /** Cancels the subscriber's subscription; callable from any thread. */

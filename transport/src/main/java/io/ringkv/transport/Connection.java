@@ -275,21 +275,21 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void append(ByteBuf bytes) {
-        ByteBuf kept = in;
-        if (kept == null) {
+        ByteBuf buffered = in;
+        if (buffered == null) {
             in = bytes;
             return;
         }
         try {
-            if (kept.isReadOnly() || kept.writableBytes() < bytes.readableBytes()) {
+            if (buffered.isReadOnly() || buffered.writableBytes() < bytes.readableBytes()) {
                 ByteBuf larger =
-                        bytes.alloc().ioBuffer(kept.readableBytes() + bytes.readableBytes());
-                larger.writeBytes(kept);
-                kept.release();
-                kept = larger;
+                        bytes.alloc().ioBuffer(buffered.readableBytes() + bytes.readableBytes());
+                larger.writeBytes(buffered);
+                buffered.release();
+                buffered = larger;
                 in = larger;
             }
-            kept.writeBytes(bytes);
+            buffered.writeBytes(bytes);
         } finally {
             bytes.release();
         }

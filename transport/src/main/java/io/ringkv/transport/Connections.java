@@ -74,15 +74,15 @@ final class Connections implements Network {
     private final ClientCounts clientCounts = new ClientCounts();
     private final Latencies latencies = new Latencies();
     private final RequestCounts counts = new RequestCounts(Verb.GET, Verb.PUT, Verb.DELETE);
-    private final LocalReplies localAnswers;
+    private final LocalReplies localReplies;
     private final OutputBudget outputBudget;
     private final InputBudget inputBudget;
     private final Map<Long, Connection> byId = new HashMap<>();
     private long nextId = 1;
-    private final InProcessRequests own;
+    private final InProcessRequests inProcessRequests;
     private final InProcessSubscriptions subscriptions;
     private final PasswordWorker passwordWorker;
-    private final PasswordRequests secretRequests;
+    private final PasswordRequests passwordRequests;
     private Users users = Users.NONE;
     private @Nullable ServerTls tls;
 
@@ -95,7 +95,7 @@ final class Connections implements Network {
             LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
-        this.localAnswers = new LocalReplies(slowLog, latencies, clientCounts);
+        this.localReplies = new LocalReplies(slowLog, latencies, clientCounts);
         this.turns = turns;
         this.outputBudget = new OutputBudget(bytesMax, stallClock);
         this.inputBudget = new InputBudget(bytesMax, stallClock);
@@ -106,11 +106,11 @@ final class Connections implements Network {
         this.dialer = new Dialer(loop, sockets);
         this.passwordWorker =
                 new PasswordWorker(work -> loop.execute(() -> turns.input(actor -> work.run())));
-        this.secretRequests = new PasswordRequests(passwordWorker);
+        this.passwordRequests = new PasswordRequests(passwordWorker);
         this.subscriptions =
                 new InProcessSubscriptions(input -> loop.execute(() -> turns.input(input)));
-        this.own = new InProcessRequests(
-                nextId++, localAnswers, requestTimes("the HTTP port"), secretRequests);
+        this.inProcessRequests = new InProcessRequests(
+                nextId++, localReplies, requestTimes("the HTTP port"), passwordRequests);
     }
 
     Turns turns() {
@@ -137,12 +137,12 @@ final class Connections implements Network {
         return new RequestTimes(slowLog, latencies, counts, from);
     }
 
-    LocalReplies localAnswers() {
-        return localAnswers;
+    LocalReplies localReplies() {
+        return localReplies;
     }
 
-    PasswordRequests secretRequests() {
-        return secretRequests;
+    PasswordRequests passwordRequests() {
+        return passwordRequests;
     }
 
     Users users() {
@@ -152,7 +152,7 @@ final class Connections implements Network {
     @Override
     public void enforceUsers(Users changed) {
         users = changed;
-        own.updateUsers(changed);
+        inProcessRequests.updateUsers(changed);
         subscriptions.updateUsers(changed);
         for (Connection connection : byId.values()) {
             if (connection instanceof AcceptedConnection accepted) {
@@ -173,16 +173,16 @@ final class Connections implements Network {
     }
 
     /** Returns the handler for requests that originate in this process. */
-    InProcessRequests own() {
-        return own;
+    InProcessRequests inProcessRequests() {
+        return inProcessRequests;
     }
 
     /** Authorizes an HTTP client's subscription request, and then opens the subscription. */
-    void subscribe(Actor actor, Request request, HttpCaller visitor, Subscriber subscriber) {
+    void subscribe(Actor actor, Request request, HttpCaller caller, Subscriber subscriber) {
         long connection = nextId++;
-        own.authorize(
+        inProcessRequests.authorize(
                 request,
-                visitor,
+                caller,
                 login -> subscriptions.open(actor, connection, request, login, subscriber),
                 subscriber::replied);
     }
@@ -200,7 +200,7 @@ final class Connections implements Network {
                 CONNECTIONS_MAX,
                 cpuNanos,
                 counts.read(),
-                secretRequests.failures());
+                passwordRequests.failures());
     }
 
     void accept(Channel channel, PortKind port) {
@@ -252,35 +252,35 @@ final class Connections implements Network {
 
     @Override
     public long connect(String host, int port) {
-        OutboundConnection opened = new OutboundConnection(nextId++, this, host, port, nodeLimits);
-        byId.put(opened.id(), opened);
-        dialer.dial(host, port, opened);
-        return opened.id();
+        OutboundConnection outbound = new OutboundConnection(nextId++, this, host, port, nodeLimits);
+        byId.put(outbound.id(), outbound);
+        dialer.dial(host, port, outbound);
+        return outbound.id();
     }
 
     /** Reconnects with TLS after a plaintext connection was rejected. Returns false if this process cannot use TLS. */
-    boolean dialWithTls(String host, int port, OutboundConnection opened) {
+    boolean dialWithTls(String host, int port, OutboundConnection outbound) {
         boolean usesTls = dialer.tlsPolicy().refusedPlain(host, port);
         if (usesTls) {
-            opened.detachChannel();
-            dialer.dial(host, port, opened);
+            outbound.detachChannel();
+            dialer.dial(host, port, outbound);
         }
         return usesTls;
     }
 
     @Override
     public void request(long connection, Request request) {
-        if (byId.get(connection) instanceof OutboundConnection opened) {
-            opened.request(request);
+        if (byId.get(connection) instanceof OutboundConnection outbound) {
+            outbound.request(request);
         }
     }
 
     @Override
     public void sendReply(long connection, long sequence, Reply reply) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
-            accepted.answer(sequence, reply);
+            accepted.sendReply(sequence, reply);
         } else {
-            own.onReply(connection, sequence, reply);
+            inProcessRequests.onReply(connection, sequence, reply);
             subscriptions.sendReply(connection, reply);
         }
     }
@@ -288,7 +288,7 @@ final class Connections implements Network {
     @Override
     public void allowOutOfOrderReplies(long connection) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
-            accepted.allowOvertaking();
+            accepted.allowOutOfOrderReplies();
         }
     }
 

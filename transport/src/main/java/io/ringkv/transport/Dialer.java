@@ -97,7 +97,7 @@ final class Dialer implements AutoCloseable {
         resolvers.execute(() -> {
             List<InetAddress> addresses = AddressOrder.lookUp(host);
             loop.execute(() -> Objects.requireNonNull(waiting.remove(host))
-                    .forEach(one -> one.accept(addresses)));
+                    .forEach(waiter -> waiter.accept(addresses)));
         });
     }
 

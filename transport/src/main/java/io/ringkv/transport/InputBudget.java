@@ -45,7 +45,7 @@ final class InputBudget {
     private boolean reclaim(Share requester, long extraBytes, long now) {
         while (bytes + extraBytes > bytesMax && !holders.isEmpty()) {
             Share oldest = holders.iterator().next();
-            if (now - oldest.grewAt < STALLED_NANOS) {
+            if (now - oldest.lastGrowthAt < STALLED_NANOS) {
                 return closeSlowest(requester, extraBytes, now);
             }
             if (oldest.isBackpressured()) {
@@ -65,7 +65,7 @@ final class InputBudget {
         List<Share> slow = holders.stream()
                 .filter(share ->
                         share != requester && share.isSlow(now) && !share.isBackpressured())
-                .sorted(Comparator.comparingLong(share -> share.since))
+                .sorted(Comparator.comparingLong(share -> share.requestStartedAt))
                 .toList();
         if (bytes - slow.stream().mapToLong(share -> share.held).sum() + extraBytes > bytesMax) {
             return false;
@@ -83,9 +83,9 @@ final class InputBudget {
         private final AcceptedConnection connection;
         private long held;
         private long sentBytes;
-        private long grewAt;
+        private long lastGrowthAt;
         /** When the current request started. */
-        private long since;
+        private long requestStartedAt;
 
         private boolean released;
 
@@ -120,7 +120,7 @@ final class InputBudget {
                 return;
             }
             // A smaller size than before means that a new request has started.
-            since = held == 0 || now < held ? clock.getAsLong() : since;
+            requestStartedAt = held == 0 || now < held ? clock.getAsLong() : requestStartedAt;
             bytes += now - held;
             held = now;
             if (held == 0) {
@@ -131,14 +131,14 @@ final class InputBudget {
         }
 
         private void grew(long now) {
-            grewAt = now;
+            lastGrowthAt = now;
             sentBytes = connection.sentBytes();
             holders.remove(this);
             holders.add(this);
         }
 
         private boolean isSlow(long now) {
-            long age = now - since;
+            long age = now - requestStartedAt;
             return age >= SLOW_NANOS && held < SLOW_BYTES_PER_SECOND * (age / 1_000_000_000L);
         }
 

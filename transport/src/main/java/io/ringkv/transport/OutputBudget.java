@@ -24,7 +24,7 @@ final class OutputBudget {
     static final long STALLED_NANOS = 1_000_000_000L;
 
     private static final long BYTES_MAX = 64L << 20;
-    private static final int HEAP_SHARE = 4;
+    private static final int HEAP_DIVISOR = 4;
     private static final long RECOUNT_NANOS = 1_000_000L;
 
     private static final Reply WRITE_REPLY_DROPPED = Reply.error(
@@ -49,7 +49,7 @@ final class OutputBudget {
      * is large enough for at least two values.
      */
     static long bytesMax(Limits limits) {
-        long share = Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+        long share = Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
         return Math.max(share, 2L * limits.valueBytesMax());
     }
 
