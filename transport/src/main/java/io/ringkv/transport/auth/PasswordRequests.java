@@ -102,11 +102,11 @@ public final class PasswordRequests {
         String reason = user == null ? "user" : "password";
         boolean accepted = check(attempt, stored, digest, address, matching -> {
             // The user may have changed meanwhile.
-            User now = enabledUser(login, name);
+            User currentUser = enabledUser(login, name);
             respond(
                     callback,
-                    now != null && matching != null && now.passwords().contains(matching)
-                            ? loggedIn(login, now)
+                    currentUser != null && matching != null && currentUser.passwords().contains(matching)
+                            ? loggedIn(login, currentUser)
                             : refused(reason));
         });
         if (!accepted) {

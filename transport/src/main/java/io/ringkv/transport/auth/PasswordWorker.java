@@ -38,12 +38,12 @@ public final class PasswordWorker implements AutoCloseable {
 
     /** Returns false, and does nothing, if the queue or this address's share of it is full. */
     <T> boolean submit(String address, Supplier<T> work, Consumer<T> callback) {
-        int ofAddress = waiting.getOrDefault(address, 0);
-        if (allWaiting >= WAITING_MAX || ofAddress >= WAITING_PER_ADDRESS_MAX) {
+        int waitingForAddress = waiting.getOrDefault(address, 0);
+        if (allWaiting >= WAITING_MAX || waitingForAddress >= WAITING_PER_ADDRESS_MAX) {
             return false;
         }
         allWaiting++;
-        waiting.put(address, ofAddress + 1);
+        waiting.put(address, waitingForAddress + 1);
         thread.execute(() -> {
             T result = work.get();
             loop.execute(() -> {
