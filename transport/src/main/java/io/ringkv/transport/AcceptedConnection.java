@@ -329,7 +329,7 @@ final class AcceptedConnection extends PausableConnection {
     }
 
     void allowOutOfOrderReplies() {
-        pipeline.allowOvertaking();
+        pipeline.allowOutOfOrderReplies();
     }
 
     void push(Push push) {

@@ -66,7 +66,7 @@ public final class Pipeline {
         return parkedBytes;
     }
 
-    public void allowOvertaking() {
+    public void allowOutOfOrderReplies() {
         order.allowOutOfOrder();
     }
 
