@@ -17,13 +17,13 @@ class OrderingBarrierTest {
     @ParameterizedTest
     @EnumSource(names = {"SCAN", "COUNT", "DELETE_ALL"})
     void a_keyspace_wide_request_neither_overtakes_a_write_nor_is_overtaken(Verb verb) {
-        Request all = Request.of(verb);
+        Request keyspaceWide = Request.of(verb);
         assertThat(barrier.tryStart(PUT, false)).isTrue();
         assertThat(barrier.tryStart(PUT, true)).isTrue();
 
-        assertThat(barrier.tryStart(all, true)).isFalse();
-        assertThat(barrier.release()).isSameAs(all);
-        assertThat(barrier.tryStart(all, false)).isTrue();
+        assertThat(barrier.tryStart(keyspaceWide, true)).isFalse();
+        assertThat(barrier.release()).isSameAs(keyspaceWide);
+        assertThat(barrier.tryStart(keyspaceWide, false)).isTrue();
 
         assertThat(barrier.tryStart(PUT, true)).isFalse();
         assertThat(barrier.heldBytes()).isEqualTo(7);
