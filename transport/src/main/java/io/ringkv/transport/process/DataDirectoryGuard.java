@@ -32,9 +32,9 @@ public final class DataDirectoryGuard {
 
     /** @throws ServerMain.OperatorError if the directory is gone, or another one is in its place */
     public void requireSame() {
-        Object now;
+        Object currentKey;
         try {
-            now = fileKey(directory);
+            currentKey = fileKey(directory);
         } catch (NoSuchFileException e) {
             throw gone(directory, e);
         } catch (IOException e) {
@@ -43,7 +43,7 @@ public final class DataDirectoryGuard {
                             + FileProblem.why(e) + "; fix that, then start this process again",
                     e);
         }
-        if (fileKey != null && !fileKey.equals(now)) {
+        if (fileKey != null && !fileKey.equals(currentKey)) {
             throw gone(directory, null);
         }
     }

@@ -41,7 +41,7 @@ final class FailureText {
     static String ofStart(Throwable failure, @Nullable Path dataDir) {
         String text = of(failure);
         Path foreign = dataDir == null ? null : foreignFile(dataDir);
-        return foreign == null || text.contains(FileProblem.BELONGS)
+        return foreign == null || text.contains(FileProblem.BELONGS_TO)
                 ? text
                 : text + "; " + FileProblem.owner(foreign)
                         + ". Give the whole directory to this user:" + " chown -R "

@@ -14,7 +14,7 @@ import java.util.Locale;
 
 /** Explains why a file or directory cannot be used. The message of a file system exception is often only a path. */
 public final class FileProblem {
-    static final String BELONGS = " belongs to ";
+    static final String BELONGS_TO = " belongs to ";
 
     private FileProblem() {}
 
@@ -56,7 +56,7 @@ public final class FileProblem {
             String owner = Files.getOwner(file).getName();
             return owner.equals(user)
                     ? ""
-                    : file + BELONGS + owner + ", and this process runs as " + user;
+                    : file + BELONGS_TO + owner + ", and this process runs as " + user;
         } catch (IOException | UnsupportedOperationException unknownOwner) {
             return "";
         }

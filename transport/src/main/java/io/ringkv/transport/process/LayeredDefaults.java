@@ -23,7 +23,7 @@ import java.util.Map;
  */
 final class LayeredDefaults implements IDefaultValueProvider {
     /** Matches what Kubernetes sets for a service named kv: {@code KV_PORT=tcp://10.0.0.7:5000}. */
-    private static final String PORT_OF_SERVICE = "(?i)(tcp|udp|sctp)://.*";
+    private static final String SERVICE_LINK_PATTERN = "(?i)(tcp|udp|sctp)://.*";
 
     private static final String CONFIG = "--config";
 
@@ -42,7 +42,7 @@ final class LayeredDefaults implements IDefaultValueProvider {
             Problems problems) {
         LayeredDefaults defaults = new LayeredDefaults();
         if (!isGiven(CONFIG, args)) {
-            problems.comesFrom(CONFIG, "KV_CONFIG");
+            problems.recordSource(CONFIG, "KV_CONFIG");
         }
         String path = configFile(args, environment);
         if (path != null && !defaults.addFile(command, path, problems)) {
@@ -58,7 +58,7 @@ final class LayeredDefaults implements IDefaultValueProvider {
         }
         defaults.values.keySet().removeIf(name -> isGiven(name, args));
         defaults.values.replaceAll((name, given) -> {
-            problems.comesFrom(name, given.from);
+            problems.recordSource(name, given.from);
             return new Default(OptionValue.read(name, given.value, problems), given.from);
         });
         return defaults;
@@ -108,7 +108,7 @@ final class LayeredDefaults implements IDefaultValueProvider {
 
     private static @Nullable String variable(Map<String, String> environment, String name) {
         String value = environment.getOrDefault(name, "");
-        boolean isServiceLink = name.endsWith("_PORT") && value.matches(PORT_OF_SERVICE);
+        boolean isServiceLink = name.endsWith("_PORT") && value.matches(SERVICE_LINK_PATTERN);
         return WhiteSpace.strip(value).isEmpty() || isServiceLink ? null : value;
     }
 

@@ -24,7 +24,7 @@ public final class Problems {
     private final Map<String, String> sources = new TreeMap<>();
 
     /** Records the source of an option that is not on the command line, so that its problems name that source. */
-    void comesFrom(String option, String source) {
+    void recordSource(String option, String source) {
         sources.put(option, source);
     }
 
@@ -76,9 +76,9 @@ public final class Problems {
     }
 
     /** Returns the constant that the text names. */
-    public <E extends Enum<E>> E enumValue(String option, String text, Class<E> words) {
+    public <E extends Enum<E>> E enumValue(String option, String text, Class<E> enumType) {
         List<String> names = new ArrayList<>();
-        for (E enumValue : words.getEnumConstants()) {
+        for (E enumValue : enumType.getEnumConstants()) {
             String name = enumValue.name().toLowerCase(Locale.ROOT).replace('_', '-');
             if (name.equals(text)) {
                 return enumValue;
@@ -86,7 +86,7 @@ public final class Problems {
             names.add(name);
         }
         add(option + "=" + text + " must be one of " + String.join(", ", names));
-        return words.getEnumConstants()[0];
+        return enumType.getEnumConstants()[0];
     }
 
     public Address address(String option, String text) {

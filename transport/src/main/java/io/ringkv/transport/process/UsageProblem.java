@@ -182,14 +182,14 @@ public final class UsageProblem {
     private static @Nullable String exclusive(CommandSpec command, String... words) {
         List<String> given = Arrays.stream(words).map(UsageProblem::name).toList();
         for (ArgGroupSpec group : command.argGroups()) {
-            List<String> both = group.allOptionsNested().stream()
+            List<String> conflicting = group.allOptionsNested().stream()
                     .map(OptionSpec::longestName)
                     .filter(given::contains)
                     .toList();
-            if (group.exclusive() && !both.isEmpty()) {
-                return both.size() == 1
-                        ? twice(both.get(0))
-                        : String.join(" and ", both) + " exclude each other; give one of them";
+            if (group.exclusive() && !conflicting.isEmpty()) {
+                return conflicting.size() == 1
+                        ? twice(conflicting.get(0))
+                        : String.join(" and ", conflicting) + " exclude each other; give one of them";
             }
         }
         return null;
@@ -202,12 +202,12 @@ public final class UsageProblem {
         String what = option
                 ? ((OptionSpec) argument).longestName() + "=" + truncated(value)
                 : "'" + truncated(value) + "'";
-        String write = option
+        String advice = option
                 ? "write " + optionSyntax((OptionSpec) argument)
                 : "write: " + synopsis(command);
         Class<?> type = argument.type();
         if (type == boolean.class || type == Boolean.class) {
-            return what + " has a value, but takes none; " + write;
+            return what + " has a value, but takes none; " + advice;
         }
         if (type.isEnum()) {
             List<String> names = Arrays.stream(type.getEnumConstants())
@@ -215,7 +215,7 @@ public final class UsageProblem {
                     .toList();
             String suggestion = suggestion(value, names);
             return what + " is none of " + String.join(", ", names)
-                    + (suggestion.isEmpty() ? "; " + write : suggestion);
+                    + (suggestion.isEmpty() ? "; " + advice : suggestion);
         }
         if (type == int.class
                 || type == Integer.class
@@ -223,10 +223,10 @@ public final class UsageProblem {
                 || type == Long.class) {
             return value.matches("[+-]?[0-9]+")
                     ? what + " is too " + (value.startsWith("-") ? "small" : "large")
-                            + " a number; " + write + " with fewer digits"
-                    : what + " is not a whole number; " + write + " with digits alone";
+                            + " a number; " + advice + " with fewer digits"
+                    : what + " is not a whole number; " + advice + " with digits alone";
         }
-        return what + " cannot be used as " + argument.paramLabel() + "; " + write;
+        return what + " cannot be used as " + argument.paramLabel() + "; " + advice;
     }
 
     private static String optionSyntax(OptionSpec option) {
