@@ -13,8 +13,8 @@ class DataDirectoryGuardTest {
     @TempDir
     Path temp;
 
-    private static void assertGone(DataDirectoryGuard directory) {
-        assertThatThrownBy(directory::requireSame)
+    private static void assertGone(DataDirectoryGuard guard) {
+        assertThatThrownBy(guard::requireSame)
                 .isInstanceOf(ServerMain.OperatorError.class)
                 .hasMessageContaining("removed or replaced while it was in use");
     }
@@ -22,23 +22,23 @@ class DataDirectoryGuardTest {
     @Test
     void the_contents_of_the_directory_may_change() throws IOException {
         Path path = Files.createDirectory(temp.resolve("data"));
-        DataDirectoryGuard directory = DataDirectoryGuard.of(path);
+        DataDirectoryGuard guard = DataDirectoryGuard.of(path);
         Files.writeString(path.resolve("file"), "text");
-        directory.requireSame();
+        guard.requireSame();
         Files.delete(path.resolve("file"));
-        directory.requireSame();
+        guard.requireSame();
     }
 
     @Test
     void a_removed_or_replaced_directory_is_detected() throws IOException {
         Path path = Files.createDirectory(temp.resolve("data"));
-        DataDirectoryGuard directory = DataDirectoryGuard.of(path);
+        DataDirectoryGuard guard = DataDirectoryGuard.of(path);
         Path aside = Files.move(path, temp.resolve("aside"));
-        assertGone(directory);
+        assertGone(guard);
         Files.createDirectory(path);
-        assertGone(directory);
+        assertGone(guard);
         Files.delete(path);
         Files.move(aside, path);
-        directory.requireSame();
+        guard.requireSame();
     }
 }

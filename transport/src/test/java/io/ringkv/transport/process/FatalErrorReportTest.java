@@ -26,7 +26,7 @@ class FatalErrorReportTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Ended.class.getName())
+                        ExitingCommand.class.getName())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -35,7 +35,7 @@ class FatalErrorReportTest {
     }
 
     @Command(name = "ended")
-    static final class Ended implements ServerCommand {
+    static final class ExitingCommand implements ServerCommand {
         public static void main(String[] args) {
             PrintStream slow = new PrintStream(System.err, true, StandardCharsets.UTF_8) {
                 @Override
@@ -45,7 +45,7 @@ class FatalErrorReportTest {
                 }
             };
             System.setErr(slow);
-            ServerMain.run(new Ended(), args);
+            ServerMain.run(new ExitingCommand(), args);
         }
 
         @Override

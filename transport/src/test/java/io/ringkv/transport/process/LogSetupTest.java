@@ -23,7 +23,7 @@ class LogSetupTest {
     private final PrintStream before = System.err;
 
     @BeforeEach
-    void hold() {
+    void blockStandardError() {
         System.setErr(new PrintStream(written, true, StandardCharsets.UTF_8) {
             @Override
             public void write(byte[] bytes, int from, int length) {

@@ -71,8 +71,8 @@ class OptionSourcesTest {
         for (String space : List.of(" ", "\t", "\u00A0", " \t ")) {
             String written = space + data + space;
             assertThat(read(Map.of(), config("data-dir=" + written + "\nport= 7\u00A0\n")))
-                    .satisfies(one -> assertThat(one.port()).isEqualTo(7))
-                    .satisfies(one -> assertThat(one.dataDir()).isEqualTo(data));
+                    .satisfies(listen -> assertThat(listen.port()).isEqualTo(7))
+                    .satisfies(listen -> assertThat(listen.dataDir()).isEqualTo(data));
             assertThat(read(Map.of("KV_DATA_DIR", written)).dataDir()).isEqualTo(data);
             assertThat(read(Map.of(), "--data-dir=" + written).dataDir()).isEqualTo(data);
             assertThat(read(Map.of(), "--data-dir", written).dataDir()).isEqualTo(data);
