@@ -28,7 +28,7 @@ public final class ProcessInfo {
                 Item.of("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / 1000 + "s"),
                 Item.of("processors", Integer.toString(runtime.availableProcessors())),
                 Item.of("heap-max", Long.toString(runtime.maxMemory())),
-                Item.of("files-max", Long.toString(filesMax()))));
+                Item.of("files-max", Long.toString(openFilesMax()))));
         items.addAll(clients.items());
         return Reply.ok().withItems(items).with("section", SECTION);
     }
@@ -38,7 +38,7 @@ public final class ProcessInfo {
     }
 
     /** Returns how many files and sockets the process may have open, or -1 if the system does not say. */
-    private static long filesMax() {
+    private static long openFilesMax() {
         return ManagementFactory.getOperatingSystemMXBean()
                         instanceof com.sun.management.UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
