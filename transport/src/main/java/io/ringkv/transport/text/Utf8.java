@@ -33,12 +33,12 @@ public final class Utf8 {
             return "has a zero byte between its letters, as UTF-16 without a byte-order mark has;"
                     + " save it as UTF-8";
         }
-        int text = validPrefixLength(line);
-        if (text == line.length) {
+        int validBytes = validPrefixLength(line);
+        if (validBytes == line.length) {
             return null;
         }
-        String letter = new String(line, text, 1, WINDOWS);
-        return String.format(Locale.ROOT, "has the byte 0x%02X, which is not UTF-8", line[text])
+        String letter = new String(line, validBytes, 1, WINDOWS);
+        return String.format(Locale.ROOT, "has the byte 0x%02X, which is not UTF-8", line[validBytes])
                 + (letter.equals(REPLACEMENT_CHARACTER)
                         ? ""
                         : "; in Latin-1 and Windows-1252 it is '" + letter + "'")
