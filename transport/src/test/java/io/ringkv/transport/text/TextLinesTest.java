@@ -122,9 +122,9 @@ class TextLinesTest {
         for (int round = 0; round < 2_000; round++) {
             Charset charset = charsets.get(round % charsets.size());
             int bomBytes = BOM.getBytes(charset).length;
-            byte[] whole = (BOM + TEXT).getBytes(charset);
-            whole[random.nextInt(bomBytes, whole.length)] = (byte) random.nextInt(256);
-            byte[] bytes = Arrays.copyOf(whole, whole.length - random.nextInt(8));
+            byte[] encoded = (BOM + TEXT).getBytes(charset);
+            encoded[random.nextInt(bomBytes, encoded.length)] = (byte) random.nextInt(256);
+            byte[] bytes = Arrays.copyOf(encoded, encoded.length - random.nextInt(8));
             String text = new String(bytes, charset).substring(1);
             if (!Arrays.equals((BOM + text).getBytes(charset), bytes)) {
                 assertThatThrownBy(() -> lines(bytes))
