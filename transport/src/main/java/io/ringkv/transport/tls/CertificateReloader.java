@@ -18,19 +18,19 @@ import java.util.concurrent.TimeUnit;
  * do not match each other, as in the middle of an update, the old value stays. A valid certificate also stays if the
  * new one has expired.
  */
-public final class CertificateReloader<T extends CertificateReloader.Certified> {
+public final class CertificateReloader<T extends CertificateReloader.Expiring> {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
     private static final int POLL_SECONDS = 10;
 
     /** A loaded value that contains a certificate. */
-    public interface Certified {
+    public interface Expiring {
         /** Returns when the certificate expires. */
         Instant end();
     }
 
     /** Builds the value from the contents of the files, in their order. */
     @FunctionalInterface
-    public interface CertificateLoader<T extends Certified> {
+    public interface CertificateLoader<T extends Expiring> {
         T load(byte[][] content) throws IOException;
     }
 
@@ -67,10 +67,10 @@ public final class CertificateReloader<T extends CertificateReloader.Certified> 
     /** Reloads the value if the files have changed. */
     synchronized void reload() {
         try {
-            byte[][] now = read();
-            if (!Arrays.deepEquals(now, lastContents)) {
-                lastContents = now;
-                replaceBy(loader.load(now));
+            byte[][] contents = read();
+            if (!Arrays.deepEquals(contents, lastContents)) {
+                lastContents = contents;
+                replaceBy(loader.load(contents));
             }
         } catch (IOException e) {
             LOG.warn("keeping the old certificate: {}", e.getMessage());
@@ -102,8 +102,8 @@ public final class CertificateReloader<T extends CertificateReloader.Certified> 
         }
     }
 
-    private static boolean hasExpired(Certified one) {
-        return !Instant.now().isBefore(one.end());
+    private static boolean hasExpired(Expiring value) {
+        return !Instant.now().isBefore(value.end());
     }
 
     public T current() {

@@ -48,7 +48,7 @@ final class CertificateSelector extends AbstractSniHandler<SslContext> {
         }
         if (found.isSuccess()) {
             tls.handshakeObservers(name)
-                    .forEach(one -> context.pipeline().addAfter(context.name(), null, one));
+                    .forEach(observer -> context.pipeline().addAfter(context.name(), null, observer));
             context.pipeline().replace(this, null, tls.newHandler(found.getNow(), context.alloc()));
         } else {
             context.writeAndFlush(Unpooled.wrappedBuffer(UNRECOGNIZED_NAME_ALERT))

@@ -18,7 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 final class ServerCertificate {
     /** @param end when the certificate expires */
     private record LoadedContext(SslContext context, Instant end)
-            implements CertificateReloader.Certified {}
+            implements CertificateReloader.Expiring {}
 
     private final Tls files;
     private final CertificateReloader<LoadedContext> loaded;
