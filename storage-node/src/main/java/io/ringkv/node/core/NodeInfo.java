@@ -171,7 +171,7 @@ final class NodeInfo {
                 text.append("; ")
                         .append(follower.voter())
                         .append(' ')
-                        .append(follower.state().wireName());
+                        .append(follower.state());
                 text.append(follower.reachable() ? "" : " unreachable");
             }
         }

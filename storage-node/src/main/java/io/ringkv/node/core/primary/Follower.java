@@ -18,24 +18,13 @@ import java.util.List;
 public final class Follower {
     public enum State {
         /** Out of sync: the replica is not known to have anything of this term, and nothing is sent to it. */
-        OUT_OF_SYNC("OUT"),
+        OUT_OF_SYNC,
         /** The primary has requested the replica's report. */
-        REPORT_REQUESTED("ASKED"),
+        REPORT_REQUESTED,
         /** A slot transfer is in progress. New records follow it on the same stream. */
-        COPYING("COPYING"),
+        COPYING,
         /** The replica has a prefix of the slot's log and applies records as they arrive. */
-        IN_SYNC("IN_SYNC");
-
-        private final String wireName;
-
-        State(String wireName) {
-            this.wireName = wireName;
-        }
-
-        /** Returns the word for this state in the reply to {@code INFO}. */
-        public String wireName() {
-            return wireName;
-        }
+        IN_SYNC
     }
 
     private static final int BACKOFF_DOUBLINGS_MAX = 6;

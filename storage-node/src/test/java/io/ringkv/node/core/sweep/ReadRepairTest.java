@@ -107,7 +107,7 @@ class ReadRepairTest {
         replyWith("n2", INTACT);
         replyWith("n3", WITHOUT_ROWS);
         node.seconds(0.1);
-        assertThat(node.core.describe(SLOT)).contains("n3/d3 ASKED");
+        assertThat(node.core.describe(SLOT)).contains("n3/d3 REPORT_REQUESTED");
         node.replies("n3", node.newestTo("n3", Verb.DIGEST), replyOf(INTACT));
         List<Request> transfer = node.sentTo("n3", Verb.SYNC_SLOT);
         assertThat(transfer.get(transfer.size() - 1).has(Option.SLOT)).isTrue();

@@ -193,7 +193,7 @@ public class ScrubTest {
         ScriptedNode node = primary();
         scrubOneWrite(node, reportOf(5, 1, digestOf(1)), reportOf(5, 1, 0));
         assertThat(repair(node, "STATUS").field("state")).isEqualTo("running");
-        assertThat(node.core.describe(SLOT)).contains("n3/d3 ASKED");
+        assertThat(node.core.describe(SLOT)).contains("n3/d3 REPORT_REQUESTED");
         node.replies("n3", node.newestTo("n3", Verb.DIGEST), replyOf(reportOf(5, 1, digestOf(1))));
         List<Request> transfer = node.sentTo("n3", Verb.SYNC_SLOT);
         assertThat(transfer.get(transfer.size() - 1).has(Option.SLOT))
