@@ -75,7 +75,7 @@ class CoordinatorsTest extends FaultTestBase {
             load.awaitMore(100);
             assertThat(replyField(node(0), "STATUS", "health")).isNotEqualTo("");
             assertThat(node(0).logText())
-                    .contains("reads and writes go on, joining and failover wait");
+                    .contains("reads and writes continue, but joins and failovers must wait");
             cluster.coordinators().forEach(RealServer::start);
             leader();
         });

@@ -46,7 +46,7 @@ class CoordinatorLossTest {
             loseTheCoordinator();
             cluster.coordinator().start();
             for (RealServer node : cluster.nodes()) {
-                awaitLine(node, "reads and writes go on without this coordinator");
+                awaitLine(node, "reads and writes continue without this coordinator");
                 assertThat(node.logText())
                         .contains("belongs to cluster " + before.field("cluster"), "--rebuild");
             }

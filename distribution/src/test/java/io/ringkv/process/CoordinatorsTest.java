@@ -108,7 +108,7 @@ class CoordinatorsTest {
             writers.awaitMore(200);
             assertThat(throughANode("status"))
                     .as("a node redirects to the coordinators that were added later")
-                    .contains("coordinator c1", "is away");
+                    .contains("coordinator c1", "is unreachable");
             assertThat(throughANode("drain", "n1", "--plan"))
                     .contains("2 nodes for 3 copies", "start another node first");
             cluster.coordinator().start();

@@ -57,7 +57,7 @@ class DiskFaultTest {
             writers.awaitMore(300);
             machines.diskOf(full).fillNearly();
             Await.until("the node is the primary of no slot", TIMEOUT, () -> full.stat("slots-primary") == 0);
-            assertThat(full.logText()).contains("puts are refused, deletes go through");
+            assertThat(full.logText()).contains("puts are refused, deletes are still accepted");
             assertThat(cluster.status().items().toString()).contains("its store is full");
             writers.awaitMore(500);
             assertAllRun();

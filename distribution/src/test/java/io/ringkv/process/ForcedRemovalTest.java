@@ -61,7 +61,7 @@ class ForcedRemovalTest {
         Tool.Result waitsForTheOther = remove(first.name(), "--force");
         assertThat(waitsForTheOther.exitCode()).as(waitsForTheOther.err()).isZero();
         assertThat(waitsForTheOther.out())
-                .contains("slots are blocked until other nodes that are away come back");
+                .contains("slots are blocked until other nodes that are down come back");
         Tool.Result unconfirmed = remove(second.name(), "--force", "--no-wait");
         assertThat(unconfirmed.exitCode()).isEqualTo(2);
         assertThat(unconfirmed.err()).contains("have lost a majority", "confirm with");

@@ -72,7 +72,7 @@ class PowerCutTest {
             }
             power.restore(cluster.all());
             cluster.awaitHealthy();
-            awaitLine(cluster.coordinator(), "the last moments before the power cut may be lost");
+            awaitLine(cluster.coordinator(), "the last writes before the power cut may be lost");
             theLossIsReportedUntilItIsAcknowledged(cluster);
             try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
                 writers.awaitMore(500);

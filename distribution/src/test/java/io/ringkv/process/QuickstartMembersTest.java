@@ -80,7 +80,7 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.Result again = quickstart("start");
         assertThat(again.exitCode()).as(again.out()).isZero();
         assertThat(again.out())
-                .contains("n2 was removed from the cluster, and is left out", "healthy: one node");
+                .contains("n2 was removed from the cluster, and is no longer started", "healthy: one node");
         Tool.Result stats = Tool.kv(dir, coordinator, "", "stats");
         assertThat(stats.exitCode()).as(stats.err()).isZero();
         // Slots are briefly in term recovery while their primaries return to the preferred nodes.

@@ -91,7 +91,7 @@ class QuickstartTest extends QuickstartTestBase {
         assertThat(quickstart("stop", "--dir", "copy").out()).contains("nothing runs");
         Tool.Result copy = quickstart("start", "--dir", "copy");
         assertThat(copy.exitCode()).as(copy.out()).isEqualTo(1);
-        assertThat(copy.out()).contains("keeps its first ports", port);
+        assertThat(copy.out()).contains("keeps its original ports", port);
         assertThat(quickstart("status").exitCode()).isZero();
         quickstart("stop", "--dir", "copy");
         assertThat(processes(status())).hasSize(2).allMatch(QuickstartTestBase::isRunning);

@@ -170,7 +170,7 @@ class ShellInTerminalTest {
     @Test
     void topShowsLiveOutput() throws Exception {
         try (Terminal terminal = shell()) {
-            terminal.expect("kv> ").type("top\r").expect("writes/s").expect("Ctrl-C ends");
+            terminal.expect("kv> ").type("top\r").expect("writes/s").expect("Ctrl-C exits");
             terminal.type("\u0003").expect("interrupted").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
@@ -184,9 +184,9 @@ class ShellInTerminalTest {
                     .type("put searched found-again\r")
                     .expect("OK v=")
                     .type("auth s3cret\r")
-                    .expect("AUTH is for connections")
+                    .expect("AUTH is a connection-level verb")
                     .type("put --length=7 block\r")
-                    .expect("7 bytes to come  > ")
+                    .expect("7 bytes remaining  > ")
                     .type("of-data\r")
                     .expect("OK v=")
                     .type("\u0012searched")
@@ -217,12 +217,12 @@ class ShellInTerminalTest {
                     .type("get loud | (exit 7)\r")
                     .expect("kv: '(exit 7)' failed with exit code 7\r\n");
             assertThat(paged).as("short output is not paged").doesNotExist();
-            terminal.type("help put\r").expect("As a line of the protocol:").type("exit\r");
+            terminal.type("help put\r").expect("In the text protocol:").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
             assertThat(paged)
                     .content()
                     .contains("Usage: kv put")
-                    .contains("As a line of the protocol:");
+                    .contains("In the text protocol:");
         }
     }
 
@@ -271,13 +271,13 @@ class ShellInTerminalTest {
         try (Terminal terminal = shell()) {
             terminal.expect("kv> ")
                     .type("ACCEPT_LOSS 1\r")
-                    .expect("Go on? [y/N]")
+                    .expect("Continue? [y/N]")
                     .type("n\r")
                     .expect("kv: nothing was changed")
                     .type("ACKNOWLEDGE_LOSS 1\r")
-                    .expect("the report of the possible loss ends. Go on? [y/N]")
+                    .expect("the notice of the possible loss will be cleared. Continue? [y/N]")
                     .type("\u0003")
-                    .expect("kv: the report stays")
+                    .expect("kv: the notice was not cleared")
                     .type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }

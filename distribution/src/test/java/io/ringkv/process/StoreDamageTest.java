@@ -86,7 +86,7 @@ class StoreDamageTest extends StoreDamageTestBase {
                 "the old copy is detected and resynchronized",
                 Duration.ofSeconds(20),
                 () -> node.logText().contains("so it is an older copy")
-                        && node.logText().contains("in sync again and no longer doubtful"));
+                        && node.logText().contains("in sync again and no longer suspect"));
         assertAllKeysPresent();
     }
 }

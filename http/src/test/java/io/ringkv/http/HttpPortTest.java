@@ -301,7 +301,7 @@ class HttpPortTest {
             PUT    | keys/k?db=1              | 'db' is not a parameter    | write database=1
             PUT    | keys/k?TTL=1s            | 'TTL' is not a parameter   | accepts level, database, ttl
             PUT    | keys/k?database=1&x      | 'x' is not a parameter     | nothing was applied
-            PUT    | keys/k?ttl=0s            | ttl is at least 1ms     | DELETE removes a key
+            PUT    | keys/k?ttl=0s            | ttl must be at least 1ms     | DELETE to remove a key
             PUT    | keys/k?database=16       | database needs a number | from 0 to 15, not '16'
             DELETE | keys/k?ttl=1s            | 'ttl' is not a parameter   | accepts level, database
             GET    | keys/k?ttl=1s            | 'ttl' is not a parameter   | accepts level, database

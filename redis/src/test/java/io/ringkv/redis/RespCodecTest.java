@@ -188,8 +188,8 @@ class RespCodecTest {
         String longKey = "k".repeat(Limits.DEFAULT.keyBytesMax() + 1);
         assertThat(send("GET \"\"", "MSET a 1 " + longKey + " 2")).isEmpty();
         assertThat(replies(RespCodecTest::echoKey))
-                .isEqualTo("-ERR a key has 1 to 1024 bytes, not 0\r\n"
-                        + "-ERR a key has 1 to 1024 bytes, not 1025\r\n");
+                .isEqualTo("-ERR a key must have 1 to 1024 bytes, not 0\r\n"
+                        + "-ERR a key must have 1 to 1024 bytes, not 1025\r\n");
     }
 
     /** Clients retry a command after TRYAGAIN and after CLUSTERDOWN, so neither may be used for an unknown outcome. */
@@ -274,7 +274,7 @@ class RespCodecTest {
         }
         send("EXEC");
         assertThat(replies(RespCodecTest::echoKey))
-                .contains("-ERR the commands of a transaction have up to 16 MiB")
+                .contains("-ERR the commands of a transaction may total at most 16 MiB")
                 .endsWith("-EXECABORT Transaction discarded because of previous errors.\r\n");
     }
 
@@ -333,7 +333,7 @@ class RespCodecTest {
     void namesAreBounded(String command) {
         send(command + " " + "n".repeat(513));
         assertThat(replies(request -> Reply.ok()))
-                .startsWith("-ERR a client name has up to 512 bytes");
+                .startsWith("-ERR a client name may have at most 512 bytes");
     }
 
     @Test
@@ -341,7 +341,7 @@ class RespCodecTest {
         assertThat(send("*100002\r\n$4\r\nMGET" + "\r\n$1\r\na".repeat(100_001)))
                 .isEmpty();
         assertThat(replies(RespCodecTest::echoKey))
-                .startsWith("-ERR a command has up to 100000 keys");
+                .startsWith("-ERR a command may have at most 100000 keys");
     }
 
     @Test

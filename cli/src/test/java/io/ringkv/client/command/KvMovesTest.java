@@ -53,13 +53,13 @@ class KvMovesTest extends RebalanceTestBase {
         assertThat(out())
                 .isEqualTo("{\"nodes\":[{\"node\":\"n1\",\"state\":\"UP\",\"slots\":9}]}\n");
         assertThat(kvWithSuccess("remove", "n1", "--no-wait", "--yes")).isZero();
-        assertThat(out()).contains("the removal of n1 goes on; kv remove n1 waits for it");
+        assertThat(out()).contains("the removal of n1 continues; kv remove n1 waits for it");
         progress.removeFirst();
         progress.add(progress(9, 9, "paused"));
         assertThat(kvWithSuccess("drain", "n1", "--no-wait")).isZero();
-        assertThat(out()).contains("goes on", "moves are paused: kv rebalance resume");
+        assertThat(out()).contains("continues", "moves are paused: kv rebalance resume");
         assertThat(kvWithSuccess("drain", "n1", "--cancel")).isZero();
-        assertThat(out()).contains("n1 stays, and its share comes back to it");
+        assertThat(out()).contains("n1 stays in the cluster, and its slots move back to it");
         assertThat(received(Verb.DRAIN).has(Option.CANCEL)).isTrue();
         assertThat(err()).isEmpty();
     }
@@ -93,8 +93,8 @@ class KvMovesTest extends RebalanceTestBase {
         for (String command : new String[] {"drain", "remove"}) {
             assertThat(kvWithReply(replyAtViewEpoch, command, "n1")).isEqualTo(ExitCode.NOT_FOUND);
             assertThat(err())
-                    .contains("another command has cancelled this: n1 stays")
-                    .doesNotContain("goes on");
+                    .contains("another command cancelled the operation: n1 stays")
+                    .doesNotContain("continues");
             assertThat(out()).isEmpty();
         }
     }
@@ -113,7 +113,7 @@ class KvMovesTest extends RebalanceTestBase {
             coordinator.withMembers(coordinator.asMember("n1", MemberState.DOWN));
             assertThat(kv("remove", "n1")).isEqualTo(ExitCode.NOT_FOUND);
         }
-        assertThat(err()).contains("another command has cancelled this: n1 stays");
+        assertThat(err()).contains("another command cancelled the operation: n1 stays");
     }
 
     @Test
@@ -138,7 +138,7 @@ class KvMovesTest extends RebalanceTestBase {
             server = coordinator.address().toString();
             assertThat(kv("drain", "n1")).isEqualTo(ExitCode.UNKNOWN);
             assertThat(err())
-                    .contains("not known whether this was applied", "ask again")
+                    .contains("not known whether this was applied", "safe to retry")
                     .doesNotContain("read the key");
         }
     }

@@ -152,7 +152,7 @@ class KvQuickstartTest extends InProcessKv {
     void aDirectoryThatCannotBeCreatedIsReportedWithAdvice() {
         assertThat(kv("quickstart", "start", "--dir", "/proc/xx")).isEqualTo(2);
         assertThat(err())
-                .startsWith("kv: cannot keep the cluster's files in /proc/xx: the file system")
+                .startsWith("kv: cannot store the cluster's files in /proc/xx: the file system")
                 .contains("give another directory with --dir");
     }
 }

@@ -147,7 +147,7 @@ class KvRepairTest extends InProcessKv {
         startReplies.add(scrubReply("running", 2, 0, 0, 0));
         statusReplies.add(scrubReply("idle", 2, 16384, 1, 0));
         assertThat(kvAgainstCluster("verify")).isEqualTo(ExitCode.FOUND_PROBLEMS);
-        assertThat(out()).contains("held other rows than their primary, and got a copy: 1;");
+        assertThat(out()).contains("differed from their primary, and got a full sync: 1;");
         assertThat(out()).doesNotContain("all of them match");
     }
 
@@ -177,7 +177,7 @@ class KvRepairTest extends InProcessKv {
         statusReplies.add(scrubReply("idle", 0, 0, 0, 0));
         assertThat(kvAgainstCluster("verify")).isEqualTo(ExitCode.FOUND_PROBLEMS);
         assertThat(out())
-                .contains("the sweep of n1 did not finish")
+                .contains("the scrub of n1 did not finish")
                 .contains("slots that were compared: 0 of 16384;");
     }
 

@@ -81,7 +81,7 @@ class KvTextTest extends InProcessKv {
     @Test
     void a_stray_carriage_return_is_reported() throws IOException {
         assertThat(stored("PUT a 1\n\rPUT b 2\nPUT c 3\n")).containsExactly("a=1", "c=3");
-        assertThat(err()).contains("line 2: byte 1 of the line is a CR that ends no line");
+        assertThat(err()).contains("line 2: byte 1 of the line is a CR without LF");
     }
 
     /** Otherwise the text after the CR would be executed as a separate command. */

@@ -115,7 +115,7 @@ class KvUsageTest extends InProcessKv {
     void anUnimplementedVerbIsARejectionAndNotAUsageError() {
         assertThat(kv("--command", "MDELETE a")).isEqualTo(4);
         assertThat(err())
-                .contains("MDELETE is part of the protocol, but this build does not have it");
+                .contains("MDELETE is part of the protocol, but this build does not support it");
     }
 
     @Test

@@ -107,7 +107,7 @@ class OperatorCommandsTest {
         try (ScriptedServer node = ScriptedServer.withUnreachablePeer(request -> Reply.ok())) {
             String[] debug = {"log-level", "debug", "--logger=io.ringkv.client.other"};
             assertThat(kv(node, debug)).isEqualTo(ExitCode.CANNOT_CONNECT);
-            assertThat(err()).contains("n9 at 127.0.0.1:1", "the other servers were told");
+            assertThat(err()).contains("n9 at 127.0.0.1:1", "the other servers were updated");
             assertThat(out()).contains("n1 ");
             assertThat(kv(node, "log-level", "debug", "--node=n9")).isEqualTo(3);
             assertThat(err()).contains("n9 at 127.0.0.1:1", "no level was changed");

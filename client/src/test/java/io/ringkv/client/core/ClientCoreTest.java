@@ -239,7 +239,7 @@ class ClientCoreTest {
         servers.advance(200);
         servers.answer(Reply.conflict());
         assertThat(outcomes).containsExactly("unknown");
-        assertThat(whyUnknown).contains("no reply came, and the last one changed nothing; read");
+        assertThat(whyUnknown).contains("no reply, and the last one changed nothing; read");
     }
 
     @Test
@@ -334,7 +334,7 @@ class ClientCoreTest {
         assertThat(outcomes).isEmpty();
 
         servers.advance(1_100);
-        assertThat(outcomes).hasSize(2).allMatch(text -> text.contains("c:1 (it does not answer"));
+        assertThat(outcomes).hasSize(2).allMatch(text -> text.contains("c:1 (no response"));
     }
 
     @Test
@@ -350,7 +350,7 @@ class ClientCoreTest {
 
         servers.advance(1_100);
         assertThat(outcomes.get(0))
-                .startsWith("cannot reach c:1 (it does not answer")
+                .startsWith("cannot reach c:1 (no response")
                 .contains(", nor old:7, remembered from an earlier command (it refuses");
     }
 

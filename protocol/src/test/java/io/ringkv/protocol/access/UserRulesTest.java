@@ -62,9 +62,9 @@ class UserRulesTest {
             +foo          ; +foo  ; Unknown command or category name in ACL
             +@foo         ; +@foo ; Unknown command or category name in ACL
             -config|foo   ; -config|foo ; Unknown command or category name in ACL
-            (+get)        ; (+get) ; Selectors are not supported, so make one more user for them
+            (+get)        ; (+get) ; Selectors are not supported, so create a separate user instead
             !STORED       ; !***  ; The password you are trying to remove from the user does not exist
-            #pbkdf2:1:2:3 ; #***  ; This is no password that a server has stored
+            #pbkdf2:1:2:3 ; #***  ; This is not a valid stored password hash
             """)
     void an_invalid_rule_is_reported_without_its_password(String rules, String rule, String reason) {
         assertThatThrownBy(() -> apply(rules))

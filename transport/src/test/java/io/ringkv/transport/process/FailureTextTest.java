@@ -21,7 +21,7 @@ class FailureTextTest {
         AccessDeniedException denied =
                 new AccessDeniedException(dir.resolve("lock").toString());
         assertThat(FailureText.of(denied))
-                .startsWith(dir.resolve("lock") + " cannot be used: this user may not;")
+                .startsWith(dir.resolve("lock") + " cannot be used: permission denied;")
                 .contains("--data-dir");
         System.setProperty("user.name", "service");
         try {

@@ -100,7 +100,7 @@ class OptionSourcesTest {
                 "\"d1\"|has quotes, which would be part of the value; leave them out: d1",
                 "'d1'|has quotes",
                 "d1   # the big disk|has a comment, which would be part of the value; put it on a line"
-                        + " of its own, and here: d1",
+                        + " of its own, and write here only: d1",
                 "~/d1|begins with ~, which only a shell replaces; write the whole path: /",
                 "~bob/d1|begins with ~, which only a shell replaces; write the whole path",
                 "# where the files go|has a comment",

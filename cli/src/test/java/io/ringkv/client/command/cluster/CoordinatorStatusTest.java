@@ -64,7 +64,7 @@ class CoordinatorStatusTest extends InProcessKv {
     void theCommandGoesToTheCoordinatorThatTheNodeNames() throws IOException {
         try (ScriptedServer coordinator = coordinator(loss())) {
             assertThat(kvViaNode(coordinator, "accept-loss")).isEqualTo(ExitCode.USAGE);
-            assertThat(err()).contains("7 slots go on", "their stores are gone");
+            assertThat(err()).contains("7 slots continue", "their stores are gone");
             assertThat(kvViaNode(coordinator, "accept-loss", "--yes")).isZero();
             assertThat(coordinator.requests()).extracting(Request::verb).contains(Verb.ACCEPT_LOSS);
             assertThat(kvViaNode(coordinator, "status")).isEqualTo(2);

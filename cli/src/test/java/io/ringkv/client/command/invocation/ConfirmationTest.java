@@ -30,7 +30,7 @@ class ConfirmationTest {
     @ValueSource(strings = {"y\n", "Yes\n"})
     void aTerminalUserIsPromptedAndYesContinues(String typed) {
         assertThatCode(() -> require(true, false, typed)).doesNotThrowAnyException();
-        assertThat(err.toString(UTF_8)).startsWith("it is removed. Go on? [y/N] ");
+        assertThat(err.toString(UTF_8)).startsWith("it is removed. Continue? [y/N] ");
     }
 
     @ParameterizedTest
@@ -66,7 +66,7 @@ class ConfirmationTest {
     @Test
     void theNumberOfSlotsAtRiskMustBeTypedOrPassedAsAnOption() {
         assertThatCode(() -> requireTyped(true, null, "17\n")).doesNotThrowAnyException();
-        assertThat(err.toString(UTF_8)).isEqualTo("17 slots lose writes. Type 17 to go on: ");
+        assertThat(err.toString(UTF_8)).isEqualTo("17 slots lose writes. Type 17 to continue: ");
         assertThatCode(() -> requireTyped(false, "17", "")).doesNotThrowAnyException();
         assertThatThrownBy(() -> requireTyped(true, null, "y\n")).hasMessage("nothing was removed");
         assertThatThrownBy(() -> requireTyped(true, null, "")).hasMessage("nothing was removed");

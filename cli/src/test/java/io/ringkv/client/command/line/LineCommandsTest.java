@@ -133,7 +133,7 @@ class LineCommandsTest extends InProcessKv {
                 "get k > f; LINE | cat > FILE",
                 "get m23|wc -c; LINE | PROGRAM",
                 "get a b; 'b' is one word too many",
-                "get k --if=absent; it goes with kv put, kv delete"
+                "get k --if=absent; it is an option of kv put, kv delete"
             })
     void ambiguousLinesAreRejected(String line, String why) throws IOException {
         for (boolean piped : List.of(true, false)) {
@@ -202,7 +202,7 @@ class LineCommandsTest extends InProcessKv {
         input = "put k -\nGET k\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.notFound())).isEqualTo(ExitCode.USAGE);
         assertThat(err())
-                .contains("cannot read the value from standard input: it contains the lines")
+                .contains("cannot read the value from standard input: it is already used for the command lines")
                 .contains("there is no k");
         input = "the input".getBytes(UTF_8);
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok())) {

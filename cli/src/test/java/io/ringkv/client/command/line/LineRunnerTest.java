@@ -106,7 +106,7 @@ class LineRunnerTest {
             runner.runLine(line("remove n1"), stdout, false);
             runner.runLine(line("REMOVE_NODE n1"), stdout, false);
             assertThat(coordinator.requests()).noneMatch(r -> r.verb() == Verb.REMOVE_NODE);
-            assertThat(questions).hasSize(5).allMatch(q -> q.endsWith("Go on? [y/N] "));
+            assertThat(questions).hasSize(5).allMatch(q -> q.endsWith("Continue? [y/N] "));
         }
     }
 

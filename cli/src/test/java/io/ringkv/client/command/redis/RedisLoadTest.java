@@ -253,7 +253,7 @@ class RedisLoadTest {
         assertThat(load()).isEqualTo(3);
         assertThat(err)
                 .contains(redis.address() + " ", "the connection; ")
-                .containsPattern("; [0-9]+ keys are written; the same command goes on");
+                .containsPattern("; [0-9]+ keys are written; the same command resumes");
         int written = cluster.rows.size();
         assertThat(written).isBetween(1, 40);
         redis.before = words -> {};

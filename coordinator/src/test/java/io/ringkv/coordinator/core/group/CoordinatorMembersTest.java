@@ -172,7 +172,7 @@ class CoordinatorMembersTest {
                 .containsExactly(
                         "a node answers at h3:5000, not a coordinator",
                         "at h3:5000 answers coordinator c9, not c3",
-                        "coordinator c3 at h3:5000 keeps another log",
+                        "coordinator c3 at h3:5000 belongs to another log",
                         "the process at h3:5000 does not belong to this cluster: it serves another");
         stubProcessAt("h3", "role", "coordinator", "id", "c3", "log", "-");
         send(add("c3", "h3"));

@@ -38,14 +38,14 @@ class FormatUpgradeTest {
 
     @Test
     void the_format_is_raised_once_the_last_node_supports_it() {
-        assertThat(status()).contains("not yet known of: n1, n2, n3");
+        assertThat(status()).contains("not known to be upgraded: n1, n2, n3");
         upgradeNode(1);
         upgradeNode(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
-        assertThat(status()).contains("not yet known of: n2");
+        assertThat(status()).contains("not known to be upgraded: n2");
         upgradeNode(2);
         assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
-        assertThat(status()).doesNotContain("not yet known of");
+        assertThat(status()).doesNotContain("not known to be upgraded");
     }
 
     @Test
@@ -68,7 +68,7 @@ class FormatUpgradeTest {
         upgradeNode(2);
         upgradeNode(3);
         assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
-        assertThat(status()).contains("not yet known of: c2");
+        assertThat(status()).contains("not known to be upgraded: c2");
         coordinator.setHelloReply(
                 "h2:5000", Optional.of(Reply.ok().with("format", Formats.NEWEST)));
         coordinator.seconds(3);

@@ -72,7 +72,7 @@ class LostMajoritiesTest {
                 .singleElement()
                 .satisfies(reason ->
                         assertThat(reason.longField("slots", 0)).isEqualTo(SlotSet.SLOTS));
-        assertThat(accept(cluster.view().epoch() - 1).text()).contains("something changed");
+        assertThat(accept(cluster.view().epoch() - 1).text()).contains("the cluster has changed");
         assertThat(accept().field("slots")).isEqualTo("" + SlotSet.SLOTS);
         Assignment fresh = cluster.assignment(7);
         assertThat(fresh.primary()).isEqualTo("n3");

@@ -63,7 +63,7 @@ class ViewFeedTest {
         assertThat(node.journal)
                 .anySatisfy(line -> assertThat(line)
                         .contains(
-                                "reads and writes go on without this coordinator",
+                                "reads and writes continue without this coordinator",
                                 "belongs to cluster " + FIRST.clusterId(),
                                 "the coordinator serves another",
                                 "--rebuild"));

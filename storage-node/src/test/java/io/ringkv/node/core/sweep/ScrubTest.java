@@ -273,7 +273,7 @@ public class ScrubTest {
         Reply refused = repair(node, "START");
         assertThat(refused.errorCode()).isEqualTo("BAD_ARGUMENT");
         assertThat(refused.text()).contains("sweep 1").contains("still runs");
-        assertThat(repair(node, "STOP").text()).contains("REPAIR knows STATUS and START");
+        assertThat(repair(node, "STOP").text()).contains("REPAIR takes STATUS or START");
     }
 
     @Test

@@ -167,7 +167,7 @@ class LongOperationsTest {
         primary.send("GET --timeout=100ms " + A);
         node.seconds(0.2);
         assertThat(node.lastClientReply().isError(ErrorCode.OVERLOADED)).isTrue();
-        assertThat(node.lastClientReply().text()).contains("a script runs", "SCRIPT KILL");
+        assertThat(node.lastClientReply().text()).contains("a script is running", "SCRIPT KILL");
     }
 
     @Test

@@ -130,7 +130,7 @@ class DamageTest {
             assertCorrupt("lost the end of its log");
         }
         assertCorrupt(
-                "writes up to " + SYNCED + " were synced", Segment.name(1) + " is whole up to");
+                "writes up to " + SYNCED + " were synced", Segment.name(1) + " is intact up to");
     }
 
     @Test
