@@ -19,7 +19,7 @@ import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
-import io.ringkv.node.core.sweep.ReadRepairQueue;
+import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.write.LongOperations;
 import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.core.write.ScriptKill;

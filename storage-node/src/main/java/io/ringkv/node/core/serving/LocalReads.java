@@ -9,7 +9,7 @@ import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.sweep.ReadRepairQueue;
+import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;

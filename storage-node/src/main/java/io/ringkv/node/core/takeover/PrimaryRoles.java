@@ -14,7 +14,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.sweep.ReadRepairQueue;
+import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;

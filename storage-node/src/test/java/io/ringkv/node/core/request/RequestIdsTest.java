@@ -11,7 +11,7 @@ import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestConfigs;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.sweep.ScrubTest;
+import io.ringkv.node.core.scrub.ScrubTest;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;

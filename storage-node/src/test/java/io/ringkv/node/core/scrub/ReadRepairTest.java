@@ -1,15 +1,15 @@
-package io.ringkv.node.core.sweep;
+package io.ringkv.node.core.scrub;
 
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static io.ringkv.node.core.TestViews.view;
-import static io.ringkv.node.core.sweep.ScrubTest.digestOf;
-import static io.ringkv.node.core.sweep.ScrubTest.loseTheRow;
-import static io.ringkv.node.core.sweep.ScrubTest.primary;
-import static io.ringkv.node.core.sweep.ScrubTest.repair;
-import static io.ringkv.node.core.sweep.ScrubTest.replyOf;
-import static io.ringkv.node.core.sweep.ScrubTest.reportOf;
+import static io.ringkv.node.core.scrub.ScrubTest.digestOf;
+import static io.ringkv.node.core.scrub.ScrubTest.loseTheRow;
+import static io.ringkv.node.core.scrub.ScrubTest.primary;
+import static io.ringkv.node.core.scrub.ScrubTest.repair;
+import static io.ringkv.node.core.scrub.ScrubTest.replyOf;
+import static io.ringkv.node.core.scrub.ScrubTest.reportOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

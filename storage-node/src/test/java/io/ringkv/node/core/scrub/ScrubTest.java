@@ -1,4 +1,4 @@
-package io.ringkv.node.core.sweep;
+package io.ringkv.node.core.scrub;
 
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.Messages.record;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.sweep;
+package io.ringkv.node.core.scrub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.sweep;
+package io.ringkv.node.core.scrub;
 
 import io.ringkv.protocol.Reply;
 

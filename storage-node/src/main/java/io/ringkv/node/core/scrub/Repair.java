@@ -1,4 +1,4 @@
-package io.ringkv.node.core.sweep;
+package io.ringkv.node.core.scrub;
 
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.NodeTiming;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.sweep;
+package io.ringkv.node.core.scrub;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.NodeTiming;
