@@ -4,8 +4,8 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ViewFetch;
 import io.ringkv.node.core.read.ReadConfirmation;
-import io.ringkv.node.core.takeover.PrimaryRoles;
-import io.ringkv.node.core.takeover.TermRecovery;
+import io.ringkv.node.core.recovery.PrimaryRoles;
+import io.ringkv.node.core.recovery.TermRecovery;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 

@@ -8,7 +8,7 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.write.AppendListener;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;

@@ -12,7 +12,7 @@ import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;

@@ -7,7 +7,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotCounts;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;

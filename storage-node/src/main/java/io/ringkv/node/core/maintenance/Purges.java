@@ -9,7 +9,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;

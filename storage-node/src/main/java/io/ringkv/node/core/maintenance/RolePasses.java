@@ -1,7 +1,7 @@
 package io.ringkv.node.core.maintenance;
 
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 
 import java.util.List;
 

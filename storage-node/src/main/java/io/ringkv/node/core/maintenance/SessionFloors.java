@@ -3,7 +3,7 @@ package io.ringkv.node.core.maintenance;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 
 /**

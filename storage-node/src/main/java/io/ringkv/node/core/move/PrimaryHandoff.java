@@ -6,7 +6,7 @@ import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.copy.MoveThrottle;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;

@@ -2,7 +2,7 @@ package io.ringkv.node.core.move;
 
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;

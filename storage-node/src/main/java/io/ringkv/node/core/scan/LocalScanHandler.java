@@ -4,7 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.takeover.PrimaryRoles;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.takeover;
+package io.ringkv.node.core.recovery;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;

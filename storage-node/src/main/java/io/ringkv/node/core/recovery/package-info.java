@@ -1,5 +1,5 @@
 /** Term recovery: the new primary queries the replicas, chooses the newest state and replicates it. */
 @NullMarked
-package io.ringkv.node.core.takeover;
+package io.ringkv.node.core.recovery;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.takeover;
+package io.ringkv.node.core.recovery;
 
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
