@@ -1,8 +1,8 @@
 package io.ringkv.node.core.script;
 
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.group.OperationRows;
-import io.ringkv.node.core.group.RowKeyspace;
+import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.RowKeyspace;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

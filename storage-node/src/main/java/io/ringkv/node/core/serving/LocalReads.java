@@ -2,8 +2,8 @@ package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.group.ReadReply;
-import io.ringkv.node.core.group.WatchPosition;
+import io.ringkv.node.core.multikey.ReadReply;
+import io.ringkv.node.core.multikey.WatchPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;

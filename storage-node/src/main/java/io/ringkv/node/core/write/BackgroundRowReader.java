@@ -1,6 +1,6 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.node.core.group.NewestRows;
+import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.Background;

@@ -2,9 +2,9 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.group.NewestRows;
-import io.ringkv.node.core.group.OperationRows;
-import io.ringkv.node.core.group.SlotLogPosition;
+import io.ringkv.node.core.multikey.NewestRows;
+import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.SlotLogPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.node.core.group.OperationRows;
-import io.ringkv.node.core.group.VerbExecutor;
-import io.ringkv.node.core.group.WatchPosition;
+import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.VerbExecutor;
+import io.ringkv.node.core.multikey.WatchPosition;
 import io.ringkv.node.core.script.ScriptBudget;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.protocol.ErrorCode;

@@ -5,7 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.group.Change;
+import io.ringkv.node.core.multikey.Change;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.group;
+package io.ringkv.node.core.multikey;
 
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.primary.PrimaryRole;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.group;
+package io.ringkv.node.core.multikey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.group;
+package io.ringkv.node.core.multikey;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.Row;
