@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.copy.ChunkReader;
-import io.ringkv.node.core.copy.SyncedRange;
-import io.ringkv.node.core.copy.TransferChunk;
-import io.ringkv.node.core.copy.TransferReader;
-import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.transfer.ChunkReader;
+import io.ringkv.node.core.transfer.SyncedRange;
+import io.ringkv.node.core.transfer.TransferChunk;
+import io.ringkv.node.core.transfer.TransferReader;
+import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;

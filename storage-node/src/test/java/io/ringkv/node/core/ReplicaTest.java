@@ -9,7 +9,7 @@ import static io.ringkv.node.core.TestViews.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.core.copy.TransferChunk;
+import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;

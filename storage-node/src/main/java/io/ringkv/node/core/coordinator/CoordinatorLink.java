@@ -6,7 +6,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.RefusedByCluster;
-import io.ringkv.node.core.copy.MoveThrottle;
+import io.ringkv.node.core.transfer.MoveThrottle;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;

@@ -4,7 +4,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
-import io.ringkv.node.core.copy.MoveThrottle;
+import io.ringkv.node.core.transfer.MoveThrottle;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;

@@ -3,7 +3,7 @@ package io.ringkv.node.core.move;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
-import io.ringkv.node.core.copy.MoveThrottle;
+import io.ringkv.node.core.transfer.MoveThrottle;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.recovery.PrimaryRoles;

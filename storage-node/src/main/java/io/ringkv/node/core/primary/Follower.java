@@ -2,7 +2,7 @@ package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.copy.SyncedRange;
+import io.ringkv.node.core.transfer.SyncedRange;
 import io.ringkv.protocol.view.Disk;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.copy.MoveThrottle;
+import io.ringkv.node.core.transfer.MoveThrottle;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

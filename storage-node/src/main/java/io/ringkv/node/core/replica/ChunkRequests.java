@@ -1,10 +1,10 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.copy.ChunkReader;
-import io.ringkv.node.core.copy.SyncedRange;
-import io.ringkv.node.core.copy.TransferReader;
-import io.ringkv.node.core.copy.TransferWriter;
+import io.ringkv.node.core.transfer.ChunkReader;
+import io.ringkv.node.core.transfer.SyncedRange;
+import io.ringkv.node.core.transfer.TransferReader;
+import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.protocol.ErrorCode;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.copy;
+package io.ringkv.node.core.transfer;
 
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.slot.SlotWatermarks;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.copy;
+package io.ringkv.node.core.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

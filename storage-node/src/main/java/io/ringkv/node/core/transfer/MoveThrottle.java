@@ -1,4 +1,4 @@
-package io.ringkv.node.core.copy;
+package io.ringkv.node.core.transfer;
 
 import io.ringkv.protocol.Reply;
 
