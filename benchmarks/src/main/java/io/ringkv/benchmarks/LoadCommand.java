@@ -110,7 +110,8 @@ public final class LoadCommand {
         }
     }
 
-    private static List<LoadTarget> redisTargets(Map<String, NumberedKeys> keys, RedisWorkload.Kind kind) {
+    private static List<LoadTarget> redisTargets(
+            Map<String, NumberedKeys> keys, RedisWorkload.Kind kind) {
         return Placements.targets(
                 keys,
                 CONNECTIONS,

@@ -38,7 +38,8 @@ final class BadLines {
             return new BadLine(columns[0], kind, 0, List.of(), List.of());
         }
         if (columns.length != 7) {
-            throw new IllegalArgumentException("expected seven columns, separated by two spaces: " + line);
+            throw new IllegalArgumentException(
+                    "expected seven columns, separated by two spaces: " + line);
         }
         return new BadLine(
                 columns[0],

@@ -58,13 +58,14 @@ class KvBadInputTest {
     }
 
     /** Adds the command and, recursively, its subcommands, by their full names. */
-    private static void collect(String parentPrefix, CommandSpec command, Map<String, CommandSpec> into) {
+    private static void collect(
+            String parentPrefix, CommandSpec command, Map<String, CommandSpec> into) {
         String name = parentPrefix + command.name();
         into.put(name, command);
         command.subcommands()
                 .values()
-                .forEach(subcommand ->
-                        collect(name.equals(ROOT) ? "" : name + "/", subcommand.getCommandSpec(), into));
+                .forEach(subcommand -> collect(
+                        name.equals(ROOT) ? "" : name + "/", subcommand.getCommandSpec(), into));
     }
 
     /** Returns the shortest valid arguments of a command. Any action among them is one that starts no process. */
@@ -149,7 +150,8 @@ class KvBadInputTest {
                 "'" + server.replace("h:1,", "") + "'",
                 "write host:port"
             };
-            assertRejected(BadLine.derived("kv", BadLine.Kind.MALFORMED, words, expectedParts), server);
+            assertRejected(
+                    BadLine.derived("kv", BadLine.Kind.MALFORMED, words, expectedParts), server);
         }
     }
 

@@ -56,7 +56,9 @@ final class SideEffectCheck implements AutoCloseable {
     /** Counts all connections, and closes them, so that they do not count for the next command. */
     private int connections() throws IOException {
         int connections = 0;
-        for (SocketChannel connection = server.accept(); connection != null; connection = server.accept()) {
+        for (SocketChannel connection = server.accept();
+                connection != null;
+                connection = server.accept()) {
             connection.close();
             connections++;
         }

@@ -109,7 +109,10 @@ final class SpecLines {
         lines.add(BadLine.derived(
                 subject,
                 BadLine.Kind.MISSING,
-                with(validArguments.apply(other.longestName()), optionName, other.longestName() + "=1"),
+                with(
+                        validArguments.apply(other.longestName()),
+                        optionName,
+                        other.longestName() + "=1"),
                 optionName + " needs a value",
                 "'" + other.longestName() + "=1' after it is another option",
                 write));

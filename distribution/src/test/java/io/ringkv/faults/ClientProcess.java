@@ -53,7 +53,8 @@ final class ClientProcess implements AutoCloseable {
                 Await.holdsWithin(TIMEOUT, () -> last(word) >= number || !process.isAlive());
         if (!reached || last(word) < number) {
             throw new AssertionError("no \"" + word + " " + number + "\" from a client "
-                    + (process.isAlive() ? "that is still running" : "that has exited") + "; its output: "
+                    + (process.isAlive() ? "that is still running" : "that has exited")
+                    + "; its output: "
                     + Files.readString(outputFile));
         }
     }

@@ -39,7 +39,8 @@ class ClientsTest extends FaultTestBase {
             List<Long> before = pids();
             putLarge();
             while (hasTimeLeft()) {
-                try (SlowReaders nonReaders = new SlowReaders(cluster.nodes(), READERS_EACH, LARGE)) {
+                try (SlowReaders nonReaders =
+                        new SlowReaders(cluster.nodes(), READERS_EACH, LARGE)) {
                     hold(4);
                 }
             }

@@ -81,17 +81,19 @@ class CutTest extends FaultTestBase {
      */
     @Test
     void oneBadLinkMarksNoNodeDown() throws Exception {
-        run("two nodes partitioned from each other, the coordinator's connection to one of them broken", () -> {
-            for (int i = 0; hasTimeLeft(); i++) {
-                network.cut(node(i), List.of(node(i + 1)));
-                hold(1);
-                network.refuseConnections(node(i), cluster.coordinator());
-                network.breakConnections(node(i), cluster.coordinator());
-                hold(LESS_THAN_NODE_TIMEOUT_SECONDS);
-                assertDroppedAndHeal();
-                assertThat(cluster.coordinator().logText()).doesNotContain(" is DOWN");
-            }
-        });
+        run(
+                "two nodes partitioned from each other, the coordinator's connection to one of them broken",
+                () -> {
+                    for (int i = 0; hasTimeLeft(); i++) {
+                        network.cut(node(i), List.of(node(i + 1)));
+                        hold(1);
+                        network.refuseConnections(node(i), cluster.coordinator());
+                        network.breakConnections(node(i), cluster.coordinator());
+                        hold(LESS_THAN_NODE_TIMEOUT_SECONDS);
+                        assertDroppedAndHeal();
+                        assertThat(cluster.coordinator().logText()).doesNotContain(" is DOWN");
+                    }
+                });
     }
 
     @Test

@@ -39,7 +39,10 @@ final class ExtraNode {
     }
 
     void awaitAllSlots() {
-        Await.until("the node has its share of the slots", TIMEOUT, () -> cluster.isBalanced() && slots() > 10_000);
+        Await.until(
+                "the node has its share of the slots",
+                TIMEOUT,
+                () -> cluster.isBalanced() && slots() > 10_000);
     }
 
     void awaitEmpty() {
@@ -59,7 +62,8 @@ final class ExtraNode {
         drain();
         awaitEmpty();
         requestUntilOk("REMOVE_NODE " + server.name());
-        Await.until("the node has dropped its slots", TIMEOUT, () -> server.stat("slots-held") == 0);
+        Await.until(
+                "the node has dropped its slots", TIMEOUT, () -> server.stat("slots-held") == 0);
         cluster.stopAndForget(server);
     }
 

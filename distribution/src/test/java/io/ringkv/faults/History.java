@@ -30,7 +30,9 @@ final class History {
     }
 
     long count(Status status) {
-        return operations.stream().filter(operation -> operation.status() == status).count();
+        return operations.stream()
+                .filter(operation -> operation.status() == status)
+                .count();
     }
 
     double seconds() {
@@ -44,7 +46,8 @@ final class History {
         Map<String, Long> last = new HashMap<>();
         long longest = 0;
         List<Operation> answered = new ArrayList<>(operations);
-        answered.removeIf(operation -> operation.status() != Status.OK && operation.status() != Status.CONFLICT);
+        answered.removeIf(operation ->
+                operation.status() != Status.OK && operation.status() != Status.CONFLICT);
         answered.sort(Comparator.comparingLong(Operation::returned));
         for (Operation operation : answered) {
             Long before = last.put(operation.key(), operation.returned());

@@ -40,8 +40,9 @@ class LostRepliesTest extends FaultTestBase {
             List<Incrementer> done = runIncrementers(COUNTERS, /* withRequestIds */ false);
             long applied = done.stream().mapToLong(Incrementer::applied).sum();
             long conflicts = done.stream().mapToLong(Incrementer::conflicts).sum();
-            System.out.println("without request ids: " + applied + " increments acknowledged, "
-                    + conflicts + " conflicts although applied, sum of the counters " + counterSum());
+            System.out.println(
+                    "without request ids: " + applied + " increments acknowledged, " + conflicts
+                            + " conflicts although applied, sum of the counters " + counterSum());
             assertThat(conflicts).isPositive();
             assertThat(counterSum()).isEqualTo(applied + conflicts);
         });

@@ -25,7 +25,8 @@ record Move(RealCluster cluster, RealServer source, RealServer target) {
             Item targetStatus = cluster.rebalanceStatusOf(target);
             return targetStatus.longField("needed", 0) > targetStatus.longField("slots", 0);
         });
-        awaitGrowth("transferred bytes from " + source.name(), () -> source.stat("copy-bytes-sent"));
+        awaitGrowth(
+                "transferred bytes from " + source.name(), () -> source.stat("copy-bytes-sent"));
     }
 
     /** Waits until some slots have started a term whose replica set includes the target. */

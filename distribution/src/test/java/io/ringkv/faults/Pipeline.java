@@ -85,7 +85,8 @@ final class Pipeline {
             byte[] value = reply.block();
             if (value == null
                     || !new String(value, StandardCharsets.UTF_8).equals("value-" + last)) {
-                throw new IOException("expected value-" + last + ": " + reply.line() + reply.text());
+                throw new IOException(
+                        "expected value-" + last + ": " + reply.line() + reply.text());
             }
         }
         System.out.println(READ + " " + KEYS);

@@ -76,7 +76,8 @@ final class RecordedLoad implements AutoCloseable {
         }
 
         private Caller.CallResult execute(Kind kind, String key) {
-            String input = kind == Kind.PUT || kind == Kind.CAS ? number + "." + valuesWritten++ : null;
+            String input =
+                    kind == Kind.PUT || kind == Kind.CAS ? number + "." + valuesWritten++ : null;
             Caller.CallResult last = lastSeen.getOrDefault(
                     key, new Caller.CallResult(Status.OK, null, Version.NONE));
             long called = System.nanoTime();

@@ -63,7 +63,10 @@ class StorageFaultTest extends FaultTestBase {
     void aDiskIsFullAndHasSpaceAgain() throws Exception {
         runOnDisks("disk of a node full", "interval", (node, disk) -> {
             disk.fillNearly();
-            Await.until("the node is the primary of no slot", TIMEOUT, () -> node.stat("slots-primary") == 0);
+            Await.until(
+                    "the node is the primary of no slot",
+                    TIMEOUT,
+                    () -> node.stat("slots-primary") == 0);
             hold(DOWN_SECONDS);
             disk.fillLeaving(FREE_BYTES_LEFT);
             hold(DOWN_SECONDS);

@@ -86,7 +86,10 @@ class BenchTest extends SharedClusterTestBase {
                 .redirectError(err.toFile())
                 .start();
         try {
-            Await.until("the benchmark has started", TIMEOUT, () -> Files.readString(err).contains("wrote 50 keys"));
+            Await.until(
+                    "the benchmark has started",
+                    TIMEOUT,
+                    () -> Files.readString(err).contains("wrote 50 keys"));
             process.destroy();
             assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } finally {

@@ -107,7 +107,10 @@ class ClusterPortTest {
             Matcher found = named.matcher(node.logText());
             assertThat(found.find()).isTrue();
             int free = Integer.parseInt(found.group(1));
-            Await.until("the node responds on that port", TIMEOUT, () -> ping(free).equals("+PONG\r\n"));
+            Await.until(
+                    "the node responds on that port",
+                    TIMEOUT,
+                    () -> ping(free).equals("+PONG\r\n"));
             node.kill9();
         }
     }

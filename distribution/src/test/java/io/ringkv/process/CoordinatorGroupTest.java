@@ -178,7 +178,8 @@ class CoordinatorGroupTest {
                 "all coordinators report the new replica count",
                 TIMEOUT,
                 () -> cluster.coordinators().stream()
-                        .allMatch(coordinator -> statusField(coordinator, "replicas").equals("2")));
+                        .allMatch(coordinator ->
+                                statusField(coordinator, "replicas").equals("2")));
         Tool.runOrFail(
                 cluster.dir(),
                 Tool.KV,
@@ -205,8 +206,9 @@ class CoordinatorGroupTest {
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
             RealServer survivor = follower();
-            List<RealServer> gone =
-                    cluster.coordinators().stream().filter(coordinator -> coordinator != survivor).toList();
+            List<RealServer> gone = cluster.coordinators().stream()
+                    .filter(coordinator -> coordinator != survivor)
+                    .toList();
             gone.forEach(RealServer::kill9);
             Await.until(
                     "the surviving coordinator reports that it has no majority",
@@ -374,7 +376,8 @@ class CoordinatorGroupTest {
         Files.writeString(identity, known.replaceAll("(?m)^cluster=.*$", "cluster=another"));
         coordinator.start();
         coordinator.awaitExit(TIMEOUT);
-        assertThat(coordinator.logText()).contains("belongs to cluster another", "start", "--data-dir");
+        assertThat(coordinator.logText())
+                .contains("belongs to cluster another", "start", "--data-dir");
         Files.writeString(identity, known.replaceAll("(?m)^id=.*$", "id=c9"));
         coordinator.start();
         coordinator.awaitExit(TIMEOUT);

@@ -59,7 +59,11 @@ class CoordinatorsTest {
         Await.until(
                 id + " waits again",
                 TIMEOUT,
-                () -> coordinator.logText().split("waits to be added to the coordinators", -1).length == 3);
+                () -> coordinator
+                                .logText()
+                                .split("waits to be added to the coordinators", -1)
+                                .length
+                        == 3);
         kv("add", id + "=127.0.0.1:" + port + "/" + logPort);
         return coordinator;
     }

@@ -50,7 +50,8 @@ class CopiedClusterTest {
                         "both other nodes refuse the copied node",
                         TIMEOUT,
                         () -> cluster.others(node).stream()
-                                .allMatch(other -> copiedNode.logText()
+                                .allMatch(other -> copiedNode
+                                        .logText()
                                         .contains(other.name() + " refuses this node: "
                                                 + node.name() + " runs at ")));
                 try (Wire wire = node.wire()) {

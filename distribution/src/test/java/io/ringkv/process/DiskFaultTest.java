@@ -56,7 +56,10 @@ class DiskFaultTest {
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(300);
             machines.diskOf(full).fillNearly();
-            Await.until("the node is the primary of no slot", TIMEOUT, () -> full.stat("slots-primary") == 0);
+            Await.until(
+                    "the node is the primary of no slot",
+                    TIMEOUT,
+                    () -> full.stat("slots-primary") == 0);
             assertThat(full.logText()).contains("puts are refused, deletes are still accepted");
             assertThat(cluster.status().items().toString()).contains("its store is full");
             writers.awaitMore(500);

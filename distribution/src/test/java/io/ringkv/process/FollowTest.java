@@ -200,7 +200,10 @@ class FollowTest {
                 writing.join();
                 Map<String, String> storedKeys = storedKeys(client);
                 Await.until("every change", TIMEOUT, () -> replayOutput().equals(storedKeys));
-                Await.until("the Java listener has every change", TIMEOUT, () -> mirror.keys.equals(storedKeys));
+                Await.until(
+                        "the Java listener has every change",
+                        TIMEOUT,
+                        () -> mirror.keys.equals(storedKeys));
                 assertThat(following.ended()).isNotDone();
                 following.close();
                 assertThat(following.ended()).isCompleted();

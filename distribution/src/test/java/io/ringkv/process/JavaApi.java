@@ -59,8 +59,11 @@ record JavaApi(Path lib) {
                 type.getInterfaces().forEach(member -> addBreaks(name, member, broken));
                 type.getConstructors().forEach(member -> addBreaks(name + "()", member, broken));
                 type.getMethods()
-                        .forEach(member -> addBreaks(name + "." + member.getName(), member, broken));
-                type.getFields().forEach(member -> addBreaks(name + "." + member.getName(), member, broken));
+                        .forEach(
+                                member -> addBreaks(name + "." + member.getName(), member, broken));
+                type.getFields()
+                        .forEach(
+                                member -> addBreaks(name + "." + member.getName(), member, broken));
             }
         }
         return broken;

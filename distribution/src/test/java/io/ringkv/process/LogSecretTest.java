@@ -36,7 +36,10 @@ class LogSecretTest {
             RealServer first = cluster.coordinators().get(0);
             first.kill9();
             RealServer second = cluster.coordinators().get(1);
-            Await.until("the other coordinators commit a change", TIMEOUT, () -> setReplicas(second).isOk());
+            Await.until(
+                    "the other coordinators commit a change",
+                    TIMEOUT,
+                    () -> setReplicas(second).isOk());
 
             Files.writeString(secret, "guess\n");
             first.start();

@@ -72,7 +72,8 @@ class ManyKeysTest extends SharedClusterTestBase {
             assertThat(client.get(bytes).join().orElseThrow().bytes()).isEqualTo(bytes);
             Duration left =
                     client.get("lasts").join().orElseThrow().timeToLive().orElseThrow();
-            assertThat(System.currentTimeMillis() + left.toMillis()).isCloseTo(until, expiryTolerance());
+            assertThat(System.currentTimeMillis() + left.toMillis())
+                    .isCloseTo(until, expiryTolerance());
         }
     }
 

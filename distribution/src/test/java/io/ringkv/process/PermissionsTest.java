@@ -130,7 +130,8 @@ class PermissionsTest {
                 StringBuilder textRequests = new StringBuilder(login + "\n");
                 for (String arguments : ARGUMENTS) {
                     String call = "CALL " + command + " " + arguments + "\n";
-                    textRequests.append(call)
+                    textRequests
+                            .append(call)
                             .append(call.replace("CALL", "CALL --resp=2"))
                             .append("BATCH --count=1\n")
                             .append(call);

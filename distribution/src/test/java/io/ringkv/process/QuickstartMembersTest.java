@@ -48,7 +48,10 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.Result all = quickstart("--servers", "3", "--base-port", port);
         assertThat(all.exitCode()).as(all.out() + all.err()).isZero();
         assertThat(all.out()).contains("3 servers, each with a coordinator", "killed s");
-        Await.until("the cluster is healthy again", Duration.ofSeconds(30), () -> status().exitCode() == 0);
+        Await.until(
+                "the cluster is healthy again",
+                Duration.ofSeconds(30),
+                () -> status().exitCode() == 0);
         List<Long> processes = processes(status());
         assertThat(processes).hasSize(3);
         assertThat(quickstart("start", "--servers", "2").err()).contains("has 3 servers");
@@ -80,7 +83,9 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.Result again = quickstart("start");
         assertThat(again.exitCode()).as(again.out()).isZero();
         assertThat(again.out())
-                .contains("n2 was removed from the cluster, and is no longer started", "healthy: one node");
+                .contains(
+                        "n2 was removed from the cluster, and is no longer started",
+                        "healthy: one node");
         Tool.Result stats = Tool.kv(dir, coordinator, "", "stats");
         assertThat(stats.exitCode()).as(stats.err()).isZero();
         // Slots are briefly in term recovery while their primaries return to the preferred nodes.
@@ -127,7 +132,10 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.runOrFail(dir, Tool.KV, "put", "k", "v", server);
         long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
-        Await.until("the coordinator has exited", Duration.ofSeconds(10), () -> !isRunning(coordinator));
+        Await.until(
+                "the coordinator has exited",
+                Duration.ofSeconds(10),
+                () -> !isRunning(coordinator));
         Tool.Result status = quickstart("status");
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out()).startsWith("DEGRADED\n  coordinator is stopped, n1 runs; ");

@@ -327,7 +327,8 @@ public final class RealCluster implements AutoCloseable {
     }
 
     public void awaitHealthy() {
-        boolean finishedWaiting = Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
+        boolean finishedWaiting =
+                Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
         if (!finishedWaiting || !allNodesRun()) {
             Assertions.fail("the cluster did not become healthy: " + logTails());
         }

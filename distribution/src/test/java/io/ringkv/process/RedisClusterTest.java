@@ -109,7 +109,10 @@ class RedisClusterTest {
         try (RespWire wire = new RespWire(clusterPort(replica))) {
             String slot = wire.call("CLUSTER", "KEYSLOT", key).strip().substring(1);
             String moved = "-MOVED " + slot + " 127.0.0.1:" + clusterPort(second) + "\r\n";
-            Await.until("the replica replies MOVED", TIMEOUT, () -> wire.call("GET", key).equals(moved));
+            Await.until(
+                    "the replica replies MOVED",
+                    TIMEOUT,
+                    () -> wire.call("GET", key).equals(moved));
             assertThat(wire.call("READONLY")).isEqualTo("+OK\r\n");
             Await.until(
                     "the replica has the value",

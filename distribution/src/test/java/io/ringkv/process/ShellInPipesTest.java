@@ -54,10 +54,16 @@ class ShellInPipesTest {
                                             + " \"$0\" put k v --timeout=60s --server " + server,
                                     Tool.KV))
                     .start();
-            Await.until("the JVM has started", Duration.ofSeconds(20), () -> java(get).isPresent());
+            Await.until(
+                    "the JVM has started",
+                    Duration.ofSeconds(20),
+                    () -> java(get).isPresent());
             long pid = java(get).orElseThrow().pid();
             // Wait until it has connected, because there is nothing to interrupt before that.
-            Await.until("the command has connected to the node", Duration.ofSeconds(20), () -> isConnectedTo(node, pid));
+            Await.until(
+                    "the command has connected to the node",
+                    Duration.ofSeconds(20),
+                    () -> isConnectedTo(node, pid));
             Tool.run(cluster.dir(), "", "kill", "-INT", Long.toString(pid));
             assertThat(get.waitFor(20, TimeUnit.SECONDS)).isTrue();
             assertThat(get.exitValue()).isEqualTo(130);

@@ -93,7 +93,8 @@ class ShellInTerminalTest {
     /** Starts the shell without any setup, as a new user would. */
     private static Terminal shell(String... environment) throws IOException {
         String variables = String.join(" ", environment);
-        return new Terminal(cluster.dir(), "env " + variables + " '" + Tool.KV + "' --server " + server);
+        return new Terminal(
+                cluster.dir(), "env " + variables + " '" + Tool.KV + "' --server " + server);
     }
 
     @Test
@@ -127,7 +128,10 @@ class ShellInTerminalTest {
             try {
                 terminal.type("put during c\r");
                 // Until the line is accepted, Ctrl-C would only clear the line.
-                Await.until("the command is running", Duration.ofSeconds(20), () -> terminal.linesAccepted() == 2);
+                Await.until(
+                        "the command is running",
+                        Duration.ofSeconds(20),
+                        () -> terminal.linesAccepted() == 2);
                 Await.until("it is interrupted", Duration.ofSeconds(20), () -> {
                     terminal.type("\u0003");
                     return terminal.screen()
@@ -156,7 +160,10 @@ class ShellInTerminalTest {
             node.pause();
             try {
                 terminal.type("put meanwhile c\r");
-                Await.until("the command is running", Duration.ofSeconds(20), () -> terminal.linesAccepted() == 2);
+                Await.until(
+                        "the command is running",
+                        Duration.ofSeconds(20),
+                        () -> terminal.linesAccepted() == 2);
                 // Searches the history, runs the match, and exits.
                 terminal.type("\u0012sought\r\u0004");
             } finally {
@@ -219,10 +226,7 @@ class ShellInTerminalTest {
             assertThat(paged).as("short output is not paged").doesNotExist();
             terminal.type("help put\r").expect("In the text protocol:").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
-            assertThat(paged)
-                    .content()
-                    .contains("Usage: kv put")
-                    .contains("In the text protocol:");
+            assertThat(paged).content().contains("Usage: kv put").contains("In the text protocol:");
         }
     }
 
@@ -340,10 +344,13 @@ class ShellInTerminalTest {
             cluster.coordinator().stop(Tool.TIMEOUT);
             try {
                 terminal.type("status\r").expect("only a coordinator knows of losses");
-                Await.until("the prompt shows that the cluster is degraded", Duration.ofSeconds(20), () -> {
-                    terminal.type("\r");
-                    return terminal.screen().contains("kv (degraded)");
-                });
+                Await.until(
+                        "the prompt shows that the cluster is degraded",
+                        Duration.ofSeconds(20),
+                        () -> {
+                            terminal.type("\r");
+                            return terminal.screen().contains("kv (degraded)");
+                        });
                 terminal.type("put without c\r").expect("OK v=").type("nodes\r").expect("epoch=");
                 assertThat(terminal.screen()).doesNotContain("unreachable");
             } finally {

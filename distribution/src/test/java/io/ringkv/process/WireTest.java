@@ -151,7 +151,9 @@ class WireTest extends SharedClusterTestBase {
             for (int i = 0; i < 1_000 && !refused; i++) {
                 refused = !trySend(wire, more);
             }
-            assertThat(refused).as("the connection is closed before a line reaches 64 MB").isTrue();
+            assertThat(refused)
+                    .as("the connection is closed before a line reaches 64 MB")
+                    .isTrue();
         }
         assertOthersAreServed();
     }

@@ -102,7 +102,9 @@ final class WrappedCommands {
         // it.
         int scriptRespVersion = version == 3 && expected.matches("(?s)[%~=].*") ? 3 : 2;
         List<String> eval = new ArrayList<>(List.of(
-                "EVAL", "redis.setresp(" + scriptRespVersion + ") return redis.pcall(unpack(ARGV))", "0"));
+                "EVAL",
+                "redis.setresp(" + scriptRespVersion + ") return redis.pcall(unpack(ARGV))",
+                "0"));
         eval.addAll(words);
         String reply = wire.call(eval);
         if (command == null

@@ -18,7 +18,8 @@ final class DatabasePlacement {
     DatabasePlacement(List<RingMember> members) {
         int totalWeight = members.stream().mapToInt(RingMember::weight).sum();
         for (RingMember member : members) {
-            primaryQuota.put(member.id(), (DATABASES * member.weight() + totalWeight - 1) / totalWeight);
+            primaryQuota.put(
+                    member.id(), (DATABASES * member.weight() + totalWeight - 1) / totalWeight);
         }
     }
 

@@ -67,8 +67,8 @@ public record PlacementStats(int nodes, double busiestPrimary, double busiestRep
         double all = 0;
         for (int i = 0; i < after.members().size(); i++) {
             double share = newShares.replicas(i);
-            gained +=
-                    Math.max(0, share - oldShareById.getOrDefault(after.members().get(i).id(), 0.0));
+            gained += Math.max(
+                    0, share - oldShareById.getOrDefault(after.members().get(i).id(), 0.0));
             all += share;
         }
         return all == 0 ? 0 : gained / all;

@@ -37,7 +37,8 @@ final class BasicLogin {
         if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             throw malformedHeader();
         }
-        String pair = new String(decoded(header.substring(SCHEME.length())), StandardCharsets.UTF_8);
+        String pair =
+                new String(decoded(header.substring(SCHEME.length())), StandardCharsets.UTF_8);
         int colon = pair.indexOf(':');
         if (colon < 0) {
             throw malformedHeader();

@@ -83,7 +83,9 @@ public final class ClusterEndpoint implements Endpoint {
     private static HttpReply slot(@Nullable String key) {
         if (key == null || key.isEmpty()) {
             return Problem.refused(
-                    400, ErrorCode.BAD_KEY.name(), "the key is missing; for example: /v1/slot?key=user:alice");
+                    400,
+                    ErrorCode.BAD_KEY.name(),
+                    "the key is missing; for example: /v1/slot?key=user:alice");
         }
         int slot = Request.builder(Verb.GET)
                 .key(key.getBytes(StandardCharsets.UTF_8))

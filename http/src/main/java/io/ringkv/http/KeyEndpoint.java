@@ -40,7 +40,8 @@ public final class KeyEndpoint implements Endpoint {
 
     @Override
     public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
-        if (httpRequest.path().equals(KeyRequests.LIST_PATH) && !httpRequest.method().equals("GET")) {
+        if (httpRequest.path().equals(KeyRequests.LIST_PATH)
+                && !httpRequest.method().equals("GET")) {
             return CompletableFuture.completedStage(Problem.refused(
                             405,
                             ErrorCode.BAD_KEY.name(),
@@ -104,8 +105,7 @@ public final class KeyEndpoint implements Endpoint {
 
     private static HttpReply conflict(Reply reply) {
         return withETag(
-                Problem.refused(
-                        412, "CONFLICT", "the key does not match the request's condition"),
+                Problem.refused(412, "CONFLICT", "the key does not match the request's condition"),
                 reply);
     }
 

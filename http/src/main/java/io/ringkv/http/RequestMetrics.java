@@ -29,7 +29,8 @@ public final class RequestMetrics implements MetricSource {
             command.outcomes()
                     .forEach((outcome, count) ->
                             requests.with(count, COMMAND, command.name(), "outcome", outcome));
-            durations.with(command.buckets(), command.nanos() / NANOS_PER_SECOND, COMMAND, command.name());
+            durations.with(
+                    command.buckets(), command.nanos() / NANOS_PER_SECOND, COMMAND, command.name());
         }
         return new Metrics()
                 .counter("requests", "Client requests for keys, by command and outcome.", requests)

@@ -192,7 +192,8 @@ class HttpPortTest {
     void a_certificate_logs_its_client_in(@TempDir Path dir) throws Exception {
         TestCertificate certificate = TestCertificate.make();
         Path caFile = certificate.writeCertificate(dir.resolve("cert.pem"));
-        Tls withClientCa = new Tls(caFile, certificate.writeKey(dir.resolve("key.pem")), false, caFile);
+        Tls withClientCa =
+                new Tls(caFile, certificate.writeKey(dir.resolve("key.pem")), false, caFile);
         Users users = Users.NONE
                 .with("app", List.of("on", "~*", "+@all"))
                 .with("default", List.of("-@all"));
@@ -202,7 +203,8 @@ class HttpPortTest {
             port = TestPorts.next();
             http = open(port, tls);
             assertThat(statusFor(certificate.trusted(certificate.sign("app")))).isEqualTo(404);
-            assertThat(statusFor(certificate.trusted(certificate.sign("ghost")))).isEqualTo(403);
+            assertThat(statusFor(certificate.trusted(certificate.sign("ghost"))))
+                    .isEqualTo(403);
             assertThat(statusFor(certificate.trusted())).isEqualTo(403);
         }
     }

@@ -69,7 +69,8 @@ public record Line(
         if (text.length() > TEXT_CHARS_MAX) {
             boolean splitsSurrogatePair =
                     Character.isHighSurrogate(text.charAt(TEXT_CHARS_MAX - 1));
-            truncated = text.substring(0, splitsSurrogatePair ? TEXT_CHARS_MAX - 1 : TEXT_CHARS_MAX);
+            truncated =
+                    text.substring(0, splitsSurrogatePair ? TEXT_CHARS_MAX - 1 : TEXT_CHARS_MAX);
         }
         for (int i = 0; i < truncated.length(); i++) {
             if (isControl(truncated.charAt(i))) {

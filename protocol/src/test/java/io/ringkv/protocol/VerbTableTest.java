@@ -47,7 +47,9 @@ class VerbTableTest {
         assertThat(verb.isData())
                 .as("data verbs accept --level and --timeout")
                 .isEqualTo(hasLevel || verb == Verb.WATCH);
-        assertThat(verb.writes()).as("exactly the write verbs accept a request id").isEqualTo(verb.supports(Option.REQUEST_ID));
+        assertThat(verb.writes())
+                .as("exactly the write verbs accept a request id")
+                .isEqualTo(verb.supports(Option.REQUEST_ID));
         assertThat(verb.changesCluster() && verb.role() != Verb.Role.CLIENT).isFalse();
     }
 

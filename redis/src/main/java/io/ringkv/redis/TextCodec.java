@@ -42,7 +42,8 @@ public final class TextCodec implements ClientCodec {
     private record SessionCommand(@Nullable String tag, Request options, boolean raw) {}
 
     /** Marks a request that is not part of a Redis command. */
-    private static final SessionCommand PLAIN = new SessionCommand(null, Request.of(Verb.PING), false);
+    private static final SessionCommand PLAIN =
+            new SessionCommand(null, Request.of(Verb.PING), false);
 
     private final ClientState client;
     private final Login login;

@@ -91,7 +91,10 @@ class ClusterModeTest {
                         member("n1", 5001, MemberState.UP).withClusterPort(15001),
                         member("n2", 5002, n2State).withClusterPort(15002),
                         member("n3", 5003, MemberState.UP)),
-                List.of(assigned("n1", "0-5,7"), assigned("n2", "6,100-16383"), assigned("n3", "8-99")),
+                List.of(
+                        assigned("n1", "0-5,7"),
+                        assigned("n2", "6,100-16383"),
+                        assigned("n3", "8-99")),
                 EpochGaps.NONE);
     }
 
@@ -263,7 +266,8 @@ class ClusterModeTest {
                 Limits.DEFAULT,
                 size -> true,
                 () -> 0);
-        assertThat(replies(mainPortCodec, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
+        assertThat(replies(
+                        mainPortCodec, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
                 .isEqualTo(slots("*0"));
         requests.clear();
         assertThat(replies(mainPortCodec, request -> Reply.notFound(), "MGET a b"))

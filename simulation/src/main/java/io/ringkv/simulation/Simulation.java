@@ -147,7 +147,10 @@ public final class Simulation {
         try {
             cluster.startAll();
             waitFor("the cluster to form", 30 * SECOND, convergence::everySlotServed);
-            waitFor("the change feed subscription to start", 30 * SECOND, workload.subscriber()::hasCursor);
+            waitFor(
+                    "the change feed subscription to start",
+                    30 * SECOND,
+                    workload.subscriber()::hasCursor);
             faults.start();
             long end = world.now() + settings.seconds() * SECOND;
             workload.start(end);

@@ -27,8 +27,8 @@ class CoreBansTest {
     @MethodSource("bans")
     void a_class_that_breaks_a_ban_is_reported_with_what_to_use_instead(Ban ban) {
         assertThat(REPORT)
-                .anyMatch(line ->
-                        line.contains(ban.what() + " is banned") && line.endsWith(ban.alternative()));
+                .anyMatch(line -> line.contains(ban.what() + " is banned")
+                        && line.endsWith(ban.alternative()));
     }
 
     @Test

@@ -49,7 +49,8 @@ class DocumentsTest {
                 found(DEFINED, Files.readString(PROJECT.resolve("docs").resolve("RULES.md")));
         Set<String> cited = new TreeSet<>();
         for (Path source : files(PROJECT, ".java")) {
-            for (String citation : found(CITED, Files.readString(source).replaceAll("\n +\\* ", " "))) {
+            for (String citation :
+                    found(CITED, Files.readString(source).replaceAll("\n +\\* ", " "))) {
                 Matcher rule = RULE.matcher(citation);
                 while (rule.find()) {
                     cited.add(rule.group());

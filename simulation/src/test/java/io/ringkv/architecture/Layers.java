@@ -75,7 +75,8 @@ final class Layers {
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage("io.ringkv..").and(not(resideInAnyPackage(allowed))))
-                .as(module + " may depend on these RingKV modules: " + (others.length == 0 ? "nothing" : List.of(others)));
+                .as(module + " may depend on these RingKV modules: "
+                        + (others.length == 0 ? "nothing" : List.of(others)));
     }
 
     private static ArchRule coresUseNoIo() {

@@ -31,7 +31,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "config",
                             "rows",
                             "slot",
-                            "copy",
+                            "transfer",
                             "cluster",
                             "coordinator",
                             "gossip",
@@ -39,10 +39,10 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "forward",
                             "request",
                             "primary",
-                            "sweep",
-                            "takeover",
+                            "scrub",
+                            "recovery",
                             "move",
-                            "group",
+                            "multikey",
                             "script",
                             "read",
                             "write",
@@ -119,7 +119,8 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage(root + "..").and(not(resideInAnyPackage(visible))))
-                .as("other modules may use from " + root + " only the root package and " + exported);
+                .as("other modules may use from " + root + " only the root package and "
+                        + exported);
     }
 
     ArchRule orderRule() {

@@ -46,7 +46,8 @@ final class BackupSchedules {
             Reply backup = pendingBackup.get();
             if (backup != null && !backup.isError()) {
                 Map<String, String> values = read(script, backup);
-                if (value.equals(values.get(lateKey)) && !value.equals(values.get(RuleFixture.KEY))) {
+                if (value.equals(values.get(lateKey))
+                        && !value.equals(values.get(RuleFixture.KEY))) {
                     script.violated("a backup has the second write without the first: " + values);
                 }
             }

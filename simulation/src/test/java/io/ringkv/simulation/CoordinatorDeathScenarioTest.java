@@ -80,7 +80,8 @@ class CoordinatorDeathScenarioTest {
         }
 
         private static boolean holdsSlots(String node, View view) {
-            return view.assignedSlots().stream().anyMatch(assigned -> assigned.assignment().voter(node) != null);
+            return view.assignedSlots().stream()
+                    .anyMatch(assigned -> assigned.assignment().voter(node) != null);
         }
     }
 
@@ -91,8 +92,10 @@ class CoordinatorDeathScenarioTest {
         int entries = runChange(change, 0, false);
         assertThat(entries).isGreaterThan(10);
         for (int crashAfterEntry = 1; crashAfterEntry <= entries; crashAfterEntry++) {
-            assertThat(runChange(change, crashAfterEntry, false)).isGreaterThanOrEqualTo(crashAfterEntry);
-            assertThat(runChange(change, crashAfterEntry, true)).isGreaterThanOrEqualTo(crashAfterEntry);
+            assertThat(runChange(change, crashAfterEntry, false))
+                    .isGreaterThanOrEqualTo(crashAfterEntry);
+            assertThat(runChange(change, crashAfterEntry, true))
+                    .isGreaterThanOrEqualTo(crashAfterEntry);
         }
     }
 

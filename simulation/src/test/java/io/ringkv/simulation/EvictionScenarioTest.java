@@ -107,7 +107,8 @@ class EvictionScenarioTest {
         assertThat(nodes().subList(0, 2)).allMatch(node -> bytes(node) < LIMIT);
         script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor("the restarted node to serve", () -> script.serves(downNode));
-        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor(
+                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(remaining("second")).isBetween(KEYS / 5L, KEYS / 2L);
         assertThat(nodes()).allMatch(node -> bytes(node) < LIMIT);
     }

@@ -39,7 +39,8 @@ class GossipScenarioTest extends Scenario {
         script.waitFor("another primary", () -> script.primaryOf(KEY) != a);
         long epoch = script.cluster().view().epoch();
         script.waitFor(
-                "the new view to reach the cut-off node", () -> script.cluster().core(c).epoch() >= epoch);
+                "the new view to reach the cut-off node",
+                () -> script.cluster().core(c).epoch() >= epoch);
         assertThat(script.now()).isLessThan(30);
     }
 
@@ -65,7 +66,8 @@ class GossipScenarioTest extends Scenario {
     void nodes_detect_a_dead_node_without_the_coordinator() {
         script.cluster().coordinators().kill();
         script.cluster().kill(c);
-        script.waitFor("both survivors to suspect the dead node", () -> suspects(a, c) && suspects(b, c));
+        script.waitFor(
+                "both survivors to suspect the dead node", () -> suspects(a, c) && suspects(b, c));
         assertThat(gossipEntry(a, c).field("by")).isNotNull();
         assertThat(suspects(a, b)).isFalse();
     }
@@ -84,7 +86,9 @@ class GossipScenarioTest extends Scenario {
         script.cluster().kill(c);
         script.waitFor("the node to be DOWN", () -> stateOf(c) == MemberState.DOWN);
         script.cluster().startNode(c, StoreHealth.INTACT);
-        script.waitFor("the node to be UP and serving", () -> stateOf(c) == MemberState.UP && script.serves(c));
+        script.waitFor(
+                "the node to be UP and serving",
+                () -> stateOf(c) == MemberState.UP && script.serves(c));
         script.seconds(1);
         assertThat(suspects(a, c)).isFalse();
     }

@@ -24,7 +24,8 @@ class HandoffScenarioTest extends Scenario {
     private static final double OVERLAPPING_INTERVAL = 0.0005;
 
     /** Sends puts through the nodes round-robin, this many seconds apart. */
-    private List<Reply> putsWhile(BooleanSupplier condition, double seconds, SimHost... entryNodes) {
+    private List<Reply> putsWhile(
+            BooleanSupplier condition, double seconds, SimHost... entryNodes) {
         List<Supplier<Reply>> puts = new ArrayList<>();
         while (condition.getAsBoolean()) {
             SimHost node = entryNodes[puts.size() % entryNodes.length];
@@ -39,8 +40,8 @@ class HandoffScenarioTest extends Scenario {
     void a_stopping_node_hands_off_and_no_request_fails() {
         SimHost stopping = replicas.get(0);
         script.cluster().stop(stopping);
-        List<Reply> puts =
-                putsWhile(stopping::running, OVERLAPPING_INTERVAL, replicas.get(1), replicas.get(2));
+        List<Reply> puts = putsWhile(
+                stopping::running, OVERLAPPING_INTERVAL, replicas.get(1), replicas.get(2));
         assertThat(puts).hasSizeGreaterThan(20).allMatch(Reply::isOk);
         assertThat(script.primaryOf(KEY)).isNotEqualTo(stopping);
     }

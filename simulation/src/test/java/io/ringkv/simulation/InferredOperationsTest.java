@@ -187,8 +187,8 @@ class InferredOperationsTest {
     void appended_text_follows_the_old_value() {
         put(PERSISTENT, "1", 0, Row.NEVER);
         stored(PERSISTENT, "1777", Row.NEVER);
-        additions.add(
-                new Addition(1, PERSISTENT, "777", false, new Version(5, 2), 10_000_000, 11_000_000));
+        additions.add(new Addition(
+                1, PERSISTENT, "777", false, new Version(5, 2), 10_000_000, 11_000_000));
         get(PERSISTENT, "1777", 20);
         assertThat(isLinearizable()).isTrue();
         get(PERSISTENT, "1", 30);

@@ -131,7 +131,8 @@ class LongScriptScenarioTest extends Scenario {
     @Test
     void a_script_is_forwarded_to_the_next_primary_when_its_node_stops() {
         SimHost primary = replicas.get(0);
-        Supplier<@Nullable Reply> running = script.begin(replicas.get(1), eval(APPEND_TO_BOTH_KEYS));
+        Supplier<@Nullable Reply> running =
+                script.begin(replicas.get(1), eval(APPEND_TO_BOTH_KEYS));
         script.seconds(0.02);
         script.cluster().stop(primary);
         script.waitFor("the script's reply", () -> running.get() != null);

@@ -24,10 +24,13 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().kill(wiped);
         script.cluster().disks().wipe(wiped);
         script.cluster().startNode(wiped, StoreHealth.EMPTY);
-        script.waitFor("the wiped replica to be resynced", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor(
+                "the wiped replica to be resynced",
+                () -> script.cluster().replicas().unequalSlot() < 0);
         script.cluster().kill(replicas.get(2));
         script.waitFor(
-                "the remaining nodes to serve", () -> script.serves(replicas.get(0)) && script.serves(wiped));
+                "the remaining nodes to serve",
+                () -> script.serves(replicas.get(0)) && script.serves(wiped));
         assertThat(value()).isEqualTo("first");
     }
 
@@ -47,7 +50,8 @@ class LostDiskScenarioTest extends Scenario {
     void after_losing_a_majority_of_disks_the_slots_continue_from_the_surviving_one() {
         script.put(replicas.get(0), KEY, "first");
         SimHost survivor = replicas.get(2);
-        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor(
+                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(acceptLoss().text()).contains("no slot has lost a majority");
         replicas.forEach(script.cluster()::kill);
         startWiped(replicas.get(0));
@@ -72,7 +76,8 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().startNode(survivor, StoreHealth.INTACT);
         script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         script.waitFor(
-                "all replicas to be in sync again", () -> script.cluster().replicas().unequalSlot() < 0);
+                "all replicas to be in sync again",
+                () -> script.cluster().replicas().unequalSlot() < 0);
         script.cluster().kill(survivor);
         script.waitFor("the remaining nodes to serve", () -> script.serves(replicas.get(0)));
         assertThat(value()).isEqualTo("first");
@@ -109,7 +114,9 @@ class LostDiskScenarioTest extends Scenario {
         SimDisks.DiskCopy copy = script.cluster().disks().copy(node);
         script.cluster().startNode(node, StoreHealth.INTACT);
         script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
-        script.waitFor("the restarted node to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor(
+                "the restarted node to be in sync",
+                () -> script.cluster().replicas().unequalSlot() < 0);
         return copy;
     }
 
@@ -205,7 +212,9 @@ class LostDiskScenarioTest extends Scenario {
         SimHost behind = replicas.get(0);
         Supplier<Reply> third = script.begin(behind, put("third").build());
         script.seconds(20);
-        assertThat(third.get()).as("a majority rejects the restored coordinator's view").matches(reply -> !reply.isOk());
+        assertThat(third.get())
+                .as("a majority rejects the restored coordinator's view")
+                .matches(reply -> !reply.isOk());
         assertThat(script.cluster().view().epoch()).isGreaterThan(5_000);
         assertThat(script.cluster().core(upToDate).epoch()).isBetween(2_000L, 5_000L);
         script.cluster().coordinators().kill();

@@ -66,7 +66,8 @@ class MoveScenarioTest extends Scenario {
 
     private long preferredOn(SimHost node) {
         return script.cluster().view().assignedSlots().stream()
-                .filter(assigned -> assigned.assignment().voters().get(0).node().equals(node.name()))
+                .filter(assigned ->
+                        assigned.assignment().voters().get(0).node().equals(node.name()))
                 .mapToLong(assigned -> assigned.slots().size())
                 .sum();
     }
@@ -180,7 +181,8 @@ class MoveScenarioTest extends Scenario {
         SimHost drained = replicas.get(0);
         assertThat(ask(Verb.DRAIN, drained.name()).isOk()).isTrue();
         assertThat(script.memberOf(drained).state()).isEqualTo(MemberState.DRAINING);
-        script.waitFor("the drained node to hold no slots", () -> slotsOn(drained) == 0 && isBalanced());
+        script.waitFor(
+                "the drained node to hold no slots", () -> slotsOn(drained) == 0 && isBalanced());
         assertAllKeysReadable(drained);
         assertThat(ask(Verb.REMOVE_NODE, drained.name()).isOk()).isTrue();
         script.waitFor(
@@ -226,10 +228,14 @@ class MoveScenarioTest extends Scenario {
     @Test
     void the_replica_count_can_be_lowered_and_raised() {
         assertThat(ask(Verb.SET_REPLICAS, "2").isOk()).isTrue();
-        script.waitFor("two replicas per slot", () -> isBalanced() && replicaTotal() == 2L * script.slotCount());
+        script.waitFor(
+                "two replicas per slot",
+                () -> isBalanced() && replicaTotal() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));
         assertThat(ask(Verb.SET_REPLICAS, "3").isOk()).isTrue();
-        script.waitFor("three replicas per slot", () -> isBalanced() && replicaTotal() == 3L * script.slotCount());
+        script.waitFor(
+                "three replicas per slot",
+                () -> isBalanced() && replicaTotal() == 3L * script.slotCount());
         assertAllKeysReadable(replicas.get(1));
     }
 
@@ -241,7 +247,9 @@ class MoveScenarioTest extends Scenario {
         assertThat(ask(Verb.RAISE_EPOCH, "" + wanted).longField("epoch", 0)).isEqualTo(wanted);
         assertThat(script.cluster().view().assignedSlots())
                 .allMatch(assigned -> assigned.assignment().term() >= wanted);
-        script.waitFor("two replicas per slot", () -> isBalanced() && replicaTotal() == 2L * script.slotCount());
+        script.waitFor(
+                "two replicas per slot",
+                () -> isBalanced() && replicaTotal() == 2L * script.slotCount());
         assertAllKeysReadable(replicas.get(0));
     }
 

@@ -58,7 +58,8 @@ final class MultiKeySchedules {
         script.cut(fixture.primary, fixture.third);
         script.call(fixture.primary, batch(put(KEY, firstValue), put(SAME_SLOT_KEY, firstValue)));
         fixture.cluster().kill(fixture.successor);
-        script.begin(fixture.primary, batch(put(KEY, secondValue), put(SAME_SLOT_KEY, secondValue)));
+        script.begin(
+                fixture.primary, batch(put(KEY, secondValue), put(SAME_SLOT_KEY, secondValue)));
         script.seconds(0.1);
         fixture.cluster().startNode(fixture.successor, StoreHealth.INTACT);
         script.waitFor(

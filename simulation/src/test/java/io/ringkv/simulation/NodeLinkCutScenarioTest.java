@@ -30,7 +30,9 @@ class NodeLinkCutScenarioTest extends Scenario {
         script.seconds(10);
         long epoch = script.cluster().view().epoch();
         script.seconds(60);
-        assertThat(script.cluster().view().epoch()).as("no further view changes").isEqualTo(epoch);
+        assertThat(script.cluster().view().epoch())
+                .as("no further view changes")
+                .isEqualTo(epoch);
 
         script.heal();
         script.waitFor("the preferred primary", () -> script.primaryOf(KEY) == isolated);

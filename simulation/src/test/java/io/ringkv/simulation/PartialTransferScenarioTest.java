@@ -87,7 +87,9 @@ class PartialTransferScenarioTest extends Scenario {
     /** The primary loses its disk, and the follower is the most up-to-date replica left. */
     private void failOverDuringTransfer(SimHost follower, SimHost third) {
         SimHost primary = replicas.get(0);
-        assertThat(row(follower, "{" + KEY + "}69")).as("the transfer is incomplete").isEmpty();
+        assertThat(row(follower, "{" + KEY + "}69"))
+                .as("the transfer is incomplete")
+                .isEmpty();
         script.cluster().kill(primary);
         script.cluster().disks().wipe(primary);
         script.cluster().startNode(primary, StoreHealth.EMPTY);

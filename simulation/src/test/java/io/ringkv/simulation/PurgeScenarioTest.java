@@ -26,7 +26,9 @@ class PurgeScenarioTest extends Scenario {
         ask(put("first"));
         ask(delete());
         assertThat(replicas).allMatch(node -> rows(node) == 1);
-        script.waitFor("the tombstone to be purged", () -> replicas.stream().allMatch(node -> rows(node) == 0));
+        script.waitFor(
+                "the tombstone to be purged",
+                () -> replicas.stream().allMatch(node -> rows(node) == 0));
         assertThat(value()).isEqualTo("NOT_FOUND");
         assertThat(script.cluster().replicas().unequalSlot()).isNegative();
         ask(put("second"));
@@ -42,7 +44,9 @@ class PurgeScenarioTest extends Scenario {
         script.seconds(30);
         assertThat(rows(replicas.get(0))).isEqualTo(1);
         script.cluster().startNode(downNode, StoreHealth.INTACT);
-        script.waitFor("the tombstone to be purged", () -> replicas.stream().allMatch(node -> rows(node) == 0));
+        script.waitFor(
+                "the tombstone to be purged",
+                () -> replicas.stream().allMatch(node -> rows(node) == 0));
         assertThat(script.get(downNode, KEY).status().name()).isEqualTo("NOT_FOUND");
     }
 
@@ -53,7 +57,9 @@ class PurgeScenarioTest extends Scenario {
         assertThat(ask(delete().option(Option.REQUEST_ID, id)).field("existed")).isEqualTo("1");
         script.seconds(8);
         assertThat(ask(delete().option(Option.REQUEST_ID, id)).field("existed")).isEqualTo("1");
-        script.waitFor("the tombstone to be purged", () -> replicas.stream().allMatch(node -> rows(node) == 0));
+        script.waitFor(
+                "the tombstone to be purged",
+                () -> replicas.stream().allMatch(node -> rows(node) == 0));
         assertThat(ask(delete().option(Option.REQUEST_ID, id)).errorCode()).isEqualTo("TOO_OLD");
     }
 
@@ -61,16 +67,20 @@ class PurgeScenarioTest extends Scenario {
     void the_purge_watermark_survives_a_failover_and_a_full_restart() {
         ask(put("first"));
         ask(delete());
-        script.waitFor("the tombstone to be purged", () -> replicas.stream().allMatch(node -> rows(node) == 0));
+        script.waitFor(
+                "the tombstone to be purged",
+                () -> replicas.stream().allMatch(node -> rows(node) == 0));
         script.cluster().kill(replicas.get(0));
         script.waitFor("another primary", () -> script.primaryOf(KEY) != replicas.get(0));
         assertThat(value()).isEqualTo("NOT_FOUND");
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
-        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor(
+                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         replicas.forEach(script.cluster()::kill);
         script.seconds(1);
         replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
-        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor(
+                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(value()).isEqualTo("NOT_FOUND");
     }
 }

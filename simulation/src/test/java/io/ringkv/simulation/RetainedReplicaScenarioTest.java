@@ -118,7 +118,8 @@ class RetainedReplicaScenarioTest {
         script.heal();
         script.seconds(2);
         assertThat(script.broken()).isEmpty();
-        assertThat(List.of(fixture.successor, fixture.third)).allMatch(node -> stagedRows(node) == 0);
+        assertThat(List.of(fixture.successor, fixture.third))
+                .allMatch(node -> stagedRows(node) == 0);
     }
 
     @ParameterizedTest
@@ -139,7 +140,9 @@ class RetainedReplicaScenarioTest {
     @Test
     void a_replica_resumes_the_installation_after_a_restart() {
         until("the last chunk", this::isInstalling);
-        until("half of the staged rows to be installed", () -> stagedRows(fixture.successor) < KEYS / 2);
+        until(
+                "half of the staged rows to be installed",
+                () -> stagedRows(fixture.successor) < KEYS / 2);
         fixture.cluster().kill(fixture.successor);
         fixture.cluster().kill(fixture.primary);
         fixture.cluster().startNode(fixture.successor, StoreHealth.INTACT);

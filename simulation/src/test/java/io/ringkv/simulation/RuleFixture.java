@@ -74,6 +74,7 @@ final class RuleFixture {
         script.waitFor("another primary", () -> script.primaryOf(KEY) != dead);
         script.heal();
         script.waitFor(
-                "a successful read", () -> !script.get(script.primaryOf(KEY), KEY).isError());
+                "a successful read",
+                () -> !script.get(script.primaryOf(KEY), KEY).isError());
     }
 }

@@ -190,7 +190,9 @@ class RuleScheduleTest {
         script.cut(fixture.primary, fixture.successor);
         fixture.put(fixture.primary, "second");
         fixture.cluster().kill(fixture.primary);
-        script.waitFor("the successor to become primary", () -> script.primaryOf(KEY) == fixture.successor);
+        script.waitFor(
+                "the successor to become primary",
+                () -> script.primaryOf(KEY) == fixture.successor);
         script.waitFor("the primary to serve", () -> script.serves(fixture.successor));
         script.heal();
         script.get(fixture.successor, KEY);
@@ -259,9 +261,12 @@ class RuleScheduleTest {
         script.cut(fixture.primary, fixture.third);
         fixture.put(fixture.primary, "third");
         fixture.cluster().kill(fixture.primary);
-        script.waitFor("the successor to become primary", () -> script.primaryOf(KEY) == fixture.successor);
         script.waitFor(
-                "a successful read", () -> !script.get(fixture.successor, SAME_SLOT_KEY).isError());
+                "the successor to become primary",
+                () -> script.primaryOf(KEY) == fixture.successor);
+        script.waitFor(
+                "a successful read",
+                () -> !script.get(fixture.successor, SAME_SLOT_KEY).isError());
     }
 
     private static void onlyThePrimaryHasAWrite(RuleFixture fixture) {
@@ -280,7 +285,8 @@ class RuleScheduleTest {
         fixture.cutOffFromNodes(fixture.primary);
         script.put(fixture.primary, KEY, "second");
         script.heal();
-        script.waitFor("a successful read", () -> !script.get(fixture.primary, KEY).isError());
+        script.waitFor(
+                "a successful read", () -> !script.get(fixture.primary, KEY).isError());
     }
 
     private static void aPartitionedPrimaryGetsARead(RuleFixture fixture) {

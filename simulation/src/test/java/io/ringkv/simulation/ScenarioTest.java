@@ -121,14 +121,21 @@ class ScenarioTest extends Scenario {
         script.seconds(0.5);
         script.cluster().startNode(node, health);
         script.seconds(1);
-        assertThat(script.memberOf(node).incarnation()).as("not admitted yet: it may be a duplicate process").isEqualTo(before);
-        script.waitFor("the new incarnation to be admitted", () -> script.memberOf(node).incarnation() != before);
-        script.waitFor("the store to be no longer suspect", () -> !script.memberOf(node).suspect());
+        assertThat(script.memberOf(node).incarnation())
+                .as("not admitted yet: it may be a duplicate process")
+                .isEqualTo(before);
+        script.waitFor(
+                "the new incarnation to be admitted",
+                () -> script.memberOf(node).incarnation() != before);
+        script.waitFor(
+                "the store to be no longer suspect",
+                () -> !script.memberOf(node).suspect());
         script.waitFor("it to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
         assertThat(script.now() - cut).as("before the old connections broke").isLessThan(10);
         assertThat(ask(put("second").option(Option.LEVEL, "all")).field("acks")).isEqualTo("3/3");
 
-        script.waitFor("its primary roles to return", () -> script.isPrimaryOfAllPreferredSlots(node));
+        script.waitFor(
+                "its primary roles to return", () -> script.isPrimaryOfAllPreferredSlots(node));
         long epoch = script.cluster().view().epoch();
         script.seconds(20);
         assertThat(script.cluster().view().epoch())

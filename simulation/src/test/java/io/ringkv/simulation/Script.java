@@ -208,7 +208,10 @@ final class Script {
     /** Sends a PUT with {@code --if=absent} through one node, and waits for the reply. */
     Reply putIfAbsent(SimHost node, String key, String value) {
         return change(
-                Operation.Kind.CAS, node, putRequest(key, value).option(Option.IF, "absent"), value);
+                Operation.Kind.CAS,
+                node,
+                putRequest(key, value).option(Option.IF, "absent"),
+                value);
     }
 
     /** Sends a PUT through one node without waiting, and records its outcome as unknown. */

@@ -24,13 +24,15 @@ class ScrubScenarioTest extends Scenario {
     private static final int SLOT = Slots.of(KEY.getBytes(UTF_8));
 
     private Reply repair(SimHost node, String subcommand) {
-        return script.call(node, Request.builder(Verb.REPAIR).argument(subcommand).build());
+        return script.call(
+                node, Request.builder(Verb.REPAIR).argument(subcommand).build());
     }
 
     private Reply scrub(SimHost node) {
         assertThat(repair(node, "START").isOk()).isTrue();
         script.waitFor(
-                "the scrub to finish", () -> "idle".equals(repair(node, "STATUS").field("state")));
+                "the scrub to finish",
+                () -> "idle".equals(repair(node, "STATUS").field("state")));
         return repair(node, "STATUS");
     }
 
@@ -240,7 +242,8 @@ class ScrubScenarioTest extends Scenario {
                     .isEqualTo("second".getBytes(UTF_8));
         }
         script.waitFor(
-                "the survivors to have equal rows", () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
+                "the survivors to have equal rows",
+                () -> rows(survivors.get(0)).equals(rows(survivors.get(1))));
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         awaitEqualReplicas();
     }
@@ -275,7 +278,8 @@ class ScrubScenarioTest extends Scenario {
         SimHost intact = script.replicasOf(KEY).get(1);
         script.put(damaged, KEY, "first");
         script.put(damaged, "{" + KEY + "}b", "b");
-        script.waitFor("the writes to reach both replicas", () -> rows(intact).equals(rows(damaged)));
+        script.waitFor(
+                "the writes to reach both replicas", () -> rows(intact).equals(rows(damaged)));
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
         repair(damaged, "START");
         script.waitFor("the damaged node to exit", () -> !damaged.running());

@@ -149,7 +149,8 @@ class SeedsTest {
                         "20")
                 .redirectErrorStream(true)
                 .start();
-        String childOutput = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String childOutput =
+                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(1, TimeUnit.HOURS)).isTrue();
         assertThat(childOutput).contains(localFingerprint);
     }

@@ -21,7 +21,8 @@ class ShortAbsenceScenarioTest extends Scenario {
         for (int i = 0; i < KEYS; i++) {
             script.put(replicas.get(0), "{" + KEY + "}" + i, LARGE);
         }
-        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor(
+                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
     }
 
     private long transferredBytes() {
@@ -40,7 +41,8 @@ class ShortAbsenceScenarioTest extends Scenario {
         SimHost primary = script.primaryOf(KEY);
         script.put(primary, "{" + KEY + "}7", "new");
         script.cluster().startNode(downNode, StoreHealth.INTACT);
-        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+        script.waitFor(
+                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
     }
 
     @Test

@@ -252,7 +252,8 @@ final class Connections implements Network {
 
     @Override
     public long connect(String host, int port) {
-        OutboundConnection outbound = new OutboundConnection(nextId++, this, host, port, nodeLimits);
+        OutboundConnection outbound =
+                new OutboundConnection(nextId++, this, host, port, nodeLimits);
         byId.put(outbound.id(), outbound);
         dialer.dial(host, port, outbound);
         return outbound.id();

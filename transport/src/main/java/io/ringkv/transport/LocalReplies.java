@@ -88,8 +88,7 @@ final class LocalReplies {
     private static Reply unsupported(Verb verb) {
         return Reply.error(
                 ErrorCode.UNSUPPORTED,
-                verb
-                        + " is not supported by this version; HELP lists the supported commands");
+                verb + " is not supported by this version; HELP lists the supported commands");
     }
 
     private static Reply help(Request request) {

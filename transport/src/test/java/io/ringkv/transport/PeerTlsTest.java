@@ -109,8 +109,8 @@ class PeerTlsTest {
         Server wrongSecretServer = tlsOnlyServer("guess");
         for (Server server : List.of(tlsOnlyServer("s3cret"), plaintextServer())) {
             server.actor.firstRequest = get("k");
-            server.loop.execute(
-                    it -> server.loop.network().connect("127.0.0.1", wrongSecretServer.loop.boundPort()));
+            server.loop.execute(it ->
+                    server.loop.network().connect("127.0.0.1", wrongSecretServer.loop.boundPort()));
             Wait.until(() -> server.actor.disconnects.get() > 0);
             assertThat(server.actor.error).contains("secret does not match", "--secret-file");
             assertThat(server.actor.connects).hasValue(1);

@@ -111,7 +111,8 @@ class TlsTest {
         second.writeKey(key);
         reloadableTls.reload();
         assertThat(sendAndReadAll(connectWithTls(second), "QUIT\n")).startsWith("OK");
-        assertThatThrownBy(() -> sendAndReadAll(connectWithTls(first), "QUIT\n")).isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> sendAndReadAll(connectWithTls(first), "QUIT\n"))
+                .isInstanceOf(SSLException.class);
     }
 
     @Test

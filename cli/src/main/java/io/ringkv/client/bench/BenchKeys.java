@@ -124,6 +124,7 @@ final class BenchKeys {
                 .filter(word -> CONNECTION_OPTIONS.stream().anyMatch(word::startsWith))
                 .map(word -> " " + word)
                 .collect(Collectors.joining());
-        options.printMessage(why + ". To delete them: kv delete-all " + prefix + " --yes" + connectionArguments);
+        options.printMessage(
+                why + ". To delete them: kv delete-all " + prefix + " --yes" + connectionArguments);
     }
 }

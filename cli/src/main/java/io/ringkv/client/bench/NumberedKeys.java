@@ -35,7 +35,9 @@ public final class NumberedKeys {
         for (int i = 0; i < numbers.length; i++) {
             String name = owner.apply(key(i));
             if (name != null) {
-                numbersByOwner.computeIfAbsent(name, ignored -> IntStream.builder()).add(numbers[i]);
+                numbersByOwner
+                        .computeIfAbsent(name, ignored -> IntStream.builder())
+                        .add(numbers[i]);
             }
         }
         Map<String, NumberedKeys> keys = new TreeMap<>();

@@ -20,7 +20,8 @@ final class ClusterRestart {
     void run(StartedServers known) throws IOException {
         int replicas = Math.min(FirstStart.REPLICAS_MAX, known.nodes().size());
         Map<String, Integer> coordinators = new TreeMap<>();
-        known.coordinators().forEach(coordinator -> coordinators.put(coordinator.name(), coordinator.port()));
+        known.coordinators()
+                .forEach(coordinator -> coordinators.put(coordinator.name(), coordinator.port()));
         String[] rebuild = {};
         if (coordinatorsLostTheirData(known)) {
             String notice = coordinators.size() == 1

@@ -44,7 +44,8 @@ final class Demonstration {
         if (nodes().size() < 3) {
             put(FIRST, "written while every node was there");
             get(FIRST);
-            log.accept("a cluster of fewer than three nodes cannot tolerate a failure, so the demo kills none");
+            log.accept(
+                    "a cluster of fewer than three nodes cannot tolerate a failure, so the demo kills none");
             return;
         }
         String first = keyWithManagedPrimary();

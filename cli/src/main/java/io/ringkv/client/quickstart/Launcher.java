@@ -55,7 +55,8 @@ final class Launcher {
      *
      * @param all the names and ports of all coordinators
      */
-    ServerProcess coordinator(String name, Map<String, Integer> all, int replicas, String... extraOptions)
+    ServerProcess coordinator(
+            String name, Map<String, Integer> all, int replicas, String... extraOptions)
             throws IOException {
         List<String> options = new ArrayList<>(
                 List.of("--replicas", Integer.toString(replicas), "--form-after", "60s"));
@@ -85,7 +86,8 @@ final class Launcher {
                 all.stream().filter(ServerProcess::isCoordinator).toList();
         if (stopped.hasBothRoles()) {
             Map<String, Integer> ports = new TreeMap<>();
-            coordinators.forEach(coordinatorProcess -> ports.put(coordinatorProcess.name(), coordinatorProcess.port()));
+            coordinators.forEach(coordinatorProcess ->
+                    ports.put(coordinatorProcess.name(), coordinatorProcess.port()));
             return server(stopped.name(), ports);
         }
         return node(

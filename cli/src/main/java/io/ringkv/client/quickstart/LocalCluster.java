@@ -59,8 +59,8 @@ final class LocalCluster implements AutoCloseable {
      */
     List<String> removedNodes(List<ServerProcess> coordinators, Duration timeout) {
         return coordinators.stream()
-                .map(coordinator -> okOrNull(
-                        client.request(Request.of(Verb.LIST_NODES), coordinator.coordinator(), timeout)))
+                .map(coordinator -> okOrNull(client.request(
+                        Request.of(Verb.LIST_NODES), coordinator.coordinator(), timeout)))
                 .filter(Objects::nonNull)
                 .max(Comparator.comparingLong(nodes -> nodes.longField("epoch", 0)))
                 .map(Reply::items)

@@ -91,9 +91,10 @@ final class StartWait {
         String addresses = all.stream()
                 .map(server -> server.address().toString())
                 .collect(Collectors.joining(","));
-        output.accept("set this variable, so that commands find the cluster even if one of its processes "
-                + "is down: "
-                + SuggestedCommands.variable("KV_SERVER", addresses));
+        output.accept(
+                "set this variable, so that commands find the cluster even if one of its processes "
+                        + "is down: "
+                        + SuggestedCommands.variable("KV_SERVER", addresses));
     }
 
     private boolean wasRemoved(ServerProcess server) throws IOException {

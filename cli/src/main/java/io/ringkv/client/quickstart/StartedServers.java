@@ -114,7 +114,11 @@ record StartedServers(List<ServerProcess> all) {
         for (int i = known.size() - 1; i >= 0; i--) {
             ServerProcess server = known.get(i);
             boolean isPortUnknown = server.port() == 0;
-            found.add(0, isPortUnknown ? ServerProcess.withoutProcess(server.name(), nextPort - 1) : server);
+            found.add(
+                    0,
+                    isPortUnknown
+                            ? ServerProcess.withoutProcess(server.name(), nextPort - 1)
+                            : server);
             nextPort = found.get(0).port();
         }
         return found;

@@ -37,6 +37,7 @@ class PlacementsTest {
         assertThat(keys).containsOnlyKeys("a");
         NumberedKeys serverKeys = keys.values().iterator().next();
         assertThat(serverKeys.size()).isEqualTo(2);
-        assertThat(new String(serverKeys.key(1), StandardCharsets.US_ASCII)).isEqualTo("k000000011");
+        assertThat(new String(serverKeys.key(1), StandardCharsets.US_ASCII))
+                .isEqualTo("k000000011");
     }
 }

@@ -158,7 +158,9 @@ class KvBackupTest extends InProcessKv {
     @Test
     void the_maximum_expiry_time_is_restored() throws IOException {
         pages.set(1, page(0, entry("far", "x", Long.MAX_VALUE)));
-        assertThat(run("backup", "restore", createBackup().toString())).as(err()).isZero();
+        assertThat(run("backup", "restore", createBackup().toString()))
+                .as(err())
+                .isZero();
         assertThat(written)
                 .extracting(Request::toString)
                 .anyMatch(put -> put.contains("--until=" + Long.MAX_VALUE));

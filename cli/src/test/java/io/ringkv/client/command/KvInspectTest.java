@@ -159,7 +159,8 @@ class KvInspectTest extends InProcessKv {
     }
 
     @Test
-    void withoutACoordinatorTheDoctorAdvisesStartingItRatherThanRestartingNodes() throws IOException {
+    void withoutACoordinatorTheDoctorAdvisesStartingItRatherThanRestartingNodes()
+            throws IOException {
         Reply unregistered = Reply.ok()
                 .with("health", "DEGRADED")
                 .withItem(Item.of("REASON").withText("not registered yet: no coordinator leads"));

@@ -175,7 +175,8 @@ class KvMovesTest extends RebalanceTestBase {
                     .withBlock("n2 5,6\n".getBytes(StandardCharsets.US_ASCII));
         }
         long epochIncrement = request.longOption(Option.FORCE, 0) < 26 ? 1 : 99;
-        return Reply.error(ErrorCode.BAD_ARGUMENT, "the epoch is " + epoch.addAndGet(epochIncrement));
+        return Reply.error(
+                ErrorCode.BAD_ARGUMENT, "the epoch is " + epoch.addAndGet(epochIncrement));
     }
 
     @Test

@@ -115,7 +115,9 @@ class KvQuickstartTest extends InProcessKv {
             assertThat(err()).contains("--dir=" + wrong + " ");
         }
         stoppedCoordinator(dir);
-        assertThat(status(Path.of(dir + " "))).as("a trailing space in --dir is stripped").isEqualTo(2);
+        assertThat(status(Path.of(dir + " ")))
+                .as("a trailing space in --dir is stripped")
+                .isEqualTo(2);
         assertThat(out()).contains("coordinator 127.0.0.1:5000 is stopped");
     }
 

@@ -163,7 +163,10 @@ class KvUsageTest extends InProcessKv {
     @Test
     void helpTextsFitOnATerminal() {
         List<CommandSpec> commands = new ArrayList<>(List.of(Kv.spec()));
-        Kv.spec().subcommands().values().forEach(subcommand -> commands.add(subcommand.getCommandSpec()));
+        Kv.spec()
+                .subcommands()
+                .values()
+                .forEach(subcommand -> commands.add(subcommand.getCommandSpec()));
         assertThat(commands)
                 .flatExtracting(command -> List.of(command.usageMessage().footer()))
                 .allSatisfy(line -> assertThat(line.length()).as(line).isLessThan(81));
@@ -214,7 +217,9 @@ class KvUsageTest extends InProcessKv {
             assertThat(kv("help", name)).isZero();
             assertThat(out()).contains("Its options: kv " + name + " --help");
             kv("completion", "bash");
-            assertThat(out()).as("completions for help topics").containsPattern("help\\) .*" + name);
+            assertThat(out())
+                    .as("completions for help topics")
+                    .containsPattern("help\\) .*" + name);
         }
         assertThat(kv("help", "cordinator")).isEqualTo(2);
         assertThat(err()).contains("did you mean coordinator?");

@@ -93,7 +93,9 @@ class ServerProcessTest {
             assertThat(new Quickstart(dir.resolve("copy"), to).stop()).isZero();
             assertThat(server.isAlive()).isTrue();
             Path link = Files.createSymbolicLink(dir.resolve("link"), dir.resolve("one"));
-            assertThat(new Quickstart(link, to).isRunning()).as("through a symbolic link").isTrue();
+            assertThat(new Quickstart(link, to).isRunning())
+                    .as("through a symbolic link")
+                    .isTrue();
             assertThat(new Quickstart(dir.resolve("one"), to).stop()).isZero();
             assertThat(server.waitFor(10, TimeUnit.SECONDS)).isTrue();
         } finally {

@@ -15,7 +15,8 @@ class SuggestedCommandsTest {
     private static final Map<String, String> ENV = Map.of("PATH", "/bin::/opt/ringkv/bin");
 
     private static String stop(String invokedAs, String workingDir, String dir) {
-        return SuggestedCommands.of(invokedAs, Path.of(workingDir), ENV, Path.of(dir)).quickstart("stop");
+        return SuggestedCommands.of(invokedAs, Path.of(workingDir), ENV, Path.of(dir))
+                .quickstart("stop");
     }
 
     @Test

@@ -22,7 +22,9 @@ class PagerTest {
     void outputThatFitsGoesToTheScreen() throws IOException {
         Pager pager = new Pager(screen, 3, 10, "exit 9");
         pager.write("one\ntwo\nthree\n".getBytes(UTF_8));
-        assertThat(screen.toString(UTF_8)).as("output is buffered until it is known to fit").isEmpty();
+        assertThat(screen.toString(UTF_8))
+                .as("output is buffered until it is known to fit")
+                .isEmpty();
         pager.finish();
         assertThat(screen.toString(UTF_8)).isEqualTo("one\ntwo\nthree\n");
     }
@@ -42,8 +44,7 @@ class PagerTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void aWrappedLineCountsAsSeveralRows(@TempDir Path dir)
-            throws IOException {
+    void aWrappedLineCountsAsSeveralRows(@TempDir Path dir) throws IOException {
         Path seen = dir.resolve("seen");
         Pager pager = new Pager(screen, 3, 10, "cat > '" + seen + "'");
         pager.write("x".repeat(45).getBytes(UTF_8));

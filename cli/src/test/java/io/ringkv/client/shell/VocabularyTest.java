@@ -52,7 +52,9 @@ class VocabularyTest {
                 .containsExactly("--level=one", "--level=quorum", "--level=all");
         assertThat(complete("put --if=p")).containsExactly("--if=present");
         assertThat(complete("get --if")).as("a read has no condition").isEmpty();
-        assertThat(complete("put k --l")).as("everything after the key is the value").isEmpty();
+        assertThat(complete("put k --l"))
+                .as("everything after the key is the value")
+                .isEmpty();
         assertThat(complete("put --fo")).isEmpty();
         assertThat(complete("nodes --o")).containsExactly("--output=json");
     }
@@ -64,7 +66,9 @@ class VocabularyTest {
         assertThat(complete("get us")).containsExactly("user:1");
         assertThat(complete("get --level=one us")).containsExactly("user:1");
         assertThat(complete("get tw")).isEmpty();
-        assertThat(complete("put user:1 us")).as("keys are not offered for a value").isEmpty();
+        assertThat(complete("put user:1 us"))
+                .as("keys are not offered for a value")
+                .isEmpty();
         for (int i = 0; i < 1_000; i++) {
             vocabulary.remember("k" + i);
         }
@@ -84,7 +88,8 @@ class VocabularyTest {
 
     @Test
     void nodesAreOfferedAsTheValueOfTheNodeOption() {
-        Vocabulary custom = new Vocabulary(Map.of("log-level", List.of("--output=json", "--node=")));
+        Vocabulary custom =
+                new Vocabulary(Map.of("log-level", List.of("--output=json", "--node=")));
         custom.nodes(List.of("n1", "n2"));
         assertThat(custom.complete(List.of("log-level", "debug", "--node", "")))
                 .containsExactly("n1", "n2");
@@ -94,8 +99,10 @@ class VocabularyTest {
 
     @Test
     void theValueOfAnOptionMayBeAWordOfItsOwn() {
-        Vocabulary custom = new Vocabulary(Map.of("nodes", List.of("--output=json", "--output=csv")));
-        assertThat(custom.complete(List.of("nodes", "--output", ""))).containsExactly("json", "csv");
+        Vocabulary custom =
+                new Vocabulary(Map.of("nodes", List.of("--output=json", "--output=csv")));
+        assertThat(custom.complete(List.of("nodes", "--output", "")))
+                .containsExactly("json", "csv");
         assertThat(custom.complete(List.of("nodes", "--output", "c"))).containsExactly("csv");
     }
 

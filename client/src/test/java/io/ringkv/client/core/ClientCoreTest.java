@@ -125,7 +125,9 @@ class ClientCoreTest {
             while (servers.sent.isEmpty()) {
                 servers.advance(100);
             }
-            assertThat(servers.only().address()).as("the cached node forwards the request").isEqualTo("n2:7");
+            assertThat(servers.only().address())
+                    .as("the cached node forwards the request")
+                    .isEqualTo("n2:7");
             assertThat(servers.clusterInHello("n2:7")).isEqualTo("k1");
             servers.answer(Reply.notFound());
             assertThat(outcomes).containsExactly("NOT_FOUND");
@@ -150,7 +152,9 @@ class ClientCoreTest {
     @Test
     void eachWriteAcknowledgesTheCompletedRequestIdsBeforeIt() {
         assertThat(settledInTheNextPut()).isNull();
-        assertThat(settledInTheNextPut()).as("the first write is still in flight").isNull();
+        assertThat(settledInTheNextPut())
+                .as("the first write is still in flight")
+                .isNull();
         servers.answer(Reply.ok());
         assertThat(settledInTheNextPut()).isEqualTo("1");
         servers.answer(Reply.ok());
@@ -172,7 +176,9 @@ class ClientCoreTest {
         assertThat(settledInTheNextPut()).isEqualTo("1");
         servers.answer(Reply.ok());
         servers.advance(200_000);
-        assertThat(settledInTheNextPut()).as("a new session is not held back by the unknown write").isEqualTo("4");
+        assertThat(settledInTheNextPut())
+                .as("a new session is not held back by the unknown write")
+                .isEqualTo("4");
     }
 
     @Test

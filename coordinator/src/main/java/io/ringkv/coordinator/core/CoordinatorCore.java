@@ -144,7 +144,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         }
         RebuildViewCollector collector = parts.rebuilding();
         if (collector != null) {
-            parts.proposals.propose(() -> parts.metadata.created() ? List.of() : collector.records());
+            parts.proposals.propose(
+                    () -> parts.metadata.created() ? List.of() : collector.records());
             return;
         }
         if (parts.pauseDetector.wasRecentlyPaused(parts.now)) {

@@ -104,8 +104,8 @@ final class CoordinatorParts {
                 new FailureDetector(config, nodeStates, probing, metadata::view, this::declareDown);
         this.formatUpgrade = new FormatUpgrade(
                 network, metadata, nodeStates, () -> log.group().self());
-        this.userChanges =
-                new UserChanges(metadata, proposals, formatUpgrade, userPropagation, accessWarnings);
+        this.userChanges = new UserChanges(
+                metadata, proposals, formatUpgrade, userPropagation, accessWarnings);
         LossReport lossReport = new LossReport(metadata);
         LostMajorities lostMajorities = new LostMajorities(metadata);
         ClusterStatus status = new ClusterStatus(

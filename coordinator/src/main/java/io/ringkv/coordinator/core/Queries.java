@@ -56,7 +56,8 @@ final class Queries {
             case LIST_NODES -> ViewReplies.nodes(view);
             case GET_VIEW -> ViewReplies.view(view, request.longOption(Option.IF_NEWER, -1));
             case STATUS ->
-                accessWarnings.addedTo(formatUpgrade.addedTo(waitingCoordinators.addedTo(status.status())));
+                accessWarnings.addedTo(
+                        formatUpgrade.addedTo(waitingCoordinators.addedTo(status.status())));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();

@@ -71,7 +71,8 @@ final class RaftGroups {
                         + member.getClientAddress() + ", its log at " + member.getAddress()
                         + ", but it is configured at "
                         + config.self().coordinator().address() + ", its log at "
-                        + config.self().logAddress() + ". Start it at its previous address. To move it, "
+                        + config.self().logAddress()
+                        + ". Start it at its previous address. To move it, "
                         + Coordinator.RELOCATION_ADVICE);
             }
         }

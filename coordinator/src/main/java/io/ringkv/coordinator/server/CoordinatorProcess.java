@@ -64,7 +64,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         this.directory = CoordinatorDirectory.open(
                 settings.listen().dataDir(), settings.self().id());
         Standalone.check(settings, directory);
-        DataDirectoryGuard directoryGuard = DataDirectoryGuard.of(settings.listen().dataDir());
+        DataDirectoryGuard directoryGuard =
+                DataDirectoryGuard.of(settings.listen().dataDir());
         this.onFailure = failure -> reportFailure.accept(directoryGuard.rootCause(failure));
         if (!directory.newlyCreated().isEmpty()) {
             LOG.info("{} begins with {}", settings.self().id(), directory.newlyCreated());

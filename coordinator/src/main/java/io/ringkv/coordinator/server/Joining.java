@@ -159,7 +159,8 @@ final class Joining {
         if (!Address.parse(listed.address()).isSameAs(own)) {
             throw new IOException("the others know coordinator " + listed.id() + " at "
                     + listed.address() + ", but it is configured at " + own
-                    + ". Give each coordinator its own --id. To move one, " + Coordinator.RELOCATION_ADVICE);
+                    + ". Give each coordinator its own --id. To move one, "
+                    + Coordinator.RELOCATION_ADVICE);
         }
     }
 

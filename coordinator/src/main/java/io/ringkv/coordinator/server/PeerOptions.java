@@ -72,8 +72,7 @@ final class PeerOptions {
     private @Nullable Peer peer(String text) {
         int equals = text.indexOf('=');
         if (equals < 1 || !text.substring(0, equals).matches("[A-Za-z0-9._-]{1,64}")) {
-            problems.add("--peers: '" + text + "' is not of the form ID=ADDRESS"
-                    + EXAMPLE);
+            problems.add("--peers: '" + text + "' is not of the form ID=ADDRESS" + EXAMPLE);
             return null;
         }
         try {
@@ -93,7 +92,8 @@ final class PeerOptions {
         if (!Port.isPort(port)) {
             reportInvalidPort(text, "its coordinator", given + "/5100");
         } else if (!Port.isPort(logPort)) {
-            reportInvalidPort(text, "its log", (portOffset > 0 ? given + "/" + port : given) + "/6000");
+            reportInvalidPort(
+                    text, "its log", (portOffset > 0 ? given + "/" + port : given) + "/6000");
         }
         if (parts.size() > logPortIndex + 1) {
             throw new IllegalArgumentException("it has too many ports");

@@ -276,7 +276,8 @@ class CoordinatorCoreTest {
 
     @Test
     void a_node_that_shuts_down_gracefully_is_down_at_once() {
-        Request unregister = Request.builder(Verb.UNREGISTER_NODE).argument("n1").build();
+        Request unregister =
+                Request.builder(Verb.UNREGISTER_NODE).argument("n1").build();
         assertThat(coordinator.send(1, unregister).isOk()).isTrue();
         assertThat(coordinator.member("n1").state()).isEqualTo(MemberState.DOWN);
     }

@@ -39,7 +39,8 @@ public final class UserRules {
                 > PERMISSIONS_CHARS_MAX) {
             throw new BadRuleException(
                     user.name(),
-                    "The rules of a user may have at most " + PERMISSIONS_CHARS_MAX + " characters");
+                    "The rules of a user may have at most " + PERMISSIONS_CHARS_MAX
+                            + " characters");
         }
         return changed;
     }

@@ -49,7 +49,8 @@ final class RequestChecks {
         }
         int arguments = inlineArguments + (blocks.hasKey() ? 1 : 0);
         if (arguments > shape.max() && blocks.hasKey() && inlineArguments <= shape.max()) {
-            return syntax(verb, "--key-length announces the key, but the line has an inline key too");
+            return syntax(
+                    verb, "--key-length announces the key, but the line has an inline key too");
         }
         String problem = shape.problem(arguments, blocks.hasValue() || hasInlineValue);
         if (problem != null) {

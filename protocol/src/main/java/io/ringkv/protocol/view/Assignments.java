@@ -34,7 +34,9 @@ final class Assignments {
     private final Map<Assignment, Short> numberOf;
 
     private Assignments(
-            List<View.AssignedSlots> assignedSlots, short[] numbers, Map<Assignment, Short> numberOf) {
+            List<View.AssignedSlots> assignedSlots,
+            short[] numbers,
+            Map<Assignment, Short> numberOf) {
         this.assignedSlots = assignedSlots;
         this.numbers = numbers;
         this.numberOf = numberOf;
@@ -111,9 +113,11 @@ final class Assignments {
         Map<Assignment, View.AssignedSlots> after = new LinkedHashMap<>();
         for (int i = 0; i < losesSlots.length; i++) {
             View.AssignedSlots assigned = assignedSlots.get(i);
-            after.put(assigned.assignment(), losesSlots[i] ? without(assigned, affected) : assigned);
+            after.put(
+                    assigned.assignment(), losesSlots[i] ? without(assigned, affected) : assigned);
         }
-        changed.forEach(assigned -> after.merge(assigned.assignment(), assigned, Assignments::joined));
+        changed.forEach(
+                assigned -> after.merge(assigned.assignment(), assigned, Assignments::joined));
         List<View.AssignedSlots> sorted = new ArrayList<>(after.values());
         sorted.removeIf(assigned -> assigned.slots().isEmpty());
         sorted.sort(Comparator.comparingInt(assigned -> assigned.slots().first()));

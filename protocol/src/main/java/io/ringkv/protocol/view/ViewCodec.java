@@ -29,7 +29,8 @@ public final class ViewCodec {
             ViewLines.appendMember(text, member);
         }
         view.assignedSlots()
-                .forEach(assigned -> ViewLines.appendSlots(text, assigned.assignment(), assigned.slots()));
+                .forEach(assigned ->
+                        ViewLines.appendSlots(text, assigned.assignment(), assigned.slots()));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 

@@ -48,7 +48,8 @@ public final class ViewStatus {
         for (View.AssignedSlots assigned : view.assignedSlots()) {
             Assignment assignment = assigned.assignment();
             int voters = assignment.voters().size();
-            underReplicated += slotsWithFewerVoters(Math.max(voters, wanted), view, assigned, local);
+            underReplicated +=
+                    slotsWithFewerVoters(Math.max(voters, wanted), view, assigned, local);
             unavailable += hasLivePrimary(view, assignment, local)
                     ? slotsWithFewerVoters(Majority.of(voters), view, assigned, local)
                     : assigned.slots().size();
@@ -148,7 +149,8 @@ public final class ViewStatus {
             String localProblem = local.problemOf(member);
             if (!member.isUp()) {
                 String reason = localProblem == null ? "" : "; " + localProblem;
-                reasons.add(node(member, "is " + member.state() + " at " + member.address() + reason));
+                reasons.add(
+                        node(member, "is " + member.state() + " at " + member.address() + reason));
             } else if (member.suspect()) {
                 reasons.add(node(member, SUSPECT_STORE_REASON));
             } else if (localProblem != null) {

@@ -66,7 +66,8 @@ class UserRulesTest {
             !STORED       ; !***  ; The password you are trying to remove from the user does not exist
             #pbkdf2:1:2:3 ; #***  ; This is not a valid stored password hash
             """)
-    void an_invalid_rule_is_reported_without_its_password(String rules, String rule, String reason) {
+    void an_invalid_rule_is_reported_without_its_password(
+            String rules, String rule, String reason) {
         assertThatThrownBy(() -> apply(rules))
                 .isInstanceOfSatisfying(BadRuleException.class, error -> {
                     assertThat(error.rule()).isEqualTo(rule);

@@ -67,7 +67,8 @@ class BatchReaderTest {
     @ValueSource(
             strings = {"PUTT a 1", "PUT a", "PING", "SCAN", "GET --level=one a", "PUT --db=1 a 1"})
     void an_invalid_request_refuses_the_whole_batch_and_the_next_line_is_read(String invalidLine) {
-        List<Inbound> found = read("BATCH --count=3\nPUT a 1\n" + invalidLine + "\nPUT b 2\nGET b\n");
+        List<Inbound> found =
+                read("BATCH --count=3\nPUT a 1\n" + invalidLine + "\nPUT b 2\nGET b\n");
         assertThat(found).hasSize(2);
         assertThat(refusal(found.get(0)).field("at")).isEqualTo("2");
         assertThat(found.get(1)).isInstanceOf(Request.class);

@@ -79,8 +79,7 @@ class RoundTripTest {
                 "PUT --key-length=2 --length=1|\"k|v",
                 "PUT k\"|k\"|",
             })
-    void aRequestIsEncodedInlineWherePossible(
-            String line, String key, String value) {
+    void aRequestIsEncodedInlineWherePossible(String line, String key, String value) {
         Request put = Request.builder(Verb.PUT)
                 .argument(key)
                 .value(Wire.bytes(value == null ? "x" : value))

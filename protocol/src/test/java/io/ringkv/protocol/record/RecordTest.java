@@ -82,7 +82,8 @@ class RecordTest {
                 Row.tombstone(16383, VALUE, new Version(3, 5), null),
                 null);
         byte[] block = new byte[putRecord.wireBytes() + tombstoneRecord.wireBytes()];
-        assertThat(tombstoneRecord.encode(block, putRecord.encode(block, 0))).isEqualTo(block.length);
+        assertThat(tombstoneRecord.encode(block, putRecord.encode(block, 0)))
+                .isEqualTo(block.length);
         ReplicatedRecord.Reader reader = new ReplicatedRecord.Reader(block);
         ReplicatedRecord first = reader.next();
         assertThat(first.storedId()).isEqualTo(displaced);

@@ -76,7 +76,15 @@ public class ViewCodecTest {
         View view = view();
         Member n1 = view.members().get(0).withClusterPort(15001);
         View with = new View(
-                "c1", "", 9, 3, 100, List.of(n1), view.assignedSlots(), view.gaps(), view.coordinators());
+                "c1",
+                "",
+                9,
+                3,
+                100,
+                List.of(n1),
+                view.assignedSlots(),
+                view.gaps(),
+                view.coordinators());
         String text = new String(ViewCodec.encode(with), StandardCharsets.UTF_8);
         assertThat(text).contains("\nmember n1 d1 42 127.0.0.1 5001 a 2 UP 3 whole 15001\n");
         assertThat(ViewCodec.decode(ViewCodec.encode(with)).members()).containsExactly(n1);

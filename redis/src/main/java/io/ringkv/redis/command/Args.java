@@ -94,8 +94,8 @@ public final class Args implements Invocation {
         for (int i = 0; i < keys.size(); i++) {
             int length = keys.get(i).length;
             if (length < 1 || length > limits.keyBytesMax()) {
-                throw new RespException(
-                        "ERR a key must have 1 to " + limits.keyBytesMax() + " bytes, not " + length);
+                throw new RespException("ERR a key must have 1 to " + limits.keyBytesMax()
+                        + " bytes, not " + length);
             }
         }
     }

@@ -116,8 +116,8 @@ public final class CommandTable {
         Command container = topLevel(words.get(0));
         if (container != null) {
             return new RespException(
-                    "ERR unknown subcommand '" + truncate(words.get(1), QUOTED_CHARS_MAX) + "'. Try "
-                            + container.title() + " HELP.");
+                    "ERR unknown subcommand '" + truncate(words.get(1), QUOTED_CHARS_MAX)
+                            + "'. Try " + container.title() + " HELP.");
         }
         StringBuilder arguments = new StringBuilder();
         for (int i = 1; i < words.size() && arguments.length() < QUOTED_CHARS_MAX; i++) {

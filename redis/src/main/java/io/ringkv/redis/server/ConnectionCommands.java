@@ -174,7 +174,8 @@ public final class ConnectionCommands {
 
     private static String checkedName(String name) throws RespException {
         if (name.length() > NAME_BYTES_MAX) {
-            throw new RespException("ERR a client name may have at most " + NAME_BYTES_MAX + " bytes");
+            throw new RespException(
+                    "ERR a client name may have at most " + NAME_BYTES_MAX + " bytes");
         }
         if (name.chars().anyMatch(c -> c < '!' || c > '~')) {
             throw new RespException(

@@ -67,7 +67,8 @@ public final class Transaction {
 
     void queue(Args args, int database) throws RespException {
         if (queued.size() == Limits.OPERATION_KEYS_MAX) {
-            throw fail("ERR a transaction may have at most " + Limits.OPERATION_KEYS_MAX + " commands");
+            throw fail("ERR a transaction may have at most " + Limits.OPERATION_KEYS_MAX
+                    + " commands");
         }
         queuedBytes += memoryOf(args);
         if (queuedBytes > Limits.OPERATION_BYTES_MAX) {

@@ -223,7 +223,8 @@ class CommandReaderTest {
         assertThat(reader.heldBytes()).isBetween(1L, 64L << 10);
     }
 
-    private static CommandReader readPartialCommand(ByteBuf in, Limits limits) throws RespProtocolException {
+    private static CommandReader readPartialCommand(ByteBuf in, Limits limits)
+            throws RespProtocolException {
         in.readerIndex(0);
         CommandReader reader = new CommandReader(limits, size -> true);
         if (reader.next(in) != null) {

@@ -53,7 +53,8 @@ final class CallLibrary {
 
     private static Object[] callWithHandler(Call call) {
         call.any(2);
-        return call.machine().callProtected(error -> runErrorHandler(call, error), true, call.get(1));
+        return call.machine()
+                .callProtected(error -> runErrorHandler(call, error), true, call.get(1));
     }
 
     private static Object[] runErrorHandler(Call call, LuaError error) {

@@ -73,8 +73,8 @@ public final class CoroutineLibrary {
 
     private static Object[] wrap(Call call) {
         Coroutine coroutine = create(call);
-        return Call.result(
-                new Native(call.memory(), resumeCall -> resumeWrapped(resumeCall, coroutine), coroutine));
+        return Call.result(new Native(
+                call.memory(), resumeCall -> resumeWrapped(resumeCall, coroutine), coroutine));
     }
 
     /** Resumes a wrapped coroutine. An error propagates to the resumer, prefixed with the resumer's source position. */

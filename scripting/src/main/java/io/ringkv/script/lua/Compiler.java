@@ -82,8 +82,8 @@ final class Compiler {
             what = assigned ? "unexpected symbol" : "'=' expected";
         }
         boolean namesToken = !what.startsWith("chunk has") && !what.contains(" has more than ");
-        return new LuaError(
-                name + ":" + parts.group(1) + ": " + what + (namesToken ? " near '" + near + "'" : ""));
+        return new LuaError(name + ":" + parts.group(1) + ": " + what
+                + (namesToken ? " near '" + near + "'" : ""));
     }
 
     private static String shortName(String chunk, int lengthMax) {

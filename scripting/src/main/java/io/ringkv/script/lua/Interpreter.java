@@ -108,7 +108,8 @@ final class Interpreter {
                         frame.constantOrRegister(b),
                         frame.constantOrRegister(c));
             case Lua.OP_SETUPVAL -> frame.function.upvalues[b].set(r[a]);
-            case Lua.OP_NEWTABLE -> r[a] = new Table(machine.memory(), decodeTableSize(b), decodeTableSize(c));
+            case Lua.OP_NEWTABLE ->
+                r[a] = new Table(machine.memory(), decodeTableSize(b), decodeTableSize(c));
             case Lua.OP_SELF -> {
                 Object self = r[b];
                 r[a + 1] = self;

@@ -75,7 +75,8 @@ public final class Memory {
     }
 
     static long size(Frame allocated) {
-        return FRAME_BYTES + (allocated.registers.length + allocated.varargs.length) * REFERENCE_BYTES;
+        return FRAME_BYTES
+                + (allocated.registers.length + allocated.varargs.length) * REFERENCE_BYTES;
     }
 
     long libraryBytes() {

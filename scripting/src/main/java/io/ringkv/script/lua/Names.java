@@ -93,7 +93,8 @@ final class Names {
         int b = Lua.GETARG_B(instruction);
         int c = Lua.GETARG_C(instruction);
         return switch (Lua.GET_OPCODE(instruction)) {
-            case OP_MOVE -> b < Lua.GETARG_A(instruction) ? ofRegister(code, lastWriteIndex, b) : Name.NONE;
+            case OP_MOVE ->
+                b < Lua.GETARG_A(instruction) ? ofRegister(code, lastWriteIndex, b) : Name.NONE;
             case OP_GETTABUP ->
                 new Name(
                         code.upvalueName(b).equals(ENVIRONMENT) ? "global" : "field",

@@ -84,8 +84,8 @@ final class AcknowledgedByMajority extends Invariant {
                 return;
             }
         }
-        throw broken(completed.node() + " acknowledged version " + version + " of " + completed.key()
-                + ", while the disks held " + holders);
+        throw broken(completed.node() + " acknowledged version " + version + " of "
+                + completed.key() + ", while the disks held " + holders);
     }
 
     private static boolean holds(Version version, Disk voter, Map<Disk, Version> holders) {

@@ -32,6 +32,8 @@ final class AcknowledgedWrites {
 
     void add(String key, Write write) {
         newest.merge(
-                key, write, (old, added) -> added.version().compareTo(old.version()) > 0 ? added : old);
+                key,
+                write,
+                (old, added) -> added.version().compareTo(old.version()) > 0 ? added : old);
     }
 }

@@ -49,8 +49,9 @@ public final class NoEarlyExpiry extends Invariant {
         boolean due = candidates.stream()
                 .anyMatch(value -> value.expiryMs() != Row.NEVER && value.expiryMs() <= now);
         if (!due) {
-            throw broken(stored.disk() + " deleted " + key + " in " + tombstone
-                    + ", and no value since " + from + " was to expire by " + now + ": " + candidates);
+            throw broken(
+                    stored.disk() + " deleted " + key + " in " + tombstone + ", and no value since "
+                            + from + " was to expire by " + now + ": " + candidates);
         }
     }
 

@@ -27,8 +27,9 @@ final class OnePrimaryPerTerm extends Invariant {
         for (View.AssignedSlots before : ofTerm) {
             SlotSet overlap = before.slots().intersection(assignedSlots.slots());
             if (!isSame(before.assignment(), assignment) && !overlap.isEmpty()) {
-                throw broken("slots " + overlap + " have two replica sets or primaries in one term: "
-                        + before.assignment() + " and " + assignment);
+                throw broken(
+                        "slots " + overlap + " have two replica sets or primaries in one term: "
+                                + before.assignment() + " and " + assignment);
             }
         }
         ofTerm.add(assignedSlots);
@@ -43,7 +44,8 @@ final class OnePrimaryPerTerm extends Invariant {
     @Override
     void activated(String node, List<SlotTerms.Entry> terms) {
         for (SlotTerms.Entry entry : terms) {
-            for (View.AssignedSlots assignedSlots : assigned.getOrDefault(entry.term(), List.of())) {
+            for (View.AssignedSlots assignedSlots :
+                    assigned.getOrDefault(entry.term(), List.of())) {
                 SlotSet overlap = assignedSlots.slots().intersection(entry.slots());
                 if (!assignedSlots.assignment().primary().equals(node) && !overlap.isEmpty()) {
                     throw broken(node + " serves slots " + overlap + " in term " + entry.term()
@@ -55,8 +57,8 @@ final class OnePrimaryPerTerm extends Invariant {
             byNode.forEach((before, slots) -> {
                 SlotSet overlap = slots.intersection(entry.slots());
                 if (!before.equals(node) && !overlap.isEmpty()) {
-                    throw broken(before + " and " + node + " both serve slots " + overlap + " in term "
-                            + entry.term());
+                    throw broken(before + " and " + node + " both serve slots " + overlap
+                            + " in term " + entry.term());
                 }
             });
             byNode.merge(node, entry.slots(), SlotSet::union);

@@ -90,7 +90,8 @@ public final class SimScanner implements RequestSender.Outcome {
 
     private void checkCount(long found) {
         if (found < 0 || found > keys.size() + OTHER_KEYS) {
-            throw new IllegalStateException("COUNT returned an impossible number: " + found + " keys");
+            throw new IllegalStateException(
+                    "COUNT returned an impossible number: " + found + " keys");
         }
     }
 
@@ -130,7 +131,8 @@ public final class SimScanner implements RequestSender.Outcome {
         byte[] block = page.block();
         Map<String, ListedKey> listed = new LinkedHashMap<>();
         for (ListedKey listedKey : ListedKeys.decode(block == null ? new byte[0] : block)) {
-            if (listed.put(text(listedKey.key()), listedKey) != null || !range.contains(listedKey.key())) {
+            if (listed.put(text(listedKey.key()), listedKey) != null
+                    || !range.contains(listedKey.key())) {
                 throw new IllegalStateException(
                         "the scan has returned " + text(listedKey.key()) + " before");
             }

@@ -238,7 +238,8 @@ public final class SimTransferClient implements RequestSender.Outcome {
             sum += amount(lastRead[i]);
         }
         if (sum != 0) {
-            throw new IllegalStateException("the accounts hold " + sum + " in total instead of 0: " + reply);
+            throw new IllegalStateException(
+                    "the accounts hold " + sum + " in total instead of 0: " + reply);
         }
         watchPosition = String.valueOf(items.get(0).field("place"));
         end(Operation.Status.OK);

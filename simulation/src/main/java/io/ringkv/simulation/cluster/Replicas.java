@@ -36,7 +36,8 @@ public final class Replicas {
         lastUnequal = cluster.coordinators().slots().without(view.slots()).first();
         for (View.AssignedSlots assignedSlots : view.assignedSlots()) {
             if (lastUnequal < 0) {
-                lastUnequal = assignedSlots.slots().firstMatching(unequal(assignedSlots.assignment()));
+                lastUnequal =
+                        assignedSlots.slots().firstMatching(unequal(assignedSlots.assignment()));
             }
         }
         return lastUnequal;

@@ -145,7 +145,8 @@ public final class SimCluster {
                 node.port(),
                 0,
                 coordinators.all().stream()
-                        .map(coordinator -> new NodeConfig.Endpoint(coordinator.name(), coordinator.port()))
+                        .map(coordinator ->
+                                new NodeConfig.Endpoint(coordinator.name(), coordinator.port()))
                         .toList(),
                 site.zone(),
                 site.weight(),

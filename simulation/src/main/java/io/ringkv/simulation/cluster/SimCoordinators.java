@@ -180,7 +180,8 @@ public final class SimCoordinators {
      * Removed coordinators are skipped, because they only redirect to the others.
      */
     public void sendAsOperator(Request request) {
-        List<SimHost> group = all.stream().filter(candidate -> member(candidate).inGroup()).toList();
+        List<SimHost> group =
+                all.stream().filter(candidate -> member(candidate).inGroup()).toList();
         send(group.get(operatorRequestCount++ % group.size()), request);
     }
 

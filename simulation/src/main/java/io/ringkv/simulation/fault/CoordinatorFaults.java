@@ -128,7 +128,8 @@ final class CoordinatorFaults {
         List<SimHost> group = coordinators.all().stream()
                 .filter(candidate -> coordinators.member(candidate).inGroup())
                 .toList();
-        List<SimHost> others = group.stream().filter(candidate -> candidate != excluded).toList();
+        List<SimHost> others =
+                group.stream().filter(candidate -> candidate != excluded).toList();
         return others.size() > group.size() / 2
                 && others.stream()
                         .allMatch(other ->
@@ -187,7 +188,9 @@ final class CoordinatorFaults {
     /** Restarts a coordinator. An interrupted rebuild starts again. */
     private void restart(SimHost coordinator, boolean diskLost) {
         boolean anyNodeHasView = cluster.nodes().stream().anyMatch(cluster.disks()::hasView);
-        if (isSingleCoordinator() && anyNodeHasView && (diskLost || coordinators.log().isEmpty())) {
+        if (isSingleCoordinator()
+                && anyNodeHasView
+                && (diskLost || coordinators.log().isEmpty())) {
             faultState.trace("rebuild coordinator");
             coordinators.rebuild();
         } else {

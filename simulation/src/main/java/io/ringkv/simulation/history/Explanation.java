@@ -201,6 +201,7 @@ final class Explanation {
 
     private static List<Operation> last(List<Operation> all, Predicate<Operation> predicate) {
         List<Operation> matching = all.stream().filter(predicate).toList();
-        return matching.subList(Math.max(0, matching.size() - PRECEDING_WRITES_MAX), matching.size());
+        return matching.subList(
+                Math.max(0, matching.size() - PRECEDING_WRITES_MAX), matching.size());
     }
 }

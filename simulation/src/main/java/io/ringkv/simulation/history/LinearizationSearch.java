@@ -150,13 +150,15 @@ final class LinearizationSearch {
     private void retireValue(int value) {
         values.end(value);
         List<Unknowns.EquivalenceClass> retiredClasses = unknowns.retireValue(value);
-        if (retiredClasses.isEmpty() && configurations.stream().noneMatch(candidate -> candidate.value() == value)) {
+        if (retiredClasses.isEmpty()
+                && configurations.stream().noneMatch(candidate -> candidate.value() == value)) {
             return;
         }
         Frontier after = new Frontier(effort.counting, effort.pathsMax, budget);
         for (Configuration candidate : configurations) {
-            SearchState state =
-                    candidate.value() == value ? candidate.state().withValue(Values.UNOBSERVED) : candidate.state();
+            SearchState state = candidate.value() == value
+                    ? candidate.state().withValue(Values.UNOBSERVED)
+                    : candidate.state();
             after.add(new Configuration(state, unknowns.after(candidate.usage(), retiredClasses)));
         }
         configurations = after.all();
@@ -248,7 +250,8 @@ final class LinearizationSearch {
         return nonDominated;
     }
 
-    private boolean dominates(Configuration candidate, Configuration other, long[] writes, long[] swaps) {
+    private boolean dominates(
+            Configuration candidate, Configuration other, long[] writes, long[] swaps) {
         return candidate.state().dominates(other.state(), writes, swaps)
                 && effort.counting.dominates(candidate.usage(), other.usage());
     }

@@ -110,8 +110,8 @@ final class Unknowns {
         List<EquivalenceClass> retiredClasses = byValue.getOrDefault(value, List.of());
         for (EquivalenceClass equivalenceClass : retiredClasses) {
             if (equivalenceClass.access.kind() == RegisterAccess.Kind.WRITE) {
-                EquivalenceClass unobserved =
-                        equivalenceClass(equivalenceClass.access.withValues(RegisterAccess.NONE, Values.UNOBSERVED));
+                EquivalenceClass unobserved = equivalenceClass(
+                        equivalenceClass.access.withValues(RegisterAccess.NONE, Values.UNOBSERVED));
                 if (unobserved.called == 0 && equivalenceClass.called > 0) {
                     live.add(unobserved);
                 }
@@ -140,7 +140,10 @@ final class Unknowns {
             after = mergedInto == null
                     ? after.withoutClass(equivalenceClass.number, weight)
                     : after.withClassMerged(
-                            equivalenceClass.number, weight, mergedInto.number, each ? mergedInto.weight : 0);
+                            equivalenceClass.number,
+                            weight,
+                            mergedInto.number,
+                            each ? mergedInto.weight : 0);
         }
         return after;
     }

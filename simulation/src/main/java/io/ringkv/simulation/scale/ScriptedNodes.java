@@ -133,9 +133,11 @@ final class ScriptedNodes implements Network {
     void reportActive() {
         Map<String, SlotTerms> byPrimary = new LinkedHashMap<>();
         for (View.AssignedSlots assignedSlots : view().assignedSlots()) {
-            SlotTerms terms =
-                    byPrimary.computeIfAbsent(assignedSlots.assignment().primary(), id -> new SlotTerms());
-            assignedSlots.slots().forEach(slot -> terms.add(slot, assignedSlots.assignment().term()));
+            SlotTerms terms = byPrimary.computeIfAbsent(
+                    assignedSlots.assignment().primary(), id -> new SlotTerms());
+            assignedSlots
+                    .slots()
+                    .forEach(slot -> terms.add(slot, assignedSlots.assignment().term()));
         }
         byPrimary.forEach((id, terms) -> request(
                 Integer.parseInt(id.substring(1)),

@@ -172,7 +172,8 @@ public record ClusterSettings(
                 + replicas + " replicas, " + slots + " slots, durability " + durability
                 + ", syncs of up to "
                 + syncNanosMax / MS + " ms, sessions of " + sessionLifeNanos / SECOND
-                + " s, slot transfers in chunks of " + transferChunkBytes + " B, clocks off by up to "
+                + " s, slot transfers in chunks of " + transferChunkBytes
+                + " B, clocks off by up to "
                 + driftPpm
                 + " ppm and " + clockAheadMs + " ms"
                 + (leaseNanos == 0 ? "" : ", leases of " + leaseNanos / MS + " ms")

@@ -47,8 +47,8 @@ public final class SimLog {
         this.world = world;
         this.settings = settings;
         this.cut = cut;
-        this.outcomes =
-                entry -> AppendOutcome.draw(world.machines(), settings.faults().appendFaultPercent());
+        this.outcomes = entry ->
+                AppendOutcome.draw(world.machines(), settings.faults().appendFaultPercent());
     }
 
     /** Adds a member for the process on this host. The second member starts the periodic failure detection. */
@@ -127,7 +127,10 @@ public final class SimLog {
 
     private LeaderTerm currentTerm() {
         SimLogMember termLeader = leader == null && hasSingleMember() ? members.get(0) : leader;
-        return new LeaderTerm(termNumber, termLeader, termLeader == null ? 0 : termLeader.host().generation());
+        return new LeaderTerm(
+                termNumber,
+                termLeader,
+                termLeader == null ? 0 : termLeader.host().generation());
     }
 
     private void elect() {
@@ -146,7 +149,8 @@ public final class SimLog {
     }
 
     private @Nullable SimLogMember candidate() {
-        List<SimLogMember> eligible = group().stream().filter(this::reachesMajority).toList();
+        List<SimLogMember> eligible =
+                group().stream().filter(this::reachesMajority).toList();
         return eligible.size() < 2
                 ? eligible.stream().findFirst().orElse(null)
                 : eligible.get(world.network().nextInt(eligible.size()));
@@ -238,7 +242,8 @@ public final class SimLog {
             SimLogMember proposer, long number, String id, Predicate<SimLogMember> modification) {
         long delay = settings.syncNanos(world.network()) + world.network().nextLong(LAG_NANOS_MAX);
         world.after(delay, () -> {
-            boolean eligible = proposer == leader && proposer.isLeading() && reachesMajority(proposer);
+            boolean eligible =
+                    proposer == leader && proposer.isLeading() && reachesMajority(proposer);
             SimLogMember changed = members.stream()
                     .filter(member -> member.name().equals(id))
                     .findFirst()

@@ -21,7 +21,8 @@ final class BruteForce {
 
     private static boolean hasLinearization(List<Operation> remaining, String value) {
         if (remaining.stream()
-                .allMatch(operation -> operation.status() == Status.UNKNOWN || hasNoEffect(operation))) {
+                .allMatch(operation ->
+                        operation.status() == Status.UNKNOWN || hasNoEffect(operation))) {
             return true;
         }
         for (Operation next : List.copyOf(remaining)) {
@@ -55,7 +56,8 @@ final class BruteForce {
             case CAS ->
                 operation.status() == Status.CONFLICT
                         ? !Objects.equals(operation.expect(), value)
-                                && (operation.output() == null || operation.output().equals(value))
+                                && (operation.output() == null
+                                        || operation.output().equals(value))
                         : Objects.equals(operation.expect(), value);
         };
     }

@@ -23,7 +23,12 @@ import java.util.Random;
  *     to 220
  */
 record BusyHistories(
-        int clients, int values, int unknownPercent, int writePercent, int casPercent, int unknownDelayMax) {
+        int clients,
+        int values,
+        int unknownPercent,
+        int writePercent,
+        int casPercent,
+        int unknownDelayMax) {
 
     /** A client becomes free, or an operation takes effect. */
     private record Event(

@@ -39,7 +39,8 @@ record RandomHistories(int clients, int values, int unknownPercent, int writePer
             boolean happens = operation.status() == Status.OK
                     || operation.status() == Status.UNKNOWN
                             && random.nextBoolean()
-                            && (operation.kind() != Kind.CAS || Objects.equals(operation.expect(), value));
+                            && (operation.kind() != Kind.CAS
+                                    || Objects.equals(operation.expect(), value));
             value = happens && operation.kind() != Kind.GET ? operation.input() : value;
         }
         return history;
@@ -87,10 +88,11 @@ record RandomHistories(int clients, int values, int unknownPercent, int writePer
         Operation operation = history.get(at);
         String other = history.get(random.nextInt(history.size())).input();
         boolean refused = operation.status() == Status.CONFLICT;
-        Status status =
-                operation.kind() == Kind.CAS && operation.status() != Status.UNKNOWN && random.nextBoolean()
-                        ? refused ? Status.OK : Status.CONFLICT
-                        : operation.status();
+        Status status = operation.kind() == Kind.CAS
+                        && operation.status() != Status.UNKNOWN
+                        && random.nextBoolean()
+                ? refused ? Status.OK : Status.CONFLICT
+                : operation.status();
         changed.set(
                 at,
                 new Operation(
@@ -98,7 +100,9 @@ record RandomHistories(int clients, int values, int unknownPercent, int writePer
                         operation.kind(),
                         operation.key(),
                         operation.kind() == Kind.PUT && other != null ? other : operation.input(),
-                        operation.kind() == Kind.CAS && status == operation.status() ? other : operation.expect(),
+                        operation.kind() == Kind.CAS && status == operation.status()
+                                ? other
+                                : operation.expect(),
                         operation.kind() == Kind.GET ? other : null,
                         status,
                         operation.called(),

@@ -48,7 +48,9 @@ class RandomHistoriesTest {
                     .as(() -> "exhaustive search of " + drawn)
                     .isEqualTo(linearizable);
         }
-        assertThat(bad).as("the number of non-linearizable histories").isBetween(HISTORIES / 10, HISTORIES / 2);
+        assertThat(bad)
+                .as("the number of non-linearizable histories")
+                .isBetween(HISTORIES / 10, HISTORIES / 2);
     }
 
     /**
@@ -94,7 +96,9 @@ class RandomHistoriesTest {
                         .isFalse();
             }
         }
-        assertThat(bad).as("the number of non-linearizable histories").isBetween(HISTORIES / 10, HISTORIES / 2);
+        assertThat(bad)
+                .as("the number of non-linearizable histories")
+                .isBetween(HISTORIES / 10, HISTORIES / 2);
     }
 
     private static boolean findsLinearization(List<Operation> history, Effort effort) {

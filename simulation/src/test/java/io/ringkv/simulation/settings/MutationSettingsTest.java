@@ -20,7 +20,8 @@ class MutationSettingsTest {
     @EnumSource
     void hunt_settings_vary_between_seeds_and_are_deterministic_for_a_seed(Rule rule) {
         assertThat(huntSettings(7, rule)).hasToString(huntSettings(7, rule).toString());
-        assertThat(LongStream.range(0, 20).mapToObj(seed -> huntSettings(seed, rule).workload()))
+        assertThat(LongStream.range(0, 20)
+                        .mapToObj(seed -> huntSettings(seed, rule).workload()))
                 .doesNotHaveDuplicates();
         assertThat(LongStream.range(0, 20)
                         .mapToObj(seed -> huntSettings(seed, rule).faults())

@@ -28,6 +28,8 @@ class SimSettingsTest {
             FaultSettings faults = drawn.coordinators(1).faults();
             assertThat(faults.meanNanos().keySet()).noneMatch(Fault::needsCoordinatorGroup);
         }
-        assertThat(inGroups).as("seeds that replace a member of a coordinator group").isPositive();
+        assertThat(inGroups)
+                .as("seeds that replace a member of a coordinator group")
+                .isPositive();
     }
 }

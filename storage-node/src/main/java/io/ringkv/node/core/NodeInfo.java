@@ -168,10 +168,7 @@ final class NodeInfo {
                     .append(" last ")
                     .append(role.lastSequence());
             for (Follower follower : role.followers()) {
-                text.append("; ")
-                        .append(follower.voter())
-                        .append(' ')
-                        .append(follower.state());
+                text.append("; ").append(follower.voter()).append(' ').append(follower.state());
                 text.append(follower.reachable() ? "" : " unreachable");
             }
         }

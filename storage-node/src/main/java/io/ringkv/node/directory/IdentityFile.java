@@ -79,7 +79,8 @@ final class IdentityFile {
         // Check the format first, because a newer format may keep its checksum elsewhere.
         refuseNewerFormat(value(values, "format"));
         int checksumOffset = text.lastIndexOf(CHECKSUM + "=");
-        if (checksumOffset < 0 || !checksum(text.substring(0, checksumOffset)).equals(values.get(CHECKSUM))) {
+        if (checksumOffset < 0
+                || !checksum(text.substring(0, checksumOffset)).equals(values.get(CHECKSUM))) {
             throw new StoreException(
                     Kind.CORRUPT,
                     file

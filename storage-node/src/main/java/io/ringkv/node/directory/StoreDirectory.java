@@ -144,7 +144,8 @@ final class StoreDirectory {
     void create(String dataId) {
         try {
             Files.createDirectories(storeDir);
-            SmallFile.write(storeDir.resolve(DATA_ID_FILE), dataId.getBytes(StandardCharsets.US_ASCII));
+            SmallFile.write(
+                    storeDir.resolve(DATA_ID_FILE), dataId.getBytes(StandardCharsets.US_ASCII));
             AtomicFile.syncDirectory(dataDir);
         } catch (IOException e) {
             throw StoreErrors.of("create the store's directory", storeDir, e);

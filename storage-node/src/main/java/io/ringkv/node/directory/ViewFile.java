@@ -60,6 +60,7 @@ final class ViewFile {
                             + " is damaged; remove the file, and the node waits for a"
                             + " coordinator's view before it serves");
         }
-        return new SavedView(buffer.getLong(), Arrays.copyOfRange(bytes, HEADER_BYTES, checksumOffset));
+        return new SavedView(
+                buffer.getLong(), Arrays.copyOfRange(bytes, HEADER_BYTES, checksumOffset));
     }
 }

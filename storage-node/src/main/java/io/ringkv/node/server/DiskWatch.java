@@ -114,7 +114,9 @@ final class DiskWatch implements AutoCloseable {
             LOG.warn(
                     "{} MB are left on the disk: values from other primaries are {}",
                     usableBytes >> 20,
-                    nowExhausted ? "refused, so that this node can keep running" : "accepted again");
+                    nowExhausted
+                            ? "refused, so that this node can keep running"
+                            : "accepted again");
             loop.execute(actor -> ((NodeCore) actor).diskExhausted(nowExhausted));
         }
     }

@@ -63,8 +63,9 @@ public final class NodeCommand implements ServerCommand {
     private List<NodeConfig.Endpoint> coordinators(Problems problems) {
         List<NodeConfig.Endpoint> all = new ArrayList<>();
         if (coordinator == null || coordinator.isBlank()) {
-            problems.add("--coordinator is missing: a node needs it to join its cluster; give HOST:PORT,"
-                    + " or several with commas");
+            problems.add(
+                    "--coordinator is missing: a node needs it to join its cluster; give HOST:PORT,"
+                            + " or several with commas");
             return all;
         }
         for (String entry : coordinator.split(",", -1)) {

@@ -20,7 +20,11 @@ final class NodeMetrics implements MetricSource {
     private record StatMetric(String item, boolean isCounter, String metric, String help) {}
 
     private static final List<StatMetric> STAT_METRICS = List.of(
-            new StatMetric("keys-primary", false, "keys", "Keys in the slots for which this node is the primary."),
+            new StatMetric(
+                    "keys-primary",
+                    false,
+                    "keys",
+                    "Keys in the slots for which this node is the primary."),
             new StatMetric("bytes-on-disk", false, "store_bytes", "Size of the store on the disk."),
             new StatMetric(
                     "unacknowledged-bytes",
@@ -44,7 +48,8 @@ final class NodeMetrics implements MetricSource {
                     "Slot replicas that a scrub found damaged; they were replaced."),
             new StatMetric(
                     "forwarded", true, "forwarded_requests", "Requests forwarded to another node."),
-            new StatMetric("expired", true, "expired_keys", "Keys deleted because their TTL expired."),
+            new StatMetric(
+                    "expired", true, "expired_keys", "Keys deleted because their TTL expired."),
             new StatMetric("evicted", true, "evicted_keys", "Keys evicted to free space."));
 
     private final ActorLoop loop;

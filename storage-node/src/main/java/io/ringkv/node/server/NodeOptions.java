@@ -91,7 +91,8 @@ public final class NodeOptions {
             names = "--durability",
             defaultValue = "interval",
             paramLabel = "os|interval|fsync",
-            description = "When a write counts as durable on this node (default: ${DEFAULT-VALUE}).")
+            description =
+                    "When a write counts as durable on this node (default: ${DEFAULT-VALUE}).")
     private String durability = "interval";
 
     @Option(
@@ -224,8 +225,8 @@ public final class NodeOptions {
                 return StoreLimit.NONE;
             }
         } else if (!memory && policy != Eviction.NOEVICTION) {
-            problems.add("--eviction=" + eviction
-                    + " needs a size limit: give --max-store-bytes=N");
+            problems.add(
+                    "--eviction=" + eviction + " needs a size limit: give --max-store-bytes=N");
         }
         String tooSmall = HeapCheck.problem(valueBytesMax, memory ? bytes : 0, heapBytes);
         if (tooSmall != null) {

@@ -94,7 +94,8 @@ public final class NodeProcess implements ServerCommand.Running {
         } catch (StoreException e) {
             throw new ServerMain.OperatorError(String.valueOf(e.getMessage()), e);
         }
-        DataDirectoryGuard directoryGuard = DataDirectoryGuard.of(settings.listen().dataDir());
+        DataDirectoryGuard directoryGuard =
+                DataDirectoryGuard.of(settings.listen().dataDir());
         Consumer<Throwable> failed =
                 failure -> onFailure.accept(explained(failure, openStore, directoryGuard));
         ActorLoop loop =
@@ -114,7 +115,8 @@ public final class NodeProcess implements ServerCommand.Running {
             openStore.closeCleanly();
             throw e;
         }
-        View saved = openStore.directory()
+        View saved = openStore
+                .directory()
                 .savedView()
                 .map(view -> ViewCodec.decode(view.bytes()))
                 .orElse(View.none());
@@ -123,8 +125,8 @@ public final class NodeProcess implements ServerCommand.Running {
         long incarnation = new SecureRandom().nextLong(1, 1L << 62);
         // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
         // which has another data id.
-        Supplier<NodeConfig> config =
-                () -> config(settings, openStore, loop.boundPort(), redisPorts.cluster(), incarnation);
+        Supplier<NodeConfig> config = () ->
+                config(settings, openStore, loop.boundPort(), redisPorts.cluster(), incarnation);
         NodeCore core = openStore.createCore(store -> NodeCore.create(
                 config.get(),
                 new NodePorts(
@@ -145,7 +147,8 @@ public final class NodeProcess implements ServerCommand.Running {
             core.restore(saved);
         }
         // Releases up to 0.2.0 saved no users file while the cluster had no users.
-        core.restore(openStore.directory()
+        core.restore(openStore
+                .directory()
                 .savedUsers()
                 .map(Users::decode)
                 .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
@@ -157,7 +160,8 @@ public final class NodeProcess implements ServerCommand.Running {
         ActorLoop pulseLoop = ActorLoop.create("pulse", settings.limits(), failed);
         pulseLoop.useTls(tls);
         loop.run(core);
-        pulseLoop.run(new Pulse(config.get(), pulseLoop.network(), loop::turnAgeNanos, disk::newestView));
+        pulseLoop.run(
+                new Pulse(config.get(), pulseLoop.network(), loop::turnAgeNanos, disk::newestView));
         diskWatch.start();
         return new NodeProcess(
                 settings,

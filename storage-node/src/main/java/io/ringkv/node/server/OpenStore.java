@@ -72,7 +72,8 @@ final class OpenStore {
         return store;
     }
 
-    private static KeyValueStore quarantineAndReplace(DataDirectory directory, StoreException cause) {
+    private static KeyValueStore quarantineAndReplace(
+            DataDirectory directory, StoreException cause) {
         if (cause.kind() != StoreException.Kind.CORRUPT) {
             throw cause;
         }

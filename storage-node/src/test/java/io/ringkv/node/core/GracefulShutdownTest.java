@@ -68,7 +68,9 @@ class GracefulShutdownTest {
         Reply toNode = node.send(
                 ScriptedNode.from("n3"),
                 put("a").option(Option.FORWARDED).option(Option.EPOCH, 5).build());
-        assertThat(toNode.errorCode()).as("the forwarding node retries at the new primary").isEqualTo("NOT_PRIMARY");
+        assertThat(toNode.errorCode())
+                .as("the forwarding node retries at the new primary")
+                .isEqualTo("NOT_PRIMARY");
     }
 
     @Test

@@ -22,8 +22,17 @@ class ManySlotsTest {
     private static View everySlot() {
         View singleSlotView = view(5, 5, "n1", "n1");
         SlotSet all = SlotSet.parse("0-" + (SlotSet.SLOTS - 1));
-        View.AssignedSlots assignedSlots = new View.AssignedSlots(singleSlotView.assignedSlots().get(0).assignment(), all);
-        return new View("c", "", 5, 3, 100, singleSlotView.members(), List.of(assignedSlots), EpochGaps.NONE);
+        View.AssignedSlots assignedSlots =
+                new View.AssignedSlots(singleSlotView.assignedSlots().get(0).assignment(), all);
+        return new View(
+                "c",
+                "",
+                5,
+                3,
+                100,
+                singleSlotView.members(),
+                List.of(assignedSlots),
+                EpochGaps.NONE);
     }
 
     private static SlotReport[] reportsForAllSlots(long syncedTerm, long position) {

@@ -6,11 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.transfer.ChunkReader;
-import io.ringkv.node.core.transfer.SyncedRange;
-import io.ringkv.node.core.transfer.TransferChunk;
-import io.ringkv.node.core.transfer.TransferReader;
-import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -20,6 +15,11 @@ import io.ringkv.node.core.slot.DirtySlots;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.StoredBytes;
+import io.ringkv.node.core.transfer.ChunkReader;
+import io.ringkv.node.core.transfer.SyncedRange;
+import io.ringkv.node.core.transfer.TransferChunk;
+import io.ringkv.node.core.transfer.TransferReader;
+import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.MemoryStore;
@@ -172,7 +172,8 @@ class RandomCopiesTest {
         }
 
         private ReplicatedRecord writeAtSource() {
-            ReplicatedRecord record = random.nextInt(12) == 0 ? sessionFloorRecord() : write(source);
+            ReplicatedRecord record =
+                    random.nextInt(12) == 0 ? sessionFloorRecord() : write(source);
             source.apply(record);
             return record;
         }

@@ -9,8 +9,8 @@ import static io.ringkv.node.core.TestViews.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.protocol.ErrorCode;
@@ -153,7 +153,9 @@ class ReplicaTest {
                         .value(new byte[] {1})
                         .build());
         assertThat(reply.errorCode()).isEqualTo("UNSUPPORTED");
-        assertThat(bringInSync().isOk()).as("the replication stream stays usable").isTrue();
+        assertThat(bringInSync().isOk())
+                .as("the replication stream stays usable")
+                .isTrue();
     }
 
     // ---- terms (E4)
@@ -245,7 +247,9 @@ class ReplicaTest {
     @Test
     void of_confirmations_that_are_too_early_only_the_newest_waits() {
         assertThatThrownBy(() -> confirmation("n2", 6)).hasMessageContaining("no answer");
-        assertThat(confirmation("n2", 7).isError()).as("the superseded CONFIRM is rejected").isTrue();
+        assertThat(confirmation("n2", 7).isError())
+                .as("the superseded CONFIRM is rejected")
+                .isTrue();
         node.push(view(7, 6, "n2", "n2"));
         assertThat(node.network.lastReplyOn(ScriptedNode.from("n2")).isOk()).isTrue();
     }

@@ -7,10 +7,10 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.slot.SlotDigest;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotWatermarks;
+import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -61,7 +61,9 @@ class TermContinuationTest {
         node.acknowledges("n2", 4);
         assertThat(node.clientReplies()).hasSize(2);
         assertThat(reply(2).isOk()).isTrue();
-        assertThat(reply(2).field("v")).as("the write keeps its original version").isEqualTo("5.2");
+        assertThat(reply(2).field("v"))
+                .as("the write keeps its original version")
+                .isEqualTo("5.2");
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.transfer.ChunkReader;
 import io.ringkv.node.core.transfer.SyncedRange;
 import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.transfer.TransferReader;
-import io.ringkv.node.core.slot.Slot;
 
 import org.jspecify.annotations.Nullable;
 

@@ -41,7 +41,8 @@ class FileNodeDiskTest {
     @Test
     void a_corrupt_disk_stops_the_process_and_is_suspect_at_its_next_start() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
-        StoreException corruption = new StoreException(StoreException.Kind.CORRUPT, "rows are gone");
+        StoreException corruption =
+                new StoreException(StoreException.Kind.CORRUPT, "rows are gone");
         ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
         try (DataDirectory directory = DataDirectory.open(path, N1);
                 RocksDbStore store =

@@ -131,7 +131,9 @@ class OpenStoreTest {
             assertThat(data.health()).isEqualTo(StoreHealth.SUSPECT);
         }
         try (DataDirectory data = DataDirectory.open(directory, log)) {
-            assertThat(data.health()).as("it stays suspect until it is in sync").isEqualTo(StoreHealth.SUSPECT);
+            assertThat(data.health())
+                    .as("it stays suspect until it is in sync")
+                    .isEqualTo(StoreHealth.SUSPECT);
         }
     }
 }

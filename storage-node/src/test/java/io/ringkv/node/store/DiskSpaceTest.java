@@ -63,7 +63,9 @@ class DiskSpaceTest {
         DiskSpace disk = new DiskSpace(directory);
         assertThat(disk.ballastBytes()).isZero();
         assertThat(disk.ensureBallast(3_000_000)).isTrue();
-        assertThat(disk.ensureBallast(3_000_000)).as("the ballast already exists").isTrue();
+        assertThat(disk.ensureBallast(3_000_000))
+                .as("the ballast already exists")
+                .isTrue();
         assertThat(disk.ballastBytes()).isEqualTo(3_000_000);
         assertThat(disk.releaseBallast()).isTrue();
         assertThat(disk.releaseBallast()).isFalse();

@@ -61,7 +61,9 @@ public abstract class KeyValueStoreContract extends RowSnapshotContract {
             batch.put(RowSpace.DATA, 5, bytes("b"), bytes("2"));
             batch.delete(RowSpace.DATA, 5, bytes("b"));
             batch.put(RowSpace.DATA, 5, bytes("b"), bytes("3"));
-            assertThat(scan(store, 5)).as("nothing is visible before the batch is written").isEmpty();
+            assertThat(scan(store, 5))
+                    .as("nothing is visible before the batch is written")
+                    .isEmpty();
             store.write(batch);
         }
         assertThat(scan(store, 5)).containsExactly("b=3");

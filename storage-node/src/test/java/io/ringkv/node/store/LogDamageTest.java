@@ -202,7 +202,9 @@ class LogDamageTest {
         flipBit(log(0), size(log(0)) / 2, 3);
         assertThat(health()).isEqualTo(StoreHealth.SUSPECT);
         List<String> recovered = openAndScan();
-        assertThat(recovered).isEqualTo(allRows.subList(0, recovered.size())).hasSizeGreaterThan(STEP);
+        assertThat(recovered)
+                .isEqualTo(allRows.subList(0, recovered.size()))
+                .hasSizeGreaterThan(STEP);
     }
 
     /** Some file systems leave this after a crash: the size was written, but the data was not. */

@@ -71,7 +71,9 @@ public abstract class RowSnapshotContract extends ScanContract {
     private boolean readUntilEnd(SnapshotReader reader, int rowsMax) {
         for (int i = 0; i < rowsMax; i++) {
             if (!reader.rows.next()) {
-                assertThat(reader.remaining).as("rows that the snapshot did not return").isEmpty();
+                assertThat(reader.remaining)
+                        .as("rows that the snapshot did not return")
+                        .isEmpty();
                 reader.rows.close();
                 return true;
             }
@@ -97,8 +99,8 @@ public abstract class RowSnapshotContract extends ScanContract {
             if (random.nextInt(30) == 0) {
                 open.add(new SnapshotReader(store.snapshot(SNAPSHOT_SLOTS), new TreeMap<>(model)));
             }
-            open.removeIf(reader ->
-                    random.nextInt(4) == 0 && readUntilEnd(reader, random.nextInt(400)));
+            open.removeIf(
+                    reader -> random.nextInt(4) == 0 && readUntilEnd(reader, random.nextInt(400)));
         }
         assertThat(model).hasSizeGreaterThan(1_000);
         open.forEach(
@@ -112,7 +114,9 @@ public abstract class RowSnapshotContract extends ScanContract {
             try (RowSnapshot rows = store.snapshot(slots)) {
                 put(store, 7, "later", "1");
                 assertThat(rows.next()).isFalse();
-                assertThat(rows.next()).as("an exhausted snapshot stays exhausted").isFalse();
+                assertThat(rows.next())
+                        .as("an exhausted snapshot stays exhausted")
+                        .isFalse();
                 assertThatThrownBy(rows::key).isInstanceOf(IllegalStateException.class);
             }
         }

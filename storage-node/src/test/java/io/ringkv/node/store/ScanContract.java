@@ -167,7 +167,8 @@ public abstract class ScanContract {
         }
         assertThat(listed(null, false)).containsExactly("@0", "b@0", "\u00ff@0");
         assertThat(listed(1, null, false))
-                .containsExactly("@" + slotOfDb1, "a@" + slotOfDb1, "b@" + slotOfDb1, "\u00ff@" + slotOfDb1);
+                .containsExactly(
+                        "@" + slotOfDb1, "a@" + slotOfDb1, "b@" + slotOfDb1, "\u00ff@" + slotOfDb1);
         assertThat(listed(1, "b", true)).containsExactly("a@" + slotOfDb1, "@" + slotOfDb1);
         assertThat(listed(15, null, true))
                 .containsExactly("\u00ff@" + slotOfDb15, "a@" + slotOfDb15, "@" + slotOfDb15);

@@ -105,7 +105,9 @@ public final class PasswordRequests {
             User currentUser = enabledUser(login, name);
             respond(
                     callback,
-                    currentUser != null && matching != null && currentUser.passwords().contains(matching)
+                    currentUser != null
+                                    && matching != null
+                                    && currentUser.passwords().contains(matching)
                             ? loggedIn(login, currentUser)
                             : refused(reason));
         });

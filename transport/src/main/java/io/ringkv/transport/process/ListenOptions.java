@@ -24,7 +24,10 @@ import java.util.List;
             "(data-dir=...); the command line overrides the variable, which overrides the file."
         },
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {"0:stopped by a signal", "1:failed to start, or failed while running", "2:usage"
+        exitCodeList = {
+            "0:stopped by a signal",
+            "1:failed to start, or failed while running",
+            "2:usage"
         })
 public final class ListenOptions {
     private static final String TLS_REQUIRED = "--tls-required";

@@ -157,7 +157,8 @@ public final class UsageProblem {
         });
         return owners.isEmpty()
                 ? otherwise
-                : " of " + command.qualifiedName() + "; it is an option of " + String.join(", ", owners);
+                : " of " + command.qualifiedName() + "; it is an option of "
+                        + String.join(", ", owners);
     }
 
     private static String noCommand(CommandSpec command, String word) {
@@ -189,7 +190,8 @@ public final class UsageProblem {
             if (group.exclusive() && !conflicting.isEmpty()) {
                 return conflicting.size() == 1
                         ? twice(conflicting.get(0))
-                        : String.join(" and ", conflicting) + " exclude each other; give one of them";
+                        : String.join(" and ", conflicting)
+                                + " exclude each other; give one of them";
             }
         }
         return null;

@@ -38,7 +38,8 @@ public final class Utf8 {
             return null;
         }
         String letter = new String(line, validBytes, 1, WINDOWS);
-        return String.format(Locale.ROOT, "has the byte 0x%02X, which is not UTF-8", line[validBytes])
+        return String.format(
+                        Locale.ROOT, "has the byte 0x%02X, which is not UTF-8", line[validBytes])
                 + (letter.equals(REPLACEMENT_CHARACTER)
                         ? ""
                         : "; in Latin-1 and Windows-1252 it is '" + letter + "'")

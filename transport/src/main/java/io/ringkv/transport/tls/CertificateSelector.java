@@ -48,7 +48,8 @@ final class CertificateSelector extends AbstractSniHandler<SslContext> {
         }
         if (found.isSuccess()) {
             tls.handshakeObservers(name)
-                    .forEach(observer -> context.pipeline().addAfter(context.name(), null, observer));
+                    .forEach(observer ->
+                            context.pipeline().addAfter(context.name(), null, observer));
             context.pipeline().replace(this, null, tls.newHandler(found.getNow(), context.alloc()));
         } else {
             context.writeAndFlush(Unpooled.wrappedBuffer(UNRECOGNIZED_NAME_ALERT))

@@ -89,7 +89,8 @@ public final class ClusterCa {
 
     private static IOException failure(Exception cause) {
         return new IOException(
-                "cannot derive a certificate from the cluster secret: " + cause.getMessage(), cause);
+                "cannot derive a certificate from the cluster secret: " + cause.getMessage(),
+                cause);
     }
 
     /** Returns the CA certificate, which all servers trust. */

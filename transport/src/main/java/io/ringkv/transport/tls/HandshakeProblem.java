@@ -78,6 +78,8 @@ public final class HandshakeProblem {
             return "it refuses this client's certificate, which must be signed by a CA in its"
                     + " --tls-client-ca";
         }
-        return message.contains("closed") ? "it closed the connection during the TLS handshake" : "";
+        return message.contains("closed")
+                ? "it closed the connection during the TLS handshake"
+                : "";
     }
 }

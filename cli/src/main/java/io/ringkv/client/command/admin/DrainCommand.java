@@ -58,7 +58,8 @@ public final class DrainCommand extends InspectCommand {
         String hint = "; kv drain " + node + " waits for it, and with --cancel cancels it";
         NodeDrain.Snapshot snapshot = drain.poll();
         String message = cancel
-                ? node + " stays in the cluster, and its slots move back to it; see: kv rebalance status"
+                ? node
+                        + " stays in the cluster, and its slots move back to it; see: kv rebalance status"
                 : "the drain of " + node + " continues" + hint
                         + snapshot.pendingMoves().pausedNote();
         if (!cancel && change.waits()) {

@@ -84,7 +84,8 @@ final class NodeDrain {
      * Polls until the node is gone, and returns its state. Fails if another command cancels the operation meanwhile.
      */
     Snapshot await(ProgressWaiter waiter, Predicate<Snapshot> gone) {
-        Snapshot snapshot = waiter.until(this::poll, current -> gone.test(current) || current.cancelled());
+        Snapshot snapshot =
+                waiter.until(this::poll, current -> gone.test(current) || current.cancelled());
         if (snapshot.cancelled()) {
             throw new CommandException(
                     ExitCode.NOT_FOUND,

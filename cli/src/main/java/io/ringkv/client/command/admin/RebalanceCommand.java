@@ -80,7 +80,8 @@ public final class RebalanceCommand extends InspectCommand {
         }
         PendingMoves moves = new PendingMoves(coordinator.sendChecked(cluster, request.build()));
         boolean readOnly = action == Action.plan || action == Action.status;
-        write(MovesReport.of(readOnly ? moves : PendingMoves.fetch(cluster, coordinator), throttleRate));
+        write(MovesReport.of(
+                readOnly ? moves : PendingMoves.fetch(cluster, coordinator), throttleRate));
         return ExitCode.OK;
     }
 

@@ -70,8 +70,9 @@ public final class BackupCommand extends InspectCommand {
             throw usage("PATH is empty, which is not a directory; name one");
         }
         if (action != Action.restore && (replace || users)) {
-            throw usage((replace ? "--replace" : "--users") + " applies only to restore, and kv backup "
-                    + action + " restores nothing; leave it out");
+            throw usage(
+                    (replace ? "--replace" : "--users") + " applies only to restore, and kv backup "
+                            + action + " restores nothing; leave it out");
         }
         return switch (action) {
             case create, restore -> super.call();

@@ -97,7 +97,8 @@ final class BackupWriter implements AutoCloseable {
     }
 
     private Path nextFile(int database) {
-        long fileCount = files.stream().filter(file -> file.database() == database).count();
+        long fileCount =
+                files.stream().filter(file -> file.database() == database).count();
         return folder.resolve(
                 String.format(Locale.ROOT, "db%d-%04d.jsonl.gz", database, fileCount + 1));
     }

@@ -30,7 +30,8 @@ final class EpochBump {
     /** Raises the epoch, and returns once all nodes have the new terms. */
     static void raiseEpoch(Cluster cluster, long epochOfBackup, Duration timeout) {
         // The random part separates two clusters that restore the same backup.
-        long targetEpoch = epochOfBackup + ThreadLocalRandom.current().nextLong(MIN_BUMP, 2 * MIN_BUMP);
+        long targetEpoch =
+                epochOfBackup + ThreadLocalRandom.current().nextLong(MIN_BUMP, 2 * MIN_BUMP);
         Request raise = Request.builder(Verb.RAISE_EPOCH)
                 .argument(Long.toString(targetEpoch))
                 .build();

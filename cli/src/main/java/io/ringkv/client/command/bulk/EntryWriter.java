@@ -88,8 +88,9 @@ public final class EntryWriter {
     /** Returns a warning about the entries written so far, if any is needed. */
     Optional<String> warning() {
         if (formulaRows > 0) {
-            return Optional.of(formulaRows + " rows have a cell that starts with =, +, - or @, which a"
-                    + " spreadsheet executes as a formula; import their columns as text");
+            return Optional.of(
+                    formulaRows + " rows have a cell that starts with =, +, - or @, which a"
+                            + " spreadsheet executes as a formula; import their columns as text");
         }
         return lostExpiries == 0
                 ? Optional.empty()

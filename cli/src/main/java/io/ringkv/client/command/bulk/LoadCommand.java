@@ -138,7 +138,8 @@ public final class LoadCommand implements Callable<Integer> {
             InputStream in, RingKvClient client, List<String> ignoredFields, LoadProgress progress)
             throws IOException {
         EntryLoader entries = new EntryLoader(client, options().requestTimeout(), progress);
-        EntryFields fields = new EntryFields(options().database(), ignoredFields, progress::warnOnce);
+        EntryFields fields =
+                new EntryFields(options().database(), ignoredFields, progress::warnOnce);
         switch (format()) {
             case jsonl -> entries.load(new JsonEntries(in, fields), skip);
             case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);

@@ -29,7 +29,8 @@ final class LoadProgress {
         this.options = options;
         this.countsCommands = countsCommands;
         this.skipped = skipped;
-        this.transfer = new TransferProgress(options, "loaded", countsCommands ? "commands" : "keys");
+        this.transfer =
+                new TransferProgress(options, "loaded", countsCommands ? "commands" : "keys");
     }
 
     /** Returns the number of entries or commands that are written or skipped. */
@@ -69,7 +70,8 @@ final class LoadProgress {
         transfer.clearLine();
         return new CommandException(
                 exitCode,
-                (countsCommands ? "command " : "entry ") + number + ": " + problem + "; " + resumeHint());
+                (countsCommands ? "command " : "entry ") + number + ": " + problem + "; "
+                        + resumeHint());
     }
 
     /**

@@ -74,7 +74,8 @@ public final class ScanCommand extends InspectCommand {
 
     private void write(ListedKey entry, OutputFormat format, PrintStream out) {
         String text = new String(entry.key(), StandardCharsets.UTF_8);
-        byte[] shown = TerminalEscaper.escapeIf(options().context().stdoutIsTerminal(), entry.key());
+        byte[] shown =
+                TerminalEscaper.escapeIf(options().context().stdoutIsTerminal(), entry.key());
         switch (format) {
             case table -> out.print(TerminalEscaper.key(text) + "\n");
             case raw -> {

@@ -229,7 +229,8 @@ final class DoctorChecks {
         }
     }
 
-    private void checkUniform(String what, Function<ServerProcessInfo, String> property, String fix) {
+    private void checkUniform(
+            String what, Function<ServerProcessInfo, String> property, String fix) {
         Map<String, String> values = new LinkedHashMap<>();
         responders.forEach((subject, info) -> values.put(subject, property.apply(info)));
         checkUniform(what, values, fix);

@@ -22,10 +22,7 @@ public final class ConfirmedChange {
      * slots move, it starts over. The user must confirm again only if the state differs.
      */
     public static <S, R> R confirmAndApply(
-            Supplier<S> read,
-            BiPredicate<S, S> same,
-            Consumer<S> confirm,
-            Function<S, R> change) {
+            Supplier<S> read, BiPredicate<S, S> same, Consumer<S> confirm, Function<S, R> change) {
         @Nullable S confirmed = null;
         for (int tries = 1; ; tries++) {
             S state = read.get();

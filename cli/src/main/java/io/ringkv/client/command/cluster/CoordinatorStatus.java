@@ -40,7 +40,8 @@ public record CoordinatorStatus(
         Reply status = cluster.sendChecked(Request.of(Verb.STATUS));
         String node = status.field(ANSWERED_BY_FIELD);
         if (node == null) {
-            return new CoordinatorStatus(LeaderlessStatus.withNodeFallback(cluster, status), null, "", "");
+            return new CoordinatorStatus(
+                    LeaderlessStatus.withNodeFallback(cluster, status), null, "", "");
         }
         Set<HostAndPort> unreachable = new LinkedHashSet<>();
         Deque<HostAndPort> candidates = new ArrayDeque<>(named(status));

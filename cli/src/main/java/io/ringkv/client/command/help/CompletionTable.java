@@ -76,7 +76,8 @@ public final class CompletionTable {
      *
      * @param kvOptions the options of {@code kv} itself, whose values are not merged
      */
-    private void addProgram(String name, ServerPrograms.ServerProgram program, Set<String> kvOptions) {
+    private void addProgram(
+            String name, ServerPrograms.ServerProgram program, Set<String> kvOptions) {
         List<String> options = new ArrayList<>();
         for (String option : program.options()) {
             String[] parts = option.split("=", 2);

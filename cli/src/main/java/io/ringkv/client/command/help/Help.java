@@ -96,7 +96,9 @@ public final class Help {
         }
         VerbHelp help = verb.help();
         return help.syntax() + "\n  " + help.summary() + "\n"
-                + (verb.supported() ? "" : "  It belongs to a later version; this build lacks it.\n")
+                + (verb.supported()
+                        ? ""
+                        : "  It belongs to a later version; this build lacks it.\n")
                 + "  example: " + help.example().replace("\n", "\n           ") + "\n"
                 + "  answers: " + help.reply().replace("\n", "\n           ") + "\n"
                 + (command == null ? "" : "\nThe Redis command of this name:\nCALL " + of(command))

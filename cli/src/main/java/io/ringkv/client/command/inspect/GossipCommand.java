@@ -91,8 +91,8 @@ public final class GossipCommand extends InspectCommand {
             } catch (KvException e) {
                 // A coordinator has no gossip table, which is not an error.
                 if (!e.code().equals(ErrorCode.UNSUPPORTED.name())) {
-                    errors.add(
-                            server.name() + ": " + FailureMessage.text(e, "the next node was tried"));
+                    errors.add(server.name() + ": "
+                            + FailureMessage.text(e, "the next node was tried"));
                 }
             }
         }

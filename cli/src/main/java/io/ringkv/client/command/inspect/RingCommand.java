@@ -42,8 +42,9 @@ public final class RingCommand extends InspectCommand {
     @Option(
             names = "--simulate",
             paramLabel = "N",
-            description = "Compute the balance for nodes n1 to nN instead, and the share moved by one "
-                    + "additional node.")
+            description =
+                    "Compute the balance for nodes n1 to nN instead, and the share moved by one "
+                            + "additional node.")
     private @Nullable Integer nodes;
 
     @Option(

@@ -145,12 +145,14 @@ public final class TopCommand extends InspectCommand {
     }
 
     /** Returns a counter's rate per second. The counters of a node that restarted between the samples start from 0. */
-    private static long rate(Sample previous, Sample current, String node, String name, double seconds) {
+    private static long rate(
+            Sample previous, Sample current, String node, String name, double seconds) {
         long previousCount = previous.count(node, name);
         long delta = current.count(node, name) - previousCount;
-        return Math.round(
-                (delta < 0 ? current.count(node, name) : previous.nodes().containsKey(node) ? delta : 0)
-                        / seconds);
+        return Math.round((delta < 0
+                        ? current.count(node, name)
+                        : previous.nodes().containsKey(node) ? delta : 0)
+                / seconds);
     }
 
     private static Report moves(Report report, Sample previous, Sample current, double seconds) {

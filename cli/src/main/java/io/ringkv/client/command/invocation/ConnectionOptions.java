@@ -85,8 +85,7 @@ public final class ConnectionOptions {
                 PasswordSource.read(PASSWORD_FILE, passwordFile, PASSWORD_VARIABLE, environment);
         if ("".equals(user)) {
             throw new CommandException(
-                    ExitCode.USAGE,
-                    USER + "= is empty; write " + USER + "=NAME, or leave it out");
+                    ExitCode.USAGE, USER + "= is empty; write " + USER + "=NAME, or leave it out");
         }
         String given = user == null ? environment.getOrDefault(USER_VARIABLE, "") : user;
         return given.isEmpty() && password.isEmpty()

@@ -34,7 +34,8 @@ public final class ExitCode {
         if (errorClass != null) {
             return of(errorClass);
         }
-        boolean notFoundOrConflict = reply.status() == Status.NOT_FOUND || reply.status() == Status.CONFLICT;
+        boolean notFoundOrConflict =
+                reply.status() == Status.NOT_FOUND || reply.status() == Status.CONFLICT;
         return notFoundOrConflict ? NOT_FOUND : OK;
     }
 

@@ -25,6 +25,7 @@ public record RunContext(
         boolean stdoutIsTerminal,
         Supplier<List<HostAndPort>> knownServers) {
     public static RunContext standalone(Streams streams) {
-        return new RunContext(Prompter.at(streams), null, () -> "", streams.stdoutIsTerminal(), List::of);
+        return new RunContext(
+                Prompter.at(streams), null, () -> "", streams.stdoutIsTerminal(), List::of);
     }
 }

@@ -26,7 +26,8 @@ public record Streams(
 
     /** Whether stdout is a terminal, even if stdin is not. */
     public boolean stdoutIsTerminal() {
-        return terminal || out instanceof Output && STDOUT_TERMINAL.equals(System.getProperty("kv.stdout"));
+        return terminal
+                || out instanceof Output && STDOUT_TERMINAL.equals(System.getProperty("kv.stdout"));
     }
 
     public static Streams ofProcess() {

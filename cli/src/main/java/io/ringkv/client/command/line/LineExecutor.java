@@ -210,7 +210,8 @@ final class LineExecutor {
         } else if (interactive && request.verb() == Verb.ACKNOWLEDGE_LOSS) {
             new Confirmation(prompter)
                     .promptIfInteractive(
-                            "the notice of the possible loss will be cleared", "the notice was not cleared");
+                            "the notice of the possible loss will be cleared",
+                            "the notice was not cleared");
         }
     }
 

@@ -119,8 +119,8 @@ final class CopyPass {
         CompletableFuture<Optional<Entry>> inRedis = redis.entry(key);
         CompletableFuture<Optional<Entry>> inRingKv =
                 compares ? target.entry(key) : CompletableFuture.completedFuture(Optional.empty());
-        return inRedis.thenCompose(found ->
-                inRingKv.thenCompose(existing -> copy(key, found.orElse(null), existing.orElse(null))));
+        return inRedis.thenCompose(found -> inRingKv.thenCompose(
+                existing -> copy(key, found.orElse(null), existing.orElse(null))));
     }
 
     private CompletableFuture<Copied> copy(

@@ -25,7 +25,8 @@ record Destination(String cluster, int database, long valueBytesMax) {
             // an oversized value then.
             long minLimit = view.members().stream()
                     .filter(Member::isUp)
-                    .mapToLong(node -> LargeValues.maxValueBytes(cluster, node, options.requestTimeout())
+                    .mapToLong(node -> LargeValues.maxValueBytes(
+                                    cluster, node, options.requestTimeout())
                             .orElse(Long.MAX_VALUE))
                     .min()
                     .orElse(Limits.DEFAULT.valueBytesMax());

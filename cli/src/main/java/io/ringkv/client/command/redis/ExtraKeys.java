@@ -111,8 +111,9 @@ final class ExtraKeys {
 
     private CompletableFuture<Disposition> others(byte[] key) {
         return target.entry(key)
-                .thenApply(inRingKv -> Entry.difference(null, inRingKv.orElse(null)).isEmpty()
-                        ? Disposition.EXPIRED
-                        : Disposition.KEPT);
+                .thenApply(inRingKv ->
+                        Entry.difference(null, inRingKv.orElse(null)).isEmpty()
+                                ? Disposition.EXPIRED
+                                : Disposition.KEPT);
     }
 }

@@ -66,7 +66,8 @@ class KvLoadTest extends InProcessKv {
         Reply reply = Reply.ok();
         for (Request part : request.parts()) {
             boolean isSet = part.name().equals("SET");
-            Reply partReply = Reply.ok().withBlock((isSet ? "+OK\r\n" : "-ERR no\r\n").getBytes(UTF_8));
+            Reply partReply =
+                    Reply.ok().withBlock((isSet ? "+OK\r\n" : "-ERR no\r\n").getBytes(UTF_8));
             reply = reply.withItem(new Item(partReply.line()));
         }
         return reply;

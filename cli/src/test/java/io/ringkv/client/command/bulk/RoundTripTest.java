@@ -103,8 +103,9 @@ class RoundTripTest extends InProcessKv {
 
     private static List<String> sortedDescriptions(List<ListedKey> entries) {
         return entries.stream()
-                .map(entry ->
-                        Arrays.toString(entry.key()) + Arrays.toString(entry.value()) + entry.expiryMs())
+                .map(entry -> Arrays.toString(entry.key())
+                        + Arrays.toString(entry.value())
+                        + entry.expiryMs())
                 .sorted()
                 .toList();
     }

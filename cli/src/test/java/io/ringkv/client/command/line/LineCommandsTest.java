@@ -202,7 +202,8 @@ class LineCommandsTest extends InProcessKv {
         input = "put k -\nGET k\n".getBytes(UTF_8);
         assertThat(kvAgainst(request -> Reply.notFound())).isEqualTo(ExitCode.USAGE);
         assertThat(err())
-                .contains("cannot read the value from standard input: it is already used for the command lines")
+                .contains(
+                        "cannot read the value from standard input: it is already used for the command lines")
                 .contains("there is no k");
         input = "the input".getBytes(UTF_8);
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok())) {

@@ -110,7 +110,8 @@ public final class CandidateCheck implements ConnectionOwner {
         }
         return candidateLog.equals(log.id())
                 ? info
-                : invalid("coordinator " + id + " at " + where + " belongs to another log; nothing was"
+                : invalid("coordinator " + id + " at " + where
+                        + " belongs to another log; nothing was"
                         + " changed. Start it with an empty --data-dir, and --peers that name"
                         + " the current coordinators");
     }

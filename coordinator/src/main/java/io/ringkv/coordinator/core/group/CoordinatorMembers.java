@@ -151,7 +151,8 @@ public final class CoordinatorMembers {
         }
         Coordinator added = member(request).coordinator();
         List<Coordinator> members = log.group().members();
-        if (members.stream().anyMatch(one -> one.id().equals(added.id()) && one.hasSameAddress(added))) {
+        if (members.stream()
+                .anyMatch(one -> one.id().equals(added.id()) && one.hasSameAddress(added))) {
             return Reply.ok().with("coordinators", members.size());
         }
         for (Coordinator one : members) {
@@ -165,7 +166,8 @@ public final class CoordinatorMembers {
                 ? null
                 : refused(added.id() + " was a coordinator at " + before.address()
                         + ", where the others would"
-                        + " look for it; nothing was changed. To move it, " + Coordinator.RELOCATION_ADVICE);
+                        + " look for it; nothing was changed. To move it, "
+                        + Coordinator.RELOCATION_ADVICE);
     }
 
     private @Nullable Reply checkRemoval(String id) {

@@ -80,8 +80,8 @@ public final class FailureDetector {
             before.finished = true;
         }
         probing.ping(now, target, (nodeId, result) -> check.onPingResult(result));
-        probers.forEach(member ->
-                probing.probe(now, member, target, (nodeId, result) -> check.onProbeResult(result)));
+        probers.forEach(member -> probing.probe(
+                now, member, target, (nodeId, result) -> check.onProbeResult(result)));
     }
 
     /**

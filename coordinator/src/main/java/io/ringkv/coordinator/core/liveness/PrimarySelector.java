@@ -71,7 +71,8 @@ public final class PrimarySelector {
     }
 
     private static Function<View.AssignedSlots, SlotSet> servedBy(String node) {
-        return assigned -> assigned.assignment().primary().equals(node) ? assigned.slots() : SlotSet.NONE;
+        return assigned ->
+                assigned.assignment().primary().equals(node) ? assigned.slots() : SlotSet.NONE;
     }
 
     /**

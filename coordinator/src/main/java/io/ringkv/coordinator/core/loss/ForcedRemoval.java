@@ -98,12 +98,15 @@ public final class ForcedRemoval {
     /** Returns the slots that lose their majority with this store and whose other stores are all present. */
     private SlotSet ready(Disk lostDisk) {
         BitSet ready = new BitSet(SlotSet.SLOTS);
-        lostMajorities.slotsWithout(lostDisk).intersection(slotsCountingOn(lostDisk)).forEach(slot -> {
-            if (survivorsWithout(lostDisk, slot).stream()
-                    .allMatch(voter -> nodeStates.isPresent(metadata.view(), voter))) {
-                ready.set(slot);
-            }
-        });
+        lostMajorities
+                .slotsWithout(lostDisk)
+                .intersection(slotsCountingOn(lostDisk))
+                .forEach(slot -> {
+                    if (survivorsWithout(lostDisk, slot).stream()
+                            .allMatch(voter -> nodeStates.isPresent(metadata.view(), voter))) {
+                        ready.set(slot);
+                    }
+                });
         return SlotSet.of(ready);
     }
 

@@ -69,7 +69,8 @@ public final class LossAcceptance {
     private Set<String> absentNodes() {
         View view = metadata.view();
         Set<String> absentNodes = new TreeSet<>();
-        lostMajorities.slots()
+        lostMajorities
+                .slots()
                 .forEach(slot -> lostMajorities.survivors(slot).stream()
                         .filter(voter -> !nodeStates.isPresent(view, voter))
                         .forEach(voter -> absentNodes.add(voter.node())));

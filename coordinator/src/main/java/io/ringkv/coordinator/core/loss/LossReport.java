@@ -12,10 +12,9 @@ import java.util.List;
 
 /** The report of a possible loss, which is part of {@code STATUS} until {@code ACKNOWLEDGE_LOSS} names it. */
 public final class LossReport {
-    private static final String TEXT =
-            "these slots had no majority of intact stores after a power"
-                    + " cut or the loss of disks: the last writes before it may be lost. Check the data written at that time, and clear"
-                    + " this report with: kv acknowledge-loss";
+    private static final String TEXT = "these slots had no majority of intact stores after a power"
+            + " cut or the loss of disks: the last writes before it may be lost. Check the data written at that time, and clear"
+            + " this report with: kv acknowledge-loss";
 
     private final Metadata metadata;
 

@@ -28,8 +28,8 @@ public final class RaiseEpochHandler {
         }
         if (!view.formed()
                 || view.assignedSlots().stream()
-                        .anyMatch(
-                                assigned -> PrimarySelector.lacksPrimary(view, assigned.assignment()))) {
+                        .anyMatch(assigned ->
+                                PrimarySelector.lacksPrimary(view, assigned.assignment()))) {
             return Decision.replyOnly(
                     Reply.error(
                             ErrorCode.UNAVAILABLE,

@@ -87,7 +87,8 @@ public final class Membership {
      * copy of the original.
      */
     private static boolean isStillCounted(View view, Disk disk) {
-        return view.assignedSlots().stream().anyMatch(assigned -> assigned.assignment().countsInRecovery(disk));
+        return view.assignedSlots().stream()
+                .anyMatch(assigned -> assigned.assignment().countsInRecovery(disk));
     }
 
     /**

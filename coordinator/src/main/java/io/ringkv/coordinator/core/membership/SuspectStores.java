@@ -63,7 +63,9 @@ public final class SuspectStores {
      * @param timedOut the slots whose wait has timed out
      */
     public List<MetadataRecord> accept(SlotSet timedOut) {
-        SlotSet ready = blockedSlots().without(slotsMissingVoters(true)).without(slotsMissingVoters(false).without(timedOut));
+        SlotSet ready = blockedSlots()
+                .without(slotsMissingVoters(true))
+                .without(slotsMissingVoters(false).without(timedOut));
         View view = metadata.view();
         return selector.successors(
                 view,

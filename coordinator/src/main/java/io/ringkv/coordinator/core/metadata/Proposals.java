@@ -83,7 +83,8 @@ public final class Proposals {
             if (decision.records().isEmpty()) {
                 proposal.onReply.accept(decision.reply());
             } else {
-                LogEntry entry = new LogEntry(metadata.version(), epochJump.addTo(decision.records()));
+                LogEntry entry =
+                        new LogEntry(metadata.version(), epochJump.addTo(decision.records()));
                 appended = new Appended(entry, decision.reply(), proposal.onReply);
                 log.append(entry.encode());
             }

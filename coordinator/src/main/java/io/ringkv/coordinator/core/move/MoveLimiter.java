@@ -82,7 +82,8 @@ public final class MoveLimiter {
         view.assignedSlots()
                 .forEach(assigned -> assigned.slots()
                         .addTo(slotsByPrimary.computeIfAbsent(
-                                assigned.assignment().primary(), node -> new BitSet(SlotSet.SLOTS))));
+                                assigned.assignment().primary(),
+                                node -> new BitSet(SlotSet.SLOTS))));
         slotsByPrimary.values().removeIf(slots -> !SlotSet.of(slots).intersects(waiting));
         Set<String> primaries = new TreeSet<>(slotsByPrimary.keySet());
         primaries.addAll(movingByPrimary.keySet());
@@ -131,8 +132,8 @@ public final class MoveLimiter {
         for (View.AssignedSlots assigned : view.assignedSlots()) {
             assigned.assignment().voters().stream()
                     .filter(view::isUp)
-                    .forEach(voter ->
-                            currentSlots.merge(voter.node(), assigned.slots().size(), Integer::sum));
+                    .forEach(voter -> currentSlots.merge(
+                            voter.node(), assigned.slots().size(), Integer::sum));
         }
         Map<String, Integer> targetSlots = new LinkedHashMap<>();
         placed.all()

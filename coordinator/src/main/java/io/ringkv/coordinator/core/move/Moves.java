@@ -80,7 +80,8 @@ public final class Moves {
                     ? null
                     : withPrimary(current.voters(), current.primary());
             wantedSets.forEach((replicaSet, slots) -> {
-                if (current.next().isEmpty() && !PrimarySelector.lacksPrimary(metadata.view(), current)) {
+                if (current.next().isEmpty()
+                        && !PrimarySelector.lacksPrimary(metadata.view(), current)) {
                     slots.forEach(slot -> {
                         if (metadata.history(slot).active() == current.term()) {
                             toStart.computeIfAbsent(replicaSet, l -> new BitSet(SlotSet.SLOTS))
@@ -90,7 +91,8 @@ public final class Moves {
                         }
                     });
                 } else if (unchangedSet != null) {
-                    slots.addTo(cancelled.computeIfAbsent(unchangedSet, l -> new BitSet(SlotSet.SLOTS)));
+                    slots.addTo(cancelled.computeIfAbsent(
+                            unchangedSet, l -> new BitSet(SlotSet.SLOTS)));
                 }
             });
         }
@@ -265,8 +267,9 @@ public final class Moves {
     /** Returns the assignment if the slot is in this term and the term is active; otherwise null. */
     private @Nullable Assignment assignmentIfActive(int slot, long term) {
         Assignment current = metadata.view().assignment(slot);
-        boolean isActive =
-                current != null && current.term() == term && metadata.history(slot).active() == term;
+        boolean isActive = current != null
+                && current.term() == term
+                && metadata.history(slot).active() == term;
         return isActive ? current : null;
     }
 

@@ -75,7 +75,9 @@ class CoordinatorMembersTest {
         coordinator.core.membersChanged(coordinator.now(), 1, "");
         assertThat(replies().get(1).field("coordinators")).isEqualTo("3");
         send(add("c3", "h3"));
-        assertThat(replies().get(2).isOk()).as("adding an existing member succeeds").isTrue();
+        assertThat(replies().get(2).isOk())
+                .as("adding an existing member succeeds")
+                .isTrue();
     }
 
     @Test

@@ -124,7 +124,9 @@ class FormatUpgradeTest {
                 .containsExactly(15_001, 15_002, 15_003);
         long epoch = coordinator.view().epoch();
         coordinator.seconds(2);
-        assertThat(coordinator.view().epoch()).as("further heartbeats cause no new epoch").isEqualTo(epoch);
+        assertThat(coordinator.view().epoch())
+                .as("further heartbeats cause no new epoch")
+                .isEqualTo(epoch);
         assertThat(coordinator.register(4, "n1", 8).isOk()).isFalse();
         coordinator.disconnect(1);
         coordinator.seconds(4);

@@ -214,7 +214,9 @@ class PrimarySelectorTest {
         connectedToAllBut("n3");
         assertThat(primaryAfterPartitionFailover()).isEqualTo("n3");
         handOff("n3", 3, "n1", testSlot());
-        assertThat(cluster.assignment(slot).primary()).as("no handoff to a partitioned node").isEqualTo("n3");
+        assertThat(cluster.assignment(slot).primary())
+                .as("no handoff to a partitioned node")
+                .isEqualTo("n3");
         connectedToAllBut("n1");
         handOff("n3", 3, "n1", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");

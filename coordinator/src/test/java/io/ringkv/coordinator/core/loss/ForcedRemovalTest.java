@@ -134,7 +134,8 @@ class ForcedRemovalTest {
         assertThat(plan("n5").text()).contains("n5 is UP", "Without --force");
         assertThat(plan("n9").text()).contains("no node n9");
         kill("n5");
-        assertThat(remove("n5", cluster.view().epoch() - 1).text()).contains("the cluster has changed");
+        assertThat(remove("n5", cluster.view().epoch() - 1).text())
+                .contains("the cluster has changed");
         kill("n4");
         kill("n3");
         assertThat(remove("n5").text()).contains("2 nodes for 3 copies");

@@ -82,12 +82,14 @@ class LeaderMaintenanceTest {
         assertThat(tick(2)).isEmpty();
 
         cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.NEWEST)));
-        SlotSet before = cluster.slotsWhere(assignment -> assignment.term() == cluster.view().epoch());
+        SlotSet before = cluster.slotsWhere(
+                assignment -> assignment.term() == cluster.view().epoch());
         assertThat(tick(3)).isEqualTo(tick(3.1)).isNotEmpty();
         cluster.apply(tick(3.2));
         assertThat(cluster.view().slots()).isEqualTo(SlotSet.ALL);
         assertThat(before).isEqualTo(SlotSet.NONE);
-        assertThat(cluster.slotsWhere(assignment -> assignment.term() == cluster.view().epoch()))
+        assertThat(cluster.slotsWhere(
+                        assignment -> assignment.term() == cluster.view().epoch()))
                 .isEqualTo(SlotSet.ALL.without(SlotSet.HASH_SLOTS));
         assertThat(tick(4)).isEmpty();
     }
@@ -239,7 +241,9 @@ class LeaderMaintenanceTest {
         cluster.nodeStates.clear();
         cluster.connect("n1");
         cluster.connect("n2");
-        assertThat(tick(10)).as("n3 is UP in the metadata, but has not registered").isEmpty();
+        assertThat(tick(10))
+                .as("n3 is UP in the metadata, but has not registered")
+                .isEmpty();
         cluster.connect("n3");
         assertThat(tick(11)).isNotEmpty();
     }
@@ -294,10 +298,13 @@ class LeaderMaintenanceTest {
         SlotSet first = cluster.membership.suspectStores().blockedSlots();
         assertThat(tick(10)).isEmpty();
         cluster.apply(List.of(new MetadataRecord.SuspectStoreChanged("n3", true)));
-        assertThat(cluster.membership.suspectStores().blockedSlots().size()).isGreaterThan(first.size());
+        assertThat(cluster.membership.suspectStores().blockedSlots().size())
+                .isGreaterThan(first.size());
         cluster.apply(tick(60));
         cluster.apply(tick(70));
-        assertThat(tick(119.9)).as("the slots that became suspect later still wait for n2").isEmpty();
+        assertThat(tick(119.9))
+                .as("the slots that became suspect later still wait for n2")
+                .isEmpty();
         assertThat(tick(120)).isNotEmpty();
     }
 

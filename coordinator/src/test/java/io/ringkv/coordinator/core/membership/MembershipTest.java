@@ -74,7 +74,9 @@ class MembershipTest {
         assertThat(cluster.member("n1").suspect()).isTrue();
         Reply again = cluster.register(
                 Cluster.registration("n1", 12, "d1").option(Option.PREVIOUS, 1).build(), false);
-        assertThat(again.field("store")).as("a retried registration gets the same reply").isEqualTo("doubtful");
+        assertThat(again.field("store"))
+                .as("a retried registration gets the same reply")
+                .isEqualTo("doubtful");
     }
 
     @Test
@@ -182,7 +184,8 @@ class MembershipTest {
         restart("n1", 11, "new");
         Disk newDisk = new Disk("n1", "new");
         assertThat(cluster.primariesOf("n1").isEmpty()).isTrue();
-        assertThat(cluster.slotsWhere(a -> a.voters().contains(newDisk)).isEmpty()).isTrue();
+        assertThat(cluster.slotsWhere(a -> a.voters().contains(newDisk)).isEmpty())
+                .isTrue();
     }
 
     @Test

@@ -23,7 +23,9 @@ class EpochJumpTest {
     void only_the_first_change_after_a_start_skips_epochs() {
         long before = cluster.view().epoch();
         List<MetadataRecord> first = jump.addTo(DOWN);
-        assertThat(jump.addTo(DOWN)).as("the jump is repeated until it is committed").isEqualTo(first);
+        assertThat(jump.addTo(DOWN))
+                .as("the jump is repeated until it is committed")
+                .isEqualTo(first);
         cluster.apply(first);
         jump.committed(new LogEntry(0, first));
         assertThat(cluster.view().epoch()).isEqualTo(before + 1 + 5_000);

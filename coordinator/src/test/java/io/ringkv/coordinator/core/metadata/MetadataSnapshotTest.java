@@ -67,14 +67,17 @@ class MetadataSnapshotTest {
     void a_truncated_snapshot_is_rejected_or_gives_a_different_state() {
         Cluster cluster = Cluster.formed(3, 4);
         String complete = new String(cluster.metadata.snapshot(), StandardCharsets.UTF_8);
-        for (int end = 0; end < complete.length() - 1; end += end < complete.length() - 150 ? 37 : 1) {
+        for (int end = 0;
+                end < complete.length() - 1;
+                end += end < complete.length() - 150 ? 37 : 1) {
             Metadata restored = new Metadata();
             try {
                 restored.restore(complete.substring(0, end).getBytes(StandardCharsets.UTF_8));
             } catch (IllegalArgumentException refused) {
                 continue;
             }
-            assertThat(new String(restored.snapshot(), StandardCharsets.UTF_8)).isNotEqualTo(complete);
+            assertThat(new String(restored.snapshot(), StandardCharsets.UTF_8))
+                    .isNotEqualTo(complete);
         }
     }
 }

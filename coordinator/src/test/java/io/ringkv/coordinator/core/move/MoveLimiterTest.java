@@ -36,7 +36,10 @@ class MoveLimiterTest {
             if (!assignment.next().isEmpty()) {
                 var entry = new SlotTerms.Entry(assignment.term(), assigned.slots());
                 cluster.apply(cluster.moves
-                        .promote(assignment.primary(), assignment.primaryIncarnation(), List.of(entry))
+                        .promote(
+                                assignment.primary(),
+                                assignment.primaryIncarnation(),
+                                List.of(entry))
                         .records());
             }
         }
@@ -44,7 +47,8 @@ class MoveLimiterTest {
 
     @Test
     void moves_start_up_to_the_limit_and_refill_when_half_of_a_primarys_are_done() {
-        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        Moves limitedMoves =
+                new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(limitedMoves.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
         SlotSet first = cluster.moving()
@@ -84,7 +88,8 @@ class MoveLimiterTest {
         three.register(Cluster.registration("n1", 11, "new").build(), false);
         three.apply(three.membership.up("n1"));
         three.activateAllTerms();
-        Moves limitedMoves = new Moves(three.metadata, three.nodeStates, new MoveLimiter(3_000, 900));
+        Moves limitedMoves =
+                new Moves(three.metadata, three.nodeStates, new MoveLimiter(3_000, 900));
         three.apply(limitedMoves.next());
         assertThat(three.slotsWhere(a -> !a.next().isEmpty()).size()).isEqualTo(900);
     }
@@ -92,7 +97,8 @@ class MoveLimiterTest {
     @Test
     void more_slots_may_drop_replicas_at_once_than_may_gain_them() {
         cluster.reduceToTwoReplicas();
-        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        Moves limitedMoves =
+                new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(limitedMoves.next());
         assertThat(cluster.moving().size()).isEqualTo(90);
         assertThat(cluster.slotsWhere(a -> !a.next().isEmpty()).size()).isEqualTo(90 + 4_098);
@@ -100,7 +106,8 @@ class MoveLimiterTest {
 
     @Test
     void moves_to_a_down_node_do_not_count_against_the_limit() {
-        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        Moves limitedMoves =
+                new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(limitedMoves.next());
         cluster.apply(cluster.membership.down("n4"));
         cluster.join("n5");
@@ -113,7 +120,8 @@ class MoveLimiterTest {
 
     @Test
     void moves_to_a_node_with_a_full_disk_do_not_count_against_the_limit() {
-        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        Moves limitedMoves =
+                new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         cluster.apply(limitedMoves.next());
         cluster.nodeStates.of("n4").unhealthyReason = "disk-full";
         cluster.join("n5");
@@ -127,7 +135,8 @@ class MoveLimiterTest {
     /** That primary may be the only node that cannot reach the learner. */
     @Test
     void stuck_moves_of_one_primary_do_not_block_other_primaries() {
-        Moves limitedMoves = new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
+        Moves limitedMoves =
+                new Moves(cluster.metadata, cluster.nodeStates, new MoveLimiter(90, 90));
         for (int i = 0; i < 10; i++) {
             cluster.apply(limitedMoves.next());
             SlotSet ofN1 = cluster.slotsWhere(a -> a.primary().equals("n1"));

@@ -105,7 +105,9 @@ class MovesTest {
                 before.primary(),
                 before.primaryIncarnation(),
                 List.of(new SlotTerms.Entry(before.term(), SlotSet.parse("" + slot))));
-        assertThat(late.records()).as("a promotion for an older term is ignored").isEmpty();
+        assertThat(late.records())
+                .as("a promotion for an older term is ignored")
+                .isEmpty();
     }
 
     @Test
@@ -117,7 +119,8 @@ class MovesTest {
         cluster.apply(cluster.promote(slotWhileUnhealthy).records());
         assertThat(cluster.assignment(slotWhileUnhealthy).primary()).isNotEqualTo("n4");
         cluster.nodeStates.of("n4").unhealthyReason = null;
-        int slotWhenHealthy = preferred.without(SlotSet.parse("" + slotWhileUnhealthy)).first();
+        int slotWhenHealthy =
+                preferred.without(SlotSet.parse("" + slotWhileUnhealthy)).first();
         cluster.apply(cluster.promote(slotWhenHealthy).records());
         assertThat(cluster.assignment(slotWhenHealthy).primary()).isEqualTo("n4");
         int another = cluster.slotsWhere(
@@ -203,7 +206,9 @@ class MovesTest {
         startMoves();
         SlotSet lost = cluster.slotsWhere(
                 a -> a.next().size() == 2 && a.next().contains(new Disk("n1", "d1")));
-        assertThat(lost.isEmpty()).as("a set of two that includes the down n1 has no live majority").isTrue();
+        assertThat(lost.isEmpty())
+                .as("a set of two that includes the down n1 has no live majority")
+                .isTrue();
     }
 
     @Test
@@ -268,7 +273,9 @@ class MovesTest {
                 .orElseThrow();
         assertThat(released(outgoing, slot)).as("it is a voter").isEqualTo(SlotSet.NONE);
         cluster.apply(cluster.promote(slot).records());
-        assertThat(released(outgoing, slot)).as("the term recovery may still need it").isEqualTo(SlotSet.NONE);
+        assertThat(released(outgoing, slot))
+                .as("the term recovery may still need it")
+                .isEqualTo(SlotSet.NONE);
         cluster.activateAllTerms();
         assertThat(released(outgoing, slot)).isEqualTo(SlotSet.parse("" + slot));
         assertThat(released(N4, slot)).isEqualTo(SlotSet.NONE);

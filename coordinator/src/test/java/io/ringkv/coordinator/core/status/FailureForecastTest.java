@@ -59,6 +59,8 @@ class FailureForecastTest {
         cluster.apply(cluster.membership.down(down));
         assertThat(ifDies(primary).field("awaits").split(",", -1))
                 .containsExactlyInAnyOrder(primary, down);
-        assertThat(ifDies(down).longField("more", -1)).as("the failure of a down node changes nothing").isZero();
+        assertThat(ifDies(down).longField("more", -1))
+                .as("the failure of a down node changes nothing")
+                .isZero();
     }
 }

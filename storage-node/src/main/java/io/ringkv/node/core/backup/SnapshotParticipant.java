@@ -3,10 +3,10 @@ package io.ringkv.node.core.backup;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -94,7 +94,8 @@ final class SnapshotParticipant {
     private @Nullable Reply refusal(Request request, String id) {
         if (id.isEmpty() || !request.argument(2).matches("[0-9]{1,18}")) {
             return Reply.error(
-                    ErrorCode.BAD_ARGUMENT, "this step is internal to nodes, and needs a backup id and a timestamp");
+                    ErrorCode.BAD_ARGUMENT,
+                    "this step is internal to nodes, and needs a backup id and a timestamp");
         }
         return request.longOption(Option.EPOCH, -1) == views.epoch()
                 ? readBarrier.refusal()

@@ -136,7 +136,8 @@ public final class Handshakes {
         String cluster = request.option(Option.CLUSTER);
         String ownCluster = views.epoch() > 0 ? views.view().clusterId() : config.clusterId();
         if (cluster != null && !ownCluster.isEmpty() && !cluster.equals(ownCluster)) {
-            return Reply.error(ErrorCode.WRONG_CLUSTER, "this node belongs to cluster " + ownCluster);
+            return Reply.error(
+                    ErrorCode.WRONG_CLUSTER, "this node belongs to cluster " + ownCluster);
         }
         String to = request.option(Option.TO);
         if (to != null && !to.equals(config.id()) && !redirect.isForCoordinator(request)) {

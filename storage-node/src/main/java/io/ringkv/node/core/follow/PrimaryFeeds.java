@@ -4,11 +4,11 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.write.AppendListener;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -84,7 +84,8 @@ final class PrimaryFeeds implements AppendListener {
             return;
         }
         if (request.arguments().size() < 2) {
-            throw new IllegalArgumentException("this request is internal to nodes, and needs a step and a feed id");
+            throw new IllegalArgumentException(
+                    "this request is internal to nodes, and needs a step and a feed id");
         }
         usedAt = now;
         String id = request.argument(1);

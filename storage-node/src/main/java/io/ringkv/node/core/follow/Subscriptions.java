@@ -4,10 +4,10 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.Primaries;
 import io.ringkv.node.core.serving.DataRequests;
-import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
@@ -118,7 +118,8 @@ public final class Subscriptions {
                 ? null
                 : Reply.error(
                                 ErrorCode.OVERLOADED,
-                                SUBSCRIBERS_MAX + " clients are already subscribed to this node; use another node")
+                                SUBSCRIBERS_MAX
+                                        + " clients are already subscribed to this node; use another node")
                         .with("retry-after", "1s");
     }
 

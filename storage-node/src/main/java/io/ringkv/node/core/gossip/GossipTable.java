@@ -132,7 +132,8 @@ final class GossipTable {
 
     private void addUpdate(long now, GossipRow row) {
         row.updatedAt = now;
-        row.retransmitsLeft = RETRANSMIT_MULTIPLIER * (32 - Integer.numberOfLeadingZeros(rows.size()));
+        row.retransmitsLeft =
+                RETRANSMIT_MULTIPLIER * (32 - Integer.numberOfLeadingZeros(rows.size()));
         if (!updates.contains(row)) {
             updates.add(row);
         }

@@ -4,10 +4,10 @@ import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotCounts;
-import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
@@ -48,13 +48,8 @@ public final class Expiries implements StatsSource {
     private boolean paused;
 
     public Expiries(
-            PrimaryRoles roles,
-            Rows rows,
-            Writes writes,
-            ClusterClock clock,
-            NodeConfig config) {
-        this.passes =
-                new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
+            PrimaryRoles roles, Rows rows, Writes writes, ClusterClock clock, NodeConfig config) {
+        this.passes = new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roles);
         this.backlogBytesMax = config.bounds().peerBacklogBytes() / 4;
         this.rows = rows;

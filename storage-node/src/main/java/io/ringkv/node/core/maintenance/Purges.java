@@ -5,11 +5,11 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
@@ -50,8 +50,7 @@ public final class Purges implements StatsSource {
     private long purges;
 
     public Purges(PrimaryRoles roles, Rows rows, Writes writes, NodeConfig config) {
-        this.passes =
-                new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
+        this.passes = new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roles);
         this.rules = config.rules();
         this.rows = rows;

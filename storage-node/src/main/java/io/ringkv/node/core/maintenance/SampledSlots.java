@@ -89,7 +89,8 @@ final class SampledSlots {
         while (true) {
             DatabaseShare mostUndersampled = null;
             for (DatabaseShare share : shares) {
-                if (share.rowsLeft > 0 && (mostUndersampled == null || share.deficit > mostUndersampled.deficit)) {
+                if (share.rowsLeft > 0
+                        && (mostUndersampled == null || share.deficit > mostUndersampled.deficit)) {
                     mostUndersampled = share;
                 }
             }

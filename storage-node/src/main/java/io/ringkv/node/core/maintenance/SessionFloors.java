@@ -19,8 +19,7 @@ public final class SessionFloors {
     private final ClusterClock clock;
     private final long lifetimeMs;
 
-    public SessionFloors(
-            PrimaryRoles roles, Writes writes, ClusterClock clock, NodeTiming timing) {
+    public SessionFloors(PrimaryRoles roles, Writes writes, ClusterClock clock, NodeTiming timing) {
         this.passes = new RolePasses(
                 roles, timing.housekeeping().sessionLifeNanos() / PASSES_PER_LIFETIME);
         this.writes = writes;

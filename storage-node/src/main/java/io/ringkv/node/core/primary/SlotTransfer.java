@@ -2,12 +2,12 @@ package io.ringkv.node.core.primary;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.transfer.ChunkReader;
 import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.SyncedRange;
 import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.transfer.TransferReader;
-import io.ringkv.node.core.slot.Slot;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;

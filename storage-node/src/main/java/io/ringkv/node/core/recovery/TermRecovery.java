@@ -6,9 +6,6 @@ import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
-import io.ringkv.node.core.transfer.StagedTransfers;
-import io.ringkv.node.core.transfer.TransferInstaller;
-import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -18,6 +15,9 @@ import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.transfer.StagedTransfers;
+import io.ringkv.node.core.transfer.TransferInstaller;
+import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -166,10 +166,12 @@ public final class TermRecovery implements StatsSource {
         }
         return hasPromisesOfAllUpVoters(role, view, role.assignment().voters())
                 && role.assignment().priorReplicaSets().stream()
-                        .allMatch(replicaSet -> hasPromisesOfAllUpVoters(role, view, replicaSet.voters()));
+                        .allMatch(replicaSet ->
+                                hasPromisesOfAllUpVoters(role, view, replicaSet.voters()));
     }
 
-    private static boolean hasPromisesOfAllUpVoters(PrimaryRole role, View view, List<Disk> replicaSet) {
+    private static boolean hasPromisesOfAllUpVoters(
+            PrimaryRole role, View view, List<Disk> replicaSet) {
         return replicaSet.stream()
                 .allMatch(voter -> !view.isUp(voter) || role.promises().has(voter));
     }

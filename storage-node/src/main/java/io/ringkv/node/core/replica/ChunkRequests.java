@@ -1,12 +1,12 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
+import io.ringkv.node.core.slot.Slot;
+import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.transfer.ChunkReader;
 import io.ringkv.node.core.transfer.SyncedRange;
 import io.ringkv.node.core.transfer.TransferReader;
 import io.ringkv.node.core.transfer.TransferWriter;
-import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -64,11 +64,13 @@ public final class ChunkRequests {
             recountIfRetried(slot, term);
         }
         Version newerThanVersion = newerThan == null ? null : Version.parse(newerThan);
-        SyncedRange synced = newerThanVersion == null ? null : new SyncedRange(null, newerThanVersion);
+        SyncedRange synced =
+                newerThanVersion == null ? null : new SyncedRange(null, newerThanVersion);
         boolean isSingleChunk =
                 after == null && TransferReader.SINGLE_CHUNK.equals(request.option(Option.MODE));
-        ChunkReader chunkReader =
-                isSingleChunk ? reader.beginSingleChunk(slot, synced) : reader.begin(slot, after, synced);
+        ChunkReader chunkReader = isSingleChunk
+                ? reader.beginSingleChunk(slot, synced)
+                : reader.begin(slot, after, synced);
         pending.add(new PendingFetch(from, sequence, slot, term, chunkReader));
     }
 

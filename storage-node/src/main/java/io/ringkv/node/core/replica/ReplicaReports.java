@@ -153,7 +153,8 @@ public final class ReplicaReports {
         if (fence.confirms(from, epoch)) {
             boolean wantsLease = GrantedLeases.MODE.equals(pending.request().option(Option.MODE));
             leases.confirmed(pending.at(), from, wantsLease, views.epoch());
-            reply = capacity.withOverLimit(wantsLease ? Reply.ok().with("lease", epoch) : Reply.ok());
+            reply = capacity.withOverLimit(
+                    wantsLease ? Reply.ok().with("lease", epoch) : Reply.ok());
         } else {
             reply = Reply.error(ErrorCode.STALE_EPOCH, "this replica cannot confirm that epoch")
                     .with("epoch", views.epoch());

@@ -52,7 +52,9 @@ public final class TombstoneIndex {
             for (int i = 0; i < tombstonesMax && tombstones.next(); i++) {
                 purgeWatermark = version(tombstones);
             }
-            return tombstones.next() && purgeWatermark.compareTo(wanted) < 0 ? purgeWatermark : wanted;
+            return tombstones.next() && purgeWatermark.compareTo(wanted) < 0
+                    ? purgeWatermark
+                    : wanted;
         }
     }
 

@@ -31,7 +31,9 @@ final class CursorNumbers {
 
     static boolean hasNumericCursor(Request request) {
         String cursor = request.option(Option.CURSOR);
-        return cursor != null && !cursor.isEmpty() && cursor.charAt(0) == KeyText.NUMERIC_CURSOR_PREFIX;
+        return cursor != null
+                && !cursor.isEmpty()
+                && cursor.charAt(0) == KeyText.NUMERIC_CURSOR_PREFIX;
     }
 
     /** Returns 0 for the start of a scan, and for a request whose cursor is not numeric. */
@@ -59,7 +61,10 @@ final class CursorNumbers {
 
     /** Returns the cursor that resumes a primary's search for the number after this key. */
     static String after(long number, byte[] lastScannedKey) {
-        return KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(number) + KeyText.NUMERIC_CURSOR_PREFIX + KeyText.of(lastScannedKey);
+        return KeyText.NUMERIC_CURSOR_PREFIX
+                + Long.toString(number)
+                + KeyText.NUMERIC_CURSOR_PREFIX
+                + KeyText.of(lastScannedKey);
     }
 
     /** Returns the key after which the search for the number resumes; null to start at the first key. */

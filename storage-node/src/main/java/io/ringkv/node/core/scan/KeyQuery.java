@@ -74,7 +74,9 @@ record KeyQuery(
     /** Returns the key after which the scan resumes; null at the start of a scan, and for a numeric cursor. */
     static byte @Nullable [] cursorOf(Request request) {
         String cursor = request.option(Option.CURSOR);
-        return cursor == null || cursor.isEmpty() || cursor.charAt(0) == KeyText.NUMERIC_CURSOR_PREFIX
+        return cursor == null
+                        || cursor.isEmpty()
+                        || cursor.charAt(0) == KeyText.NUMERIC_CURSOR_PREFIX
                 ? null
                 : KeyText.parse(cursor);
     }

@@ -97,8 +97,9 @@ public final class MultiSlotReadBarrier {
     private boolean servesAll() {
         int assigned = 0;
         for (View.AssignedSlots assignedSlots : views.view().assignedSlots()) {
-            assigned +=
-                    assignedSlots.assignment().primary().equals(self) ? assignedSlots.slots().size() : 0;
+            assigned += assignedSlots.assignment().primary().equals(self)
+                    ? assignedSlots.slots().size()
+                    : 0;
         }
         return assigned == roles.all().size() && roles.all().stream().allMatch(PrimaryRole::serves);
     }

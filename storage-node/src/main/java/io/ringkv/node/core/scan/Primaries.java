@@ -55,7 +55,8 @@ public final class Primaries {
         if (epoch != view.epoch()) {
             epoch = view.epoch();
             Set<String> ids = new TreeSet<>();
-            view.assignedSlots().forEach(assigned -> ids.add(assigned.assignment().primary()));
+            view.assignedSlots()
+                    .forEach(assigned -> ids.add(assigned.assignment().primary()));
             all = List.copyOf(ids);
         }
         return all;

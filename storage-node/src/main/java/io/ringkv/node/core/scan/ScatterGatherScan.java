@@ -99,7 +99,8 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         }
         // Each node has about an equal share of the keys. Requesting twice that makes another round
         // rare.
-        long limitPerNode = nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + 10;
+        long limitPerNode =
+                nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + 10;
         return part.option(Option.LIMIT, limitPerNode);
     }
 
@@ -199,7 +200,8 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         return page.with(
                 "cursor",
                 CursorNumbers.hasNumericCursor(request)
-                        ? KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(cursorNumbers.numberOf(request.database(), end))
+                        ? KeyText.NUMERIC_CURSOR_PREFIX
+                                + Long.toString(cursorNumbers.numberOf(request.database(), end))
                         : KeyText.of(end));
     }
 

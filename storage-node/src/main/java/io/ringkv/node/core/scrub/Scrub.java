@@ -66,8 +66,7 @@ final class Scrub implements SlotChecks.CheckSource {
                             + " of this node was started and still runs; REPAIR STATUS shows its progress");
         }
         if (mismatches.localRowsCorrupt()) {
-            return Reply.error(
-                    ErrorCode.STORE_ERROR, "this node's stored rows are corrupt");
+            return Reply.error(ErrorCode.STORE_ERROR, "this node's stored rows are corrupt");
         }
         begin(now, true);
         return status(now);

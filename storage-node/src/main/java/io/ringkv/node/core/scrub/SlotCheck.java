@@ -110,8 +110,9 @@ final class SlotCheck {
             return false;
         }
         boolean requireSamePosition = follower.role().rules().isEnabled(Rule.B2);
-        SlotReport own =
-                requireSamePosition ? localScan.report() : follower.role().slot().report();
+        SlotReport own = requireSamePosition
+                ? localScan.report()
+                : follower.role().slot().report();
         if (requireSamePosition && !isAtSamePosition(report, own)) {
             return false;
         }

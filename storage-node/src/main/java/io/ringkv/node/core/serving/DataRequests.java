@@ -16,10 +16,10 @@ import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.ScriptTable;
 import io.ringkv.node.core.script.Scripts;
+import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
-import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.write.LongOperations;
 import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.core.write.ScriptKill;
@@ -94,7 +94,8 @@ public final class DataRequests implements StatsSource {
         this.scriptTable = new ScriptTable(peers, scripts, background, config.bounds());
         this.forwarding =
                 new Forwarding(replies, frames, refused -> held.addFirst(lastRetryAt, refused));
-        this.reads = new ReadConfirmation(peers, replies, config, views::epoch, restartedReads::add);
+        this.reads =
+                new ReadConfirmation(peers, replies, config, views::epoch, restartedReads::add);
         this.longOperations = new LongOperations(
                 background, config.bounds(), rows, views, replies, new LongOperationListener());
         this.writes = new Writes(

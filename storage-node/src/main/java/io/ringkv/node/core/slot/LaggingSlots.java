@@ -28,7 +28,8 @@ public final class LaggingSlots {
         changed.removeFrom(lagging);
         changed.forEach(number -> held.set(number, slots.get(number).syncedTerm() > 0));
         for (View.AssignedSlots assigned : view.assignedSlots()) {
-            if (assigned.assignment().isVoterOrLearner(self) && assigned.slots().intersects(changed)) {
+            if (assigned.assignment().isVoterOrLearner(self)
+                    && assigned.slots().intersects(changed)) {
                 long term = assigned.assignment().term();
                 assigned.slots()
                         .intersection(changed)

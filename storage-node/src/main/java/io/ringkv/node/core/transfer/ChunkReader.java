@@ -97,8 +97,9 @@ public final class ChunkReader implements AutoCloseable {
 
     /** Returns the chunk with the current state of its keys. Call only once {@link #done} is true. */
     public TransferChunk chunk() {
-        List<StoredKey> current =
-                changed.isEmpty() && watermarksAtStart.equals(slot.watermarks()) ? read : rereadChanged();
+        List<StoredKey> current = changed.isEmpty() && watermarksAtStart.equals(slot.watermarks())
+                ? read
+                : rereadChanged();
         // Fail here, because the receiver would reject a corrupt row on every retry.
         current.forEach(stored -> Rows.requireIntact(slot.number(), stored));
         return new TransferChunk(

@@ -155,10 +155,12 @@ public final class TransferWriter {
         try (StoredKeys stored = new StoredKeys(rows, slot.number(), chunk.after())) {
             StoredKey local = stored.next();
             while (local != null && isWithin(chunk, local.key())) {
-                while (incomingKey != null && Arrays.compareUnsigned(incomingKey.key(), local.key()) < 0) {
+                while (incomingKey != null
+                        && Arrays.compareUnsigned(incomingKey.key(), local.key()) < 0) {
                     incomingKey = incoming.hasNext() ? incoming.next() : null;
                 }
-                boolean isInChunk = incomingKey != null && Arrays.equals(incomingKey.key(), local.key());
+                boolean isInChunk =
+                        incomingKey != null && Arrays.equals(incomingKey.key(), local.key());
                 if (isInChunk || !chunk.incremental()) {
                     drop(slot, local, isInChunk ? incomingKey : null);
                 }

@@ -145,7 +145,6 @@ final class NoOpWrites {
         int slot = operation.slot();
         byte[] key = operation.key().bytes();
         Row row = Row.note(slot, key, position);
-        return new ReplicatedRecord(
-                slot, position.term(), Version.NONE, false, key, row, storedId);
+        return new ReplicatedRecord(slot, position.term(), Version.NONE, false, key, row, storedId);
     }
 }

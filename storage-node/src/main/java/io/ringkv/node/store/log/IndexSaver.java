@@ -8,11 +8,11 @@ import io.ringkv.node.store.log.index.KeyListWalk;
 import io.ringkv.node.store.log.segment.LittleEndian;
 import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
+import io.ringkv.node.store.log.segment.LogSyncer;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.StoreGuard;
-import io.ringkv.node.store.log.segment.LogSyncer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -252,7 +252,8 @@ final class IndexSaver {
         }
     }
 
-    private static byte[] segmentList(LogPosition replayStart, long lastBatch, List<Segment> referenced) {
+    private static byte[] segmentList(
+            LogPosition replayStart, long lastBatch, List<Segment> referenced) {
         int header = IndexFormat.PART_HEADER_BYTES;
         byte[] segmentList = new byte
                 [header

@@ -30,7 +30,8 @@ final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
     private long location;
     private boolean ended;
 
-    LargeSlotCursor(Scans scans, OrderedKeys sortedKeys, int space, int slot, byte @Nullable [] after) {
+    LargeSlotCursor(
+            Scans scans, OrderedKeys sortedKeys, int space, int slot, byte @Nullable [] after) {
         this.scans = scans;
         this.sortedKeys = sortedKeys;
         this.space = space;

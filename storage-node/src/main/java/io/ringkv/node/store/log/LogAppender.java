@@ -1,11 +1,11 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.segment.FileAppender;
+import io.ringkv.node.store.log.segment.LogSyncer;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentHeader;
 import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
-import io.ringkv.node.store.log.segment.LogSyncer;
 
 import org.jspecify.annotations.Nullable;
 

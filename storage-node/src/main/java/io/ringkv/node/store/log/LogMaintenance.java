@@ -127,7 +127,8 @@ final class LogMaintenance {
      * Loads a little of the saved index, and returns whether all of it is loaded. All other work needs the whole index.
      */
     private boolean loadIndexStep(int bytes) {
-        return savedIndex == null || savedIndex.readSome((long) READ_BYTES_PER_WRITTEN_BYTE * bytes);
+        return savedIndex == null
+                || savedIndex.readSome((long) READ_BYTES_PER_WRITTEN_BYTE * bytes);
     }
 
     /** @param bytes how much was written; the work is proportional to it */
@@ -157,7 +158,10 @@ final class LogMaintenance {
     private boolean needsIndexSave() {
         long live = segments.liveBytes();
         long threshold = live / 4;
-        if (isEager() && emptiedSegmentsAwaitSave() && !cleaner.isCleaning() && candidate() == null) {
+        if (isEager()
+                && emptiedSegmentsAwaitSave()
+                && !cleaner.isCleaning()
+                && candidate() == null) {
             return true;
         }
         if (ticksSinceWrite > IDLE_TICKS) {
@@ -225,7 +229,8 @@ final class LogMaintenance {
 
     /** Moved rows take space before their segment is removed. Most free space is left to deletes and the saved index. */
     private boolean hasSpaceFor(Segment candidate) {
-        long moved = candidate.liveBytes + (emptiedSegmentsAwaitSave() ? segments.emptiedBytes() : 0);
+        long moved =
+                candidate.liveBytes + (emptiedSegmentsAwaitSave() ? segments.emptiedBytes() : 0);
         return !diskIsFull || candidate.liveBytes == 0 || moved <= files.usableBytes() / 2;
     }
 

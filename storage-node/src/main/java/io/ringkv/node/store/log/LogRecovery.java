@@ -5,12 +5,12 @@ import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.segment.FileAppender;
 import io.ringkv.node.store.log.segment.LogFiles;
+import io.ringkv.node.store.log.segment.LogSyncer;
 import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.StoreId;
-import io.ringkv.node.store.log.segment.LogSyncer;
 
 import org.jspecify.annotations.Nullable;
 

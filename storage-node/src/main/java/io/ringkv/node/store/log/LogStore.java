@@ -14,6 +14,7 @@ import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.segment.DiskFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
+import io.ringkv.node.store.log.segment.LogSyncer;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segment;
@@ -21,7 +22,6 @@ import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.SerialIoExecutor;
 import io.ringkv.node.store.log.segment.StoreGuard;
-import io.ringkv.node.store.log.segment.LogSyncer;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;

@@ -119,7 +119,9 @@ final class SlotOrders {
 
     private void freeIfSmall(int slot) {
         OrderedKeys[] spaces = orders[slot];
-        if (spaces != null && cursors.isEmpty() && index.entries(slot) < SORT_ON_DEMAND_KEYS_MAX / 4) {
+        if (spaces != null
+                && cursors.isEmpty()
+                && index.entries(slot) < SORT_ON_DEMAND_KEYS_MAX / 4) {
             for (OrderedKeys order : spaces) {
                 order.free();
             }

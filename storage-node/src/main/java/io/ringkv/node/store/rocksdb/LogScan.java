@@ -89,7 +89,8 @@ public final class LogScan {
 
     /** Whether a synced change is missing according to the logs. Logs without any write prove nothing. */
     boolean lacksSynced(long synced) {
-        return nextSequence > 0 && lastSequence() < synced || hasHole() && firstAfterHole <= synced + 1;
+        return nextSequence > 0 && lastSequence() < synced
+                || hasHole() && firstAfterHole <= synced + 1;
     }
 
     /** Returns the number of the last change before the first hole; 0 if the logs have none. */

@@ -89,7 +89,8 @@ final class RocksDbOpener {
             if (Files.exists(directory.resolve(CURRENT))) {
                 return false;
             }
-            try (DirectoryStream<Path> dataFiles = Files.newDirectoryStream(directory, "*.{sst,log}")) {
+            try (DirectoryStream<Path> dataFiles =
+                    Files.newDirectoryStream(directory, "*.{sst,log}")) {
                 if (dataFiles.iterator().hasNext() || hasMark(directory)) {
                     throw new StoreException(
                             Kind.CORRUPT,

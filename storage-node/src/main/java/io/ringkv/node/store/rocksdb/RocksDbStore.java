@@ -152,7 +152,8 @@ public final class RocksDbStore implements KeyValueStore {
     @Override
     public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
         byte[] given = from == null ? null : RowKeys.keyListEntry(database, from);
-        byte[] begin = given == null || backwards ? RowKeys.keyListEntry(database, new byte[0]) : given;
+        byte[] begin =
+                given == null || backwards ? RowKeys.keyListEntry(database, new byte[0]) : given;
         byte[] end = given == null || !backwards ? RowKeys.endOfKeyList(database) : given;
         return new ListedKeys(cursor(begin, end, backwards));
     }

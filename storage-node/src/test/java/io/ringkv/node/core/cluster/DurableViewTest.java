@@ -97,7 +97,9 @@ class DurableViewTest {
         offer(durableView, view(6, 6, "n1", "n1"));
         assertThat(durableView.isOutdated(outdated)).isTrue();
         offer(durableView, outdated);
-        assertThat(durableView.needsEpoch(900)).as("a refused view is not requested again").isFalse();
+        assertThat(durableView.needsEpoch(900))
+                .as("a refused view is not requested again")
+                .isFalse();
         assertThat(durableView(6).isOutdated(outdated)).as("after a restart").isTrue();
         assertThat(durableView(4).isOutdated(outdated)).isFalse();
         offer(durableView, withGap(view(901, 901, "n1", "n1"), 7, 900));

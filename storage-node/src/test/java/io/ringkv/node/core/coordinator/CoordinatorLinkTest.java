@@ -127,8 +127,8 @@ class CoordinatorLinkTest {
     /** Returns a view in which every slot is assigned. */
     private static View viewWithAllSlots() {
         View singleSlotView = TestViews.view(7, 1, "n1", "n1");
-        View.AssignedSlots all =
-                new View.AssignedSlots(singleSlotView.assignedSlots().get(0).assignment(), SlotSet.parse("0-16383"));
+        View.AssignedSlots all = new View.AssignedSlots(
+                singleSlotView.assignedSlots().get(0).assignment(), SlotSet.parse("0-16383"));
         return new View("c", "", 7, 3, 100, singleSlotView.members(), List.of(all), EpochGaps.NONE);
     }
 

@@ -55,8 +55,8 @@ class ViewFeedTest {
     @Test
     void the_view_of_another_cluster_is_rejected_with_advice_in_the_log() {
         node.register(FIRST);
-        View foreign =
-                new View("another", "", 9, 3, 100, FIRST.members(), FIRST.assignedSlots(), EpochGaps.NONE);
+        View foreign = new View(
+                "another", "", 9, 3, 100, FIRST.members(), FIRST.assignedSlots(), EpochGaps.NONE);
         pushed(Push.of("VIEW").with("base", "0").withBlock(ViewCodec.encode(foreign)));
         node.coordinatorReplies(node.toCoordinator(Verb.GET_VIEW), ViewReplies.view(foreign, 0));
         assertThat(node.core.epoch()).isEqualTo(5);

@@ -104,7 +104,9 @@ class SubscriptionsTest {
         primary.node.seconds(0.1);
         assertThat(events()).containsExactly("a=1");
         assertThat(lastCursor().field("behind")).isEqualTo("1");
-        assertThat(lastCursor().block()).as("the cursor does not advance, because a failover could restore a=2").isEqualTo(cursor);
+        assertThat(lastCursor().block())
+                .as("the cursor does not advance, because a failover could restore a=2")
+                .isEqualTo(cursor);
         primary.acknowledgeAndConfirm();
         primary.node.seconds(0.1);
         assertThat(events()).containsExactly("a=3");
@@ -210,7 +212,9 @@ class SubscriptionsTest {
         primary.node.seconds(0.1);
         put("a", "2");
         primary.node.seconds(0.1);
-        assertThat(events()).as("the poll that was already in flight is still delivered").containsExactly("a=1", "a=2");
+        assertThat(events())
+                .as("the poll that was already in flight is still delivered")
+                .containsExactly("a=1", "a=2");
         put("a", "3");
         primary.runFor(58);
         assertThat(events()).isEmpty();

@@ -93,8 +93,8 @@ class GossipLinkTest {
         node.seconds(0.3);
         Request fetch = node.newestTo("n3", Verb.GET_VIEW);
         View view = TestViews.view(18, 18, "n3", "n3");
-        View other =
-                new View("other", "", 18, 3, 100, view.members(), view.assignedSlots(), EpochGaps.NONE);
+        View other = new View(
+                "other", "", 18, 3, 100, view.members(), view.assignedSlots(), EpochGaps.NONE);
         node.replies("n3", fetch, ViewReplies.view(other, 17));
         assertThat(node.core.epoch()).isEqualTo(17);
     }
@@ -163,7 +163,8 @@ class GossipLinkTest {
     @Test
     void only_a_node_may_send_gossip() {
         Request message = gossip("n2", 17, "n3 start=3 inc=0 addr=x:1 state=suspect by=n2");
-        assertThat(node.send(CLIENT_CONNECTION, message).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
+        assertThat(node.send(CLIENT_CONNECTION, message).isError(ErrorCode.NOT_AUTHORIZED))
+                .isTrue();
     }
 
     @Test

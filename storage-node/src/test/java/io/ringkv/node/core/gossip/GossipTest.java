@@ -345,7 +345,9 @@ class GossipTest implements Gossip.Transport {
         fetches.clear();
         gossip.onReply(now, from("n5", 17));
         seconds(2);
-        assertThat(fetches).as("n5 has since reported a lower epoch").containsExactly("n2 18", "n2 18");
+        assertThat(fetches)
+                .as("n5 has since reported a lower epoch")
+                .containsExactly("n2 18", "n2 18");
     }
 
     // ---- the fake transport

@@ -95,7 +95,8 @@ class MovedSlotCleanupTest {
     @Test
     void an_empty_slot_is_no_longer_suspect_once_its_prior_replica_set_is_released() {
         ScriptedNode suspect = new ScriptedNode(StoreHealth.SUSPECT);
-        suspect.joined(view(6, 6, "n2", voters("n2", "n3"), List.of(replicaSet(5, "n1", "n2", "n3"))));
+        suspect.joined(
+                view(6, 6, "n2", voters("n2", "n3"), List.of(replicaSet(5, "n1", "n2", "n3"))));
         suspect.seconds(1.5);
         assertThat(suspect.core.suspectSlotCount()).isPositive();
         suspect.coordinatorReplies(

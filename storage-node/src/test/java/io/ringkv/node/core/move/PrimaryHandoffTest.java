@@ -186,7 +186,8 @@ class PrimaryHandoffTest {
     }
 
     private static ScriptedNode primaryPreferring(String preferred, SlotSet slots) {
-        Assignment assignment = view(5, 5, "n1", preferred).assignedSlots().get(0).assignment();
+        Assignment assignment =
+                view(5, 5, "n1", preferred).assignedSlots().get(0).assignment();
         ScriptedNode node = ScriptedNode.in(viewOf(5, new View.AssignedSlots(assignment, slots)));
         List<SlotReport> emptyReports = new ArrayList<>();
         slots.forEach(slot -> emptyReports.add(new SlotReport(slot, 0, 0, false, false, 0)));

@@ -46,7 +46,8 @@ class PromotionTest {
                 3,
                 100,
                 view.members(),
-                List.of(new View.AssignedSlots(assigned.assignment().withNext(next), assigned.slots())),
+                List.of(new View.AssignedSlots(
+                        assigned.assignment().withNext(next), assigned.slots())),
                 EpochGaps.NONE);
     }
 
@@ -83,10 +84,14 @@ class PromotionTest {
     void no_promotion_is_requested_before_the_learner_has_everything() {
         node.becomesPrimary();
         learnerReportsEmpty();
-        assertThat(promotionRequests()).as("the learner has not acknowledged the transfer").isZero();
+        assertThat(promotionRequests())
+                .as("the learner has not acknowledged the transfer")
+                .isZero();
         node.acknowledges("n3", 1);
         node.seconds(0.4);
-        assertThat(promotionRequests()).as("the learner has not fsynced the transfer").isZero();
+        assertThat(promotionRequests())
+                .as("the learner has not fsynced the transfer")
+                .isZero();
         assertThat(node.newestTo("n3", Verb.DIGEST).option(Option.MODE)).isEqualTo("synced");
         node.syncs("n3");
         node.seconds(1.2);
@@ -111,7 +116,9 @@ class PromotionTest {
                 .as("a learner gets every write")
                 .hasSize(1);
         outgoing.acknowledges("n3", 2);
-        assertThat(outgoing.clientReplies()).as("a learner does not count toward the quorum").isEmpty();
+        assertThat(outgoing.clientReplies())
+                .as("a learner does not count toward the quorum")
+                .isEmpty();
         outgoing.acknowledges("n2", 2);
         assertThat(outgoing.lastClientReply().isOk()).isTrue();
     }
@@ -143,7 +150,8 @@ class PromotionTest {
 
     @Test
     void every_possible_successor_has_all_writes_including_those_at_level_one() {
-        ScriptedNode leavingPrimary = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n2", "n3")));
+        ScriptedNode leavingPrimary =
+                ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n2", "n3")));
         leavingPrimary.becomesPrimary();
         learnerReportsEmpty(leavingPrimary);
         leavingPrimary.confirms("n2");
@@ -160,12 +168,11 @@ class PromotionTest {
 
     @Test
     void no_replica_is_dropped_while_a_remaining_one_is_out_of_sync() {
-        ScriptedNode shrinking = ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n1", "n3")));
+        ScriptedNode shrinking =
+                ScriptedNode.in(moving(voters("n1", "n2", "n3"), voters("n1", "n3")));
         shrinking.becomesPrimary();
         shrinking.seconds(1.2);
-        assertThat(promotionRequests(shrinking))
-                .as("n3 is not in sync yet")
-                .isZero();
+        assertThat(promotionRequests(shrinking)).as("n3 is not in sync yet").isZero();
     }
 
     @Test

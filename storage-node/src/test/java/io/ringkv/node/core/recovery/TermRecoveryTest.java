@@ -49,8 +49,12 @@ class TermRecoveryTest {
         node.seconds(0.1);
         assertThat(node.sentTo("n2", Verb.REPLICATE)).isEmpty();
         node.promiseFrom("n2", report(0, 0, 0));
-        assertThat(node.core.recovering()).as("n2 has promised, but not acknowledged the term bump").isEqualTo(1);
-        assertThat(node.sentTo("n2", Verb.REPLICATE)).as("the write follows the term bump").hasSize(1);
+        assertThat(node.core.recovering())
+                .as("n2 has promised, but not acknowledged the term bump")
+                .isEqualTo(1);
+        assertThat(node.sentTo("n2", Verb.REPLICATE))
+                .as("the write follows the term bump")
+                .hasSize(1);
         node.confirms("n2");
         assertThat(node.clientReplies()).isEmpty();
         node.acknowledges("n2", 1);
@@ -164,12 +168,12 @@ class TermRecoveryTest {
 
     @Test
     void a_prior_replica_set_is_superseded_once_a_replica_was_in_sync_in_a_newer_term() {
-        ScriptedNode moved = ScriptedNode.in(
-                view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(replicaSet(6, "n4", "n5", "n6"))));
+        ScriptedNode moved = ScriptedNode.in(view(
+                9, 9, "n1", voters("n1", "n2", "n3"), List.of(replicaSet(6, "n4", "n5", "n6"))));
         moved.promiseFrom("n2", report(6, 3, 33));
         assertThat(moved.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
-        ScriptedNode later = ScriptedNode.in(
-                view(9, 9, "n1", voters("n1", "n2", "n3"), List.of(replicaSet(6, "n4", "n5", "n6"))));
+        ScriptedNode later = ScriptedNode.in(view(
+                9, 9, "n1", voters("n1", "n2", "n3"), List.of(replicaSet(6, "n4", "n5", "n6"))));
         later.promiseFrom("n2", report(7, 3, 33));
         assertThat(later.sentTo("n2", Verb.FETCH_SLOT)).hasSize(1);
     }

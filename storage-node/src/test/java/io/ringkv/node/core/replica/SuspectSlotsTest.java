@@ -111,7 +111,9 @@ class SuspectSlotsTest {
         node.turn(() -> node.core.connected(node.now(), node.coordinator()));
         node.push(forced(view(4, 4, "n2", "n2")));
         assertThat(node.core.suspectSlotCount()).isEqualTo(SlotSet.SLOTS);
-        assertThat(confirms()).as("no confirmation from a view that may predate the restart").isFalse();
+        assertThat(confirms())
+                .as("no confirmation from a view that may predate the restart")
+                .isFalse();
         node.joined(view(5, 5, "n2", "n2"));
         assertThat(node.core.suspectSlotCount()).isEqualTo(1);
     }
@@ -156,16 +158,21 @@ class SuspectSlotsTest {
     void in_a_forced_term_a_new_primary_recovers_from_the_best_of_all_live_voters() {
         node.joined(forced(view(5, 5, "n1", "n1")));
         node.promiseFrom("n2", report(4, 7));
-        assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("it waits for n3, which may have newer writes").isEmpty();
+        assertThat(node.sentTo("n2", Verb.FETCH_SLOT))
+                .as("it waits for n3, which may have newer writes")
+                .isEmpty();
         node.promiseFrom("n3", report(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
     }
 
     @Test
     void in_a_forced_term_voters_of_prior_replica_sets_are_waited_for_too() {
-        node.joined(forced(view(5, 5, "n1", voters("n1"), List.of(replicaSet(4, "n1", "n2", "n3")))));
+        node.joined(
+                forced(view(5, 5, "n1", voters("n1"), List.of(replicaSet(4, "n1", "n2", "n3")))));
         node.promiseFrom("n2", report(4, 7));
-        assertThat(node.sentTo("n2", Verb.FETCH_SLOT)).as("it waits for n3, which may have newer writes").isEmpty();
+        assertThat(node.sentTo("n2", Verb.FETCH_SLOT))
+                .as("it waits for n3, which may have newer writes")
+                .isEmpty();
         node.promiseFrom("n3", report(4, 9));
         assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
     }

@@ -159,7 +159,9 @@ class RequestIdsTest {
         bounded.client(put("d").option(Option.REQUEST_ID, "1700000000000-d-1"));
         assertThat(bounded.clientReplies()).as("refused at twice the limit").hasSize(2);
         bounded.client(put("e"));
-        assertThat(bounded.clientReplies()).as("refused, because the id of the overwritten value c would need a row").hasSize(3);
+        assertThat(bounded.clientReplies())
+                .as("refused, because the id of the overwritten value c would need a row")
+                .hasSize(3);
         bounded.acknowledges("n2", 7);
         assertThat(bounded.lastClientReply().field("v")).isEqualTo("5.6");
     }

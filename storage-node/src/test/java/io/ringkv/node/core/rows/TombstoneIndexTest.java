@@ -76,7 +76,8 @@ class TombstoneIndexTest {
                 .isEqualTo(new Version(5, 12));
         assertThat(TombstoneIndex.purgeWatermark(rows, SLOT, new Version(5, 12), replicated, 3))
                 .isEqualTo(replicated);
-        assertThat(TombstoneIndex.purgeWatermark(rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
+        assertThat(TombstoneIndex.purgeWatermark(
+                        rows, SLOT, new Version(5, 15), new Version(6, 1), 9))
                 .as("with few tombstones left, the wanted watermark is returned")
                 .isEqualTo(new Version(6, 1));
     }

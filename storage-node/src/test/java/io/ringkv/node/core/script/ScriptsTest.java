@@ -81,7 +81,8 @@ class ScriptsTest {
     @Test
     void a_script_can_access_only_its_slot_and_cannot_list_keys() {
         assertThat(run("return redis.call('get','elsewhere')")).startsWith("-CROSSSLOT ");
-        assertThat(run("return redis.call('dbsize')")).startsWith("-ERR commands on the whole keyspace are not allowed from a script");
+        assertThat(run("return redis.call('dbsize')"))
+                .startsWith("-ERR commands on the whole keyspace are not allowed from a script");
     }
 
     @Test

@@ -60,7 +60,9 @@ class ReadRepairTest {
         assertThat(status.longField("read-match", -1)).isEqualTo(match);
         assertThat(status.longField("read-repaired", -1)).isEqualTo(repaired);
         assertThat(status.longField("read-not-comparable", -1)).isEqualTo(notComparable);
-        assertThat(status.longField("match", -1)).as("the scrub's counter is unaffected").isZero();
+        assertThat(status.longField("match", -1))
+                .as("the scrub's counter is unaffected")
+                .isZero();
     }
 
     @Test

@@ -114,11 +114,13 @@ class ExpiryTest {
                 new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2));
         int refused = 0;
         for (int number = 1; number <= 10; number++) {
-            Reply reply =
-                    bounded.execute("PUT --ttl=0s --request-id=1700000000000-a-" + number + KEY + " a");
+            Reply reply = bounded.execute(
+                    "PUT --ttl=0s --request-id=1700000000000-a-" + number + KEY + " a");
             refused += reply.isError(ErrorCode.OVERLOADED) ? 1 : 0;
         }
-        assertThat(refused).as("the slot stores at most twice its limit of 2 ids").isEqualTo(6);
+        assertThat(refused)
+                .as("the slot stores at most twice its limit of 2 ids")
+                .isEqualTo(6);
     }
 
     // ---- active expiry

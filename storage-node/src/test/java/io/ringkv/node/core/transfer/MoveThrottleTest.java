@@ -75,7 +75,9 @@ class MoveThrottleTest {
     void while_clients_are_served_a_hundred_small_slots_move_per_second() {
         configure("running", 0);
         serve(1_000);
-        assertThat(moveThrottle.batchSize(1_000)).as("one batch covers three seconds").isEqualTo(384);
+        assertThat(moveThrottle.batchSize(1_000))
+                .as("one batch covers three seconds")
+                .isEqualTo(384);
         assertThat(sentIn(10, 100) / 100).isBetween(1_000L, 1_700L);
     }
 

@@ -152,7 +152,10 @@ class CrashTest {
         run(
                 files,
                 () -> crashes.add(new Crash(
-                        files.afterPowerCut(random.split()), syncMark(), synced, states.size() - 1)));
+                        files.afterPowerCut(random.split()),
+                        syncMark(),
+                        synced,
+                        states.size() - 1)));
         assertThat(crashes).hasSizeGreaterThan(WRITES);
         for (Crash crash : crashes) {
             assertRecovers(crash);

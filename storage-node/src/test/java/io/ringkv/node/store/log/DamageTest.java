@@ -102,7 +102,9 @@ class DamageTest {
             assertThat(e.kind()).as(e.getMessage()).isEqualTo(Kind.CORRUPT);
             assertThat(e.getMessage()).contains(damaged.toString()).contains(reasons);
         });
-        assertThat(withSuffix(damaged, "")).as("the readable files are not deleted").containsAll(files);
+        assertThat(withSuffix(damaged, ""))
+                .as("the readable files are not deleted")
+                .containsAll(files);
     }
 
     private Path segment() {

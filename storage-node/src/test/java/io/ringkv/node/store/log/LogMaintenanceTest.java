@@ -202,7 +202,9 @@ class LogMaintenanceTest {
                 delete(store, 0, "k" + i);
             }
             tick(store, 1_000, false);
-            assertThat(bytesOfFiles()).as("too little garbage to compact while the disk has space").isGreaterThan(before);
+            assertThat(bytesOfFiles())
+                    .as("too little garbage to compact while the disk has space")
+                    .isGreaterThan(before);
             tick(store, 100, true);
             assertThat(bytesOfFiles()).isLessThan(before * 3 / 4);
         }

@@ -34,7 +34,8 @@ final class MemoryFiles implements LogFiles {
             survivor.written = Arrays.copyOf(synced, survivingLength);
             for (int page = 0; page < survivingLength; page += PAGE_BYTES) {
                 if (random.nextBoolean()) {
-                    int end = Math.min(page + PAGE_BYTES, Math.min(survivingLength, written.length));
+                    int end =
+                            Math.min(page + PAGE_BYTES, Math.min(survivingLength, written.length));
                     System.arraycopy(
                             written, page, survivor.written, page, Math.max(0, end - page));
                 }

@@ -102,7 +102,9 @@ class RocksDbStoreTest extends KeyValueStoreContract {
                 .hasMessageContaining("is open already")
                 .hasMessageContaining("stop the other one");
         put(store, 1, "a", "1");
-        assertThat(get(store, 1, "a")).as("the store that was opened first keeps working").isEqualTo("1");
+        assertThat(get(store, 1, "a"))
+                .as("the store that was opened first keeps working")
+                .isEqualTo("1");
     }
 
     @Test

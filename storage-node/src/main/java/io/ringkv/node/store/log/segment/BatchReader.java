@@ -36,7 +36,8 @@ public final class BatchReader {
     public boolean next() throws IOException {
         begin += length;
         length = 0;
-        if (!ensureBuffered(Records.BATCH_HEADER_BYTES) || !Records.isBatchHeader(data, begin, crc)) {
+        if (!ensureBuffered(Records.BATCH_HEADER_BYTES)
+                || !Records.isBatchHeader(data, begin, crc)) {
             return false;
         }
         int announced = Records.batchLength(data, begin);
