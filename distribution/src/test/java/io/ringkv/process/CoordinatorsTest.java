@@ -114,7 +114,7 @@ class CoordinatorsTest {
                     .as("a node redirects to the coordinators that were added later")
                     .contains("coordinator c1", "is unreachable");
             assertThat(throughANode("drain", "n1", "--plan"))
-                    .contains("2 nodes for 3 copies", "start another node first");
+                    .contains("2 nodes for 3 replicas", "start another node first");
             cluster.coordinator().start();
             cluster.awaitHealthy();
 

@@ -299,7 +299,7 @@ class HttpPortTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            PUT    | keys/k?if=absent         | 'if' is not a parameter    | header, If-None-Match: *
+            PUT    | keys/k?if=absent         | 'if' is not a parameter    | header: If-None-Match: *
             PUT    | keys/k?db=1              | 'db' is not a parameter    | write database=1
             PUT    | keys/k?TTL=1s            | 'TTL' is not a parameter   | accepts level, database, ttl
             PUT    | keys/k?database=1&x      | 'x' is not a parameter     | nothing was applied

@@ -182,8 +182,8 @@ class ScriptLimitsTest {
                     for (String script : scripts) {
                         try {
                             assertThat(run(script, () -> false)).isNotEmpty();
-                        } catch (StackOverflowError e) {
-                            failures.append(script).append('\n');
+                        } catch (StackOverflowError | RuntimeException | AssertionError e) {
+                            failures.append(script).append(": ").append(e).append('\n');
                         }
                     }
                 },

@@ -221,7 +221,7 @@ class MoveScenarioTest extends Scenario {
     void a_node_that_cannot_be_spared_is_not_drained() {
         Reply refusal = ask(Verb.DRAIN, replicas.get(0).name());
         assertThat(refusal.isError()).isTrue();
-        assertThat(refusal.text()).contains("2 nodes for 3 copies", "kv set-replicas 2");
+        assertThat(refusal.text()).contains("2 nodes for 3 replicas", "kv set-replicas 2");
         assertThat(script.memberOf(replicas.get(0)).state()).isEqualTo(MemberState.UP);
     }
 

@@ -115,14 +115,14 @@ final class InputBudget {
         }
 
         /** Sets how many bytes the connection holds from now on, even if that exceeds the limit. */
-        void setHeld(long now) {
+        void setHeld(long newBytes) {
             if (released) {
                 return;
             }
             // A smaller size than before means that a new request has started.
-            requestStartedAt = held == 0 || now < held ? clock.getAsLong() : requestStartedAt;
-            bytes += now - held;
-            held = now;
+            requestStartedAt = held == 0 || newBytes < held ? clock.getAsLong() : requestStartedAt;
+            bytes += newBytes - held;
+            held = newBytes;
             if (held == 0) {
                 holders.remove(this);
             } else {

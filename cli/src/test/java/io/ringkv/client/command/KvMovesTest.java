@@ -48,7 +48,7 @@ class KvMovesTest extends RebalanceTestBase {
     void noWaitReportsThatTheOperationContinues() throws IOException {
         progress.add(progress(9, 9, "running"));
         assertThat(kvWithSuccess("drain", "n1", "--no-wait")).isZero();
-        assertThat(out()).contains("the drain of n1 goes on; kv drain n1 waits for it");
+        assertThat(out()).contains("the drain of n1 continues; kv drain n1 waits for it");
         assertThat(kvWithSuccess("drain", "n1", "--no-wait", "--output=json")).isZero();
         assertThat(out())
                 .isEqualTo("{\"nodes\":[{\"node\":\"n1\",\"state\":\"UP\",\"slots\":9}]}\n");
@@ -127,7 +127,7 @@ class KvMovesTest extends RebalanceTestBase {
             server = coordinator.address().toString();
             assertThat(kv("drain", "n1", "--timeout=1s")).isEqualTo(ExitCode.LEVEL_NOT_REACHABLE);
             assertThat(err()).doesNotContain("nothing was changed", "not known");
-            assertThat(err()).contains("; the drain of n1 goes on; kv drain n1 waits for it");
+            assertThat(err()).contains("; the drain of n1 continues; kv drain n1 waits for it");
         }
     }
 
@@ -275,6 +275,6 @@ class KvMovesTest extends RebalanceTestBase {
         progress.add(progress(0, 0, "running"));
         input = "drain n1 --no-wait\nrebalance plan --output raw\n".getBytes(UTF_8);
         assertThat(kvWithSuccess()).isZero();
-        assertThat(out()).contains("the drain of n1 goes on").endsWith("n1\t0\t0\t0\t0\t0\n");
+        assertThat(out()).contains("the drain of n1 continues").endsWith("n1\t0\t0\t0\t0\t0\n");
     }
 }

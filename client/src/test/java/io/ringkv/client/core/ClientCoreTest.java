@@ -340,7 +340,7 @@ class ClientCoreTest {
         assertThat(outcomes).isEmpty();
 
         servers.advance(1_100);
-        assertThat(outcomes).hasSize(2).allMatch(text -> text.contains("c:1 (no response"));
+        assertThat(outcomes).hasSize(2).allMatch(text -> text.contains("c:1 (it does not answer"));
     }
 
     @Test
@@ -356,7 +356,7 @@ class ClientCoreTest {
 
         servers.advance(1_100);
         assertThat(outcomes.get(0))
-                .startsWith("cannot reach c:1 (no response")
+                .startsWith("cannot reach c:1 (it does not answer")
                 .contains(", nor old:7, remembered from an earlier command (it refuses");
     }
 

@@ -263,6 +263,6 @@ class FollowerTest {
         assertThat(coordinator.view().coordinators()).isEqualTo(THREE);
         Reply status = coordinator.send(CLIENT, STATUS);
         assertThat(status.field("health")).isEqualTo("DEGRADED");
-        assertThat(status.items().toString()).contains("coordinator c3 at h3:5000 is away");
+        assertThat(status.items().toString()).contains("coordinator c3 at h3:5000 is unreachable");
     }
 }

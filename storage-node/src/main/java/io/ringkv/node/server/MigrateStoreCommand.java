@@ -33,7 +33,7 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the node can start with the new store",
-            "1:nothing was changed",
+            "1:failed; the message says whether anything was changed",
             "2:usage"
         })
 public final class MigrateStoreCommand implements Callable<Integer> {
@@ -53,6 +53,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
             description = "The storage engine to migrate to.")
     private String store = "";
 
+    private boolean isCopied;
     private final PrintStream out = System.out;
     private final PrintStream err = System.err;
     private long lastProgressAt = System.nanoTime();
@@ -83,7 +84,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
             migrate(wanted);
             return 0;
         } catch (StoreException e) {
-            err.println("kv migrate-store: " + e.getMessage() + "; nothing was changed");
+            err.println("kv migrate-store: " + e.getMessage() + (isCopied ? "; the copy is complete, and the node may start with either store" : "; nothing was changed"));
             return 1;
         }
     }
@@ -111,6 +112,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
                         + current.option() + ", wait until kv status is healthy, and stop it");
             }
             long rows = copy(directory, current, wanted);
+            isCopied = true;
             Path old = directory.switchToCopy();
             directory.markCleanStop();
             out.println("copied " + rows + " rows; start the node with " + wanted.option());

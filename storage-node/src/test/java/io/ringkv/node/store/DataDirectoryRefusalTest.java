@@ -199,8 +199,8 @@ class DataDirectoryRefusalTest {
 
     @Test
     void names_that_would_break_the_file_are_refused() {
-        for (String setDirectory : List.of("", "a b", "a\nclean-stop=true", "x".repeat(129))) {
-            assertThatThrownBy(() -> new OpenOptions(setDirectory, null, false, StoreKind.ROCKSDB))
+        for (String nodeId : List.of("", "a b", "a\nclean-stop=true", "x".repeat(129))) {
+            assertThatThrownBy(() -> new OpenOptions(nodeId, null, false, StoreKind.ROCKSDB))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }

@@ -93,10 +93,10 @@ final class NewPassword {
 
     private static String readLine(Streams streams) {
         try {
-            String readLine = new BufferedReader(
+            String line = new BufferedReader(
                             new InputStreamReader(streams.in(), StandardCharsets.UTF_8))
                     .readLine();
-            return readLine == null ? "" : readLine;
+            return line == null ? "" : line;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

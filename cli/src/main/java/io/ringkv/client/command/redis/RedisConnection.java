@@ -91,10 +91,10 @@ final class RedisConnection implements AutoCloseable {
         };
     }
 
-    private CommandException unreachable(HostAndPort server, String describe) {
+    private CommandException unreachable(HostAndPort server, String reason) {
         close();
         return new CommandException(
-                ExitCode.CANNOT_CONNECT, "cannot reach the Redis at " + server + ": " + describe);
+                ExitCode.CANNOT_CONNECT, "cannot reach the Redis at " + server + ": " + reason);
     }
 
     private static String describe(Throwable cause) {

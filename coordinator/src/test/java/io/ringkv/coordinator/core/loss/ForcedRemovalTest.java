@@ -138,7 +138,7 @@ class ForcedRemovalTest {
                 .contains("the cluster has changed");
         kill("n4");
         kill("n3");
-        assertThat(remove("n5").text()).contains("2 nodes for 3 copies");
+        assertThat(remove("n5").text()).contains("2 nodes for 3 replicas");
         assertThat(cluster.metadata.target().isOnRing("n5")).isTrue();
     }
 

@@ -159,7 +159,7 @@ public class RingMembershipTest {
         apply(ringMembership.drain(0, "n1"));
         Decision refused = ringMembership.drain(0, "n2");
         assertThat(refused.records()).isEmpty();
-        assertThat(refused.reply().text()).contains("2 nodes for 3 copies", "kv set-replicas 2");
+        assertThat(refused.reply().text()).contains("2 nodes for 3 replicas", "kv set-replicas 2");
         assertThat(ringMembership.remove(0, "n9", null).reply().text())
                 .contains("there is no node n9");
     }
@@ -189,7 +189,7 @@ public class RingMembershipTest {
                 .contains("4 are UP", "kv rebalance start");
         apply(manual.drain(0, "n1"));
         assertThat(manual.drain(0, "n2").reply().text())
-                .contains("2 nodes for 3 copies", "kv rebalance start");
+                .contains("2 nodes for 3 replicas", "kv rebalance start");
         apply(manual.cancelLeaving("n1"));
         assertThat(idsOnRing()).contains("n1");
     }

@@ -83,20 +83,20 @@ public final class TransferWriter {
      * lost rows that the other one has. A key keeps the request ids of both replicas.
      */
     public TransferChunk withNewestRows(Slot slot, TransferChunk chunk) {
-        List<StoredKey> withNewestRows = new ArrayList<>(chunk.keys().size());
+        List<StoredKey> newestKeys = new ArrayList<>(chunk.keys().size());
         try (StoredKeys stored = new StoredKeys(rows, slot.number(), chunk.after())) {
             StoredKey local = stored.next();
             for (StoredKey remote : chunk.keys()) {
                 while (local != null && Arrays.compareUnsigned(local.key(), remote.key()) < 0) {
                     local = stored.next();
                 }
-                withNewestRows.add(
+                newestKeys.add(
                         local != null && Arrays.equals(local.key(), remote.key())
                                 ? remote.newestWith(slot.number(), local)
                                 : remote);
             }
         }
-        return chunk.with(withNewestRows);
+        return chunk.with(newestKeys);
     }
 
     static boolean isIntact(Slot slot, TransferChunk chunk) {

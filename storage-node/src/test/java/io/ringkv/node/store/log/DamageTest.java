@@ -181,16 +181,16 @@ class DamageTest {
         crashWithManySegments();
         String newest = newestLogSegment();
         for (Path file : withSuffix(original, "")) {
-            String setDirectories = file.getFileName().toString();
+            String fileName = file.getFileName().toString();
             boolean isEmpty = Files.size(file) == 0;
             copy(original, damaged);
-            Files.delete(damaged.resolve(setDirectories));
-            if (setDirectories.equals(SyncMark.FILE)
-                    || setDirectories.equals(IndexFormat.TEMP_FILE)
+            Files.delete(damaged.resolve(fileName));
+            if (fileName.equals(SyncMark.FILE)
+                    || fileName.equals(IndexFormat.TEMP_FILE)
                     || isEmpty) {
-                assertThat(openAndScan()).as("without %s", setDirectories).isEqualTo(all);
+                assertThat(openAndScan()).as("without %s", fileName).isEqualTo(all);
             } else {
-                assertCorrupt(setDirectories.equals(newest) ? "is corrupt: it" : setDirectories);
+                assertCorrupt(fileName.equals(newest) ? "is corrupt: it" : fileName);
             }
         }
     }
