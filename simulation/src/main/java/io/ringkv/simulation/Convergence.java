@@ -66,7 +66,7 @@ final class Convergence {
 
     boolean reached() {
         return everySlotServed()
-                && cluster.replicas().unequalSlot() < 0
+                && cluster.replicas().firstOutOfSyncSlot() < 0
                 && hasNoSuspectSlots()
                 && hasNoBacklog()
                 && cluster.coordinators().slotsToMove() == 0;
@@ -154,7 +154,7 @@ final class Convergence {
         View view = cluster.view();
         StringBuilder diagnosis = new StringBuilder("the view has epoch " + view.epoch() + ", and "
                 + cluster.coordinators().slotsToMove() + " slots remain to be moved");
-        int slot = Math.max(0, cluster.replicas().unequalSlot());
+        int slot = Math.max(0, cluster.replicas().firstOutOfSyncSlot());
         for (SimHost node : cluster.nodes()) {
             diagnosis.append("\n    ").append(node.name());
             if (node.running()) {

@@ -3,7 +3,7 @@ package io.ringkv.simulation;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.simulation.check.StoredValues;
 import io.ringkv.simulation.check.StoredValues.Stored;
-import io.ringkv.simulation.client.Addition;
+import io.ringkv.simulation.client.IncrOrAppend;
 import io.ringkv.simulation.client.SimClient;
 import io.ringkv.simulation.history.Operation;
 
@@ -49,7 +49,7 @@ final class InferredOperations {
         this.evicts = evicts;
     }
 
-    List<Operation> operations(List<Addition> additions) {
+    List<Operation> operations(List<IncrOrAppend> additions) {
         List<Operation> operations = new ArrayList<>();
         for (String key : stored.keys()) {
             if (SimClient.mayExpire(key)) {
@@ -74,7 +74,7 @@ final class InferredOperations {
         }
     }
 
-    private void add(Addition addition, List<Operation> to) {
+    private void add(IncrOrAppend addition, List<Operation> to) {
         String key = addition.key();
         if (addition.version() != null) {
             Stored result = stored.of(key, addition.version());
@@ -104,7 +104,7 @@ final class InferredOperations {
         });
     }
 
-    private static Operation compareAndSet(Addition addition, String before, String after) {
+    private static Operation compareAndSet(IncrOrAppend addition, String before, String after) {
         return compareAndSet(
                 addition.client(),
                 addition.key(),

@@ -6,7 +6,7 @@ import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.simulation.check.Invariant;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;
-import io.ringkv.simulation.client.Addition;
+import io.ringkv.simulation.client.IncrOrAppend;
 import io.ringkv.simulation.client.SimClient;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.fault.FaultInjector;
@@ -87,7 +87,7 @@ public final class Simulation {
     private final SimCluster cluster;
     private final Convergence convergence;
     private final List<Operation> history = new ArrayList<>();
-    private final List<Addition> additions = new ArrayList<>();
+    private final List<IncrOrAppend> additions = new ArrayList<>();
     private final InferredOperations inferred;
     private final Deque<TraceEvent> trace = new ArrayDeque<>();
     private final List<String> problems = new ArrayList<>();
@@ -136,7 +136,7 @@ public final class Simulation {
         trace(operation);
     }
 
-    private void record(Addition addition) {
+    private void record(IncrOrAppend addition) {
         additions.add(addition);
         world.addToFingerprint(addition.called());
         trace(addition);

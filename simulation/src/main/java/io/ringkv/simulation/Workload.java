@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.simulation.check.Invariants;
-import io.ringkv.simulation.client.Addition;
+import io.ringkv.simulation.client.IncrOrAppend;
 import io.ringkv.simulation.client.LibrarySender;
 import io.ringkv.simulation.client.RandomNodeSender;
 import io.ringkv.simulation.client.RequestSender;
@@ -59,7 +59,7 @@ final class Workload {
             Invariants invariants,
             boolean evicts,
             Consumer<Operation> operations,
-            Consumer<Addition> additions) {
+            Consumer<IncrOrAppend> additions) {
         this.world = world;
         this.settings = settings;
         WorkloadSettings workload = settings.effectiveWorkload();

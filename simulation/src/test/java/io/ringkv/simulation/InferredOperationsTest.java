@@ -11,7 +11,7 @@ import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.StoredRow;
-import io.ringkv.simulation.client.Addition;
+import io.ringkv.simulation.client.IncrOrAppend;
 import io.ringkv.simulation.client.SimClient;
 import io.ringkv.simulation.history.Linearizability;
 import io.ringkv.simulation.history.Operation;
@@ -33,7 +33,7 @@ class InferredOperationsTest {
 
     private final Invariants invariants = new Invariants(NodeBounds.DEFAULT, false, broken -> {});
     private final List<Operation> history = new ArrayList<>();
-    private final List<Addition> additions = new ArrayList<>();
+    private final List<IncrOrAppend> additions = new ArrayList<>();
     private long sequence;
     private boolean evicts;
 
@@ -162,7 +162,7 @@ class InferredOperationsTest {
         put(PERSISTENT, "1", 0, Row.NEVER);
         stored(PERSISTENT, "11", Row.NEVER);
         additions.add(
-                new Addition(1, PERSISTENT, "10", true, new Version(5, 2), 10_000_000, 11_000_000));
+                new IncrOrAppend(1, PERSISTENT, "10", true, new Version(5, 2), 10_000_000, 11_000_000));
         add(Kind.CAS, PERSISTENT, "111", "11", null, 20);
         assertThat(isLinearizable()).isTrue();
         add(Kind.CAS, PERSISTENT, "1011", "11", null, 30);
@@ -172,7 +172,7 @@ class InferredOperationsTest {
     @Test
     void an_increment_of_unknown_outcome_explains_only_values_that_it_can_have_produced() {
         put(PERSISTENT, "1", 0, Row.NEVER);
-        additions.add(new Addition(1, PERSISTENT, "10", true, null, 10_000_000, NEVER));
+        additions.add(new IncrOrAppend(1, PERSISTENT, "10", true, null, 10_000_000, NEVER));
         get(PERSISTENT, "1", 20);
         assertThat(isLinearizable()).as("no disk stored the increment").isTrue();
         stored(PERSISTENT, "11", Row.NEVER);
@@ -187,7 +187,7 @@ class InferredOperationsTest {
     void appended_text_follows_the_old_value() {
         put(PERSISTENT, "1", 0, Row.NEVER);
         stored(PERSISTENT, "1777", Row.NEVER);
-        additions.add(new Addition(
+        additions.add(new IncrOrAppend(
                 1, PERSISTENT, "777", false, new Version(5, 2), 10_000_000, 11_000_000));
         get(PERSISTENT, "1777", 20);
         assertThat(isLinearizable()).isTrue();

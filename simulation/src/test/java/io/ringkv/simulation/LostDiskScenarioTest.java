@@ -26,7 +26,7 @@ class LostDiskScenarioTest extends Scenario {
         script.cluster().startNode(wiped, StoreHealth.EMPTY);
         script.waitFor(
                 "the wiped replica to be resynced",
-                () -> script.cluster().replicas().unequalSlot() < 0);
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         script.cluster().kill(replicas.get(2));
         script.waitFor(
                 "the remaining nodes to serve",
@@ -51,7 +51,7 @@ class LostDiskScenarioTest extends Scenario {
         script.put(replicas.get(0), KEY, "first");
         SimHost survivor = replicas.get(2);
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(acceptLoss().text()).contains("no slot has lost a majority");
         replicas.forEach(script.cluster()::kill);
         startWiped(replicas.get(0));
@@ -77,7 +77,7 @@ class LostDiskScenarioTest extends Scenario {
         script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         script.waitFor(
                 "all replicas to be in sync again",
-                () -> script.cluster().replicas().unequalSlot() < 0);
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         script.cluster().kill(survivor);
         script.waitFor("the remaining nodes to serve", () -> script.serves(replicas.get(0)));
         assertThat(value()).isEqualTo("first");
@@ -116,7 +116,7 @@ class LostDiskScenarioTest extends Scenario {
         script.waitFor("all nodes to serve", () -> replicas.stream().allMatch(script::serves));
         script.waitFor(
                 "the restarted node to be in sync",
-                () -> script.cluster().replicas().unequalSlot() < 0);
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         return copy;
     }
 

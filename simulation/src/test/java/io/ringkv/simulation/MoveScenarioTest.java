@@ -73,7 +73,7 @@ class MoveScenarioTest extends Scenario {
     }
 
     private boolean isBalanced() {
-        return script.cluster().replicas().unequalSlot() < 0
+        return script.cluster().replicas().firstOutOfSyncSlot() < 0
                 && "0".equals(rebalance("STATUS").field("copies"));
     }
 
@@ -193,7 +193,7 @@ class MoveScenarioTest extends Scenario {
     private boolean isBalancedWith(SimHost joined) {
         return slotsOn(joined) > 0
                 && script.cluster().coordinators().slotsToMove() == 0
-                && script.cluster().replicas().unequalSlot() < 0;
+                && script.cluster().replicas().firstOutOfSyncSlot() < 0;
     }
 
     /** Kills the source, the target, and the other replicas in turn, each during the migration. */
@@ -276,7 +276,7 @@ class MoveScenarioTest extends Scenario {
         assertThat(rebalance("CANCEL").isOk()).isTrue();
         script.seconds(5);
         long slotsAfterCancel = slotsOn(fourth);
-        assertThat(script.cluster().replicas().unequalSlot()).isNegative();
+        assertThat(script.cluster().replicas().firstOutOfSyncSlot()).isNegative();
         script.seconds(5);
         assertThat(slotsOn(fourth)).isEqualTo(slotsAfterCancel);
         assertAllKeysReadable(fourth);

@@ -30,7 +30,7 @@ class PurgeScenarioTest extends Scenario {
                 "the tombstone to be purged",
                 () -> replicas.stream().allMatch(node -> rows(node) == 0));
         assertThat(value()).isEqualTo("NOT_FOUND");
-        assertThat(script.cluster().replicas().unequalSlot()).isNegative();
+        assertThat(script.cluster().replicas().firstOutOfSyncSlot()).isNegative();
         ask(put("second"));
         assertThat(value()).isEqualTo("second");
     }
@@ -75,12 +75,12 @@ class PurgeScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("NOT_FOUND");
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         replicas.forEach(script.cluster()::kill);
         script.seconds(1);
         replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().unequalSlot() < 0);
+                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(value()).isEqualTo("NOT_FOUND");
     }
 }

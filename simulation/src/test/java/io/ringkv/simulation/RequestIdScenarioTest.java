@@ -49,7 +49,7 @@ class RequestIdScenarioTest extends Scenario {
         assertThat(ask(put("first").option(Option.REQUEST_ID, old)).errorCode())
                 .isEqualTo("TOO_OLD");
         assertThat(replicas).allMatch(node -> requestIdRows(node) == 0);
-        assertThat(script.cluster().replicas().unequalSlot()).isNegative();
+        assertThat(script.cluster().replicas().firstOutOfSyncSlot()).isNegative();
         script.cluster().kill(replicas.get(0));
         script.waitFor("another primary", () -> script.primaryOf(KEY) != replicas.get(0));
         SimHost next = script.primaryOf(KEY);
@@ -68,7 +68,7 @@ class RequestIdScenarioTest extends Scenario {
         ask(put("third"));
         script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor(
-                "the replica to catch up", () -> script.cluster().replicas().unequalSlot() < 0);
+                "the replica to catch up", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(requestIdRows(downNode)).isZero();
     }
 

@@ -56,7 +56,7 @@ class ScrubScenarioTest extends Scenario {
     private void awaitEqualReplicas() {
         script.waitFor(
                 "all replicas to have equal rows",
-                () -> script.cluster().replicas().unequalSlot() < 0
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0
                         && rows(replicas.get(1)).equals(rows(replicas.get(0)))
                         && rows(replicas.get(2)).equals(rows(replicas.get(0))));
     }
@@ -74,7 +74,7 @@ class ScrubScenarioTest extends Scenario {
         awaitEqualReplicas();
         SimHost damaged = replicas.get(1);
         script.cluster().disks().of(damaged).loseRow(SLOT, KEY.getBytes(UTF_8));
-        assertThat(script.cluster().replicas().unequalSlot())
+        assertThat(script.cluster().replicas().firstOutOfSyncSlot())
                 .as("the digests do not show the lost row")
                 .isNegative();
         repair(replicas.get(0), "START");

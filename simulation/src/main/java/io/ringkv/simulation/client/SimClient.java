@@ -41,7 +41,7 @@ public final class SimClient implements RequestSender.Outcome {
     private final SplittableRandom rareRandom;
 
     private final Consumer<Operation> history;
-    private final Consumer<Addition> additions;
+    private final Consumer<IncrOrAppend> additions;
     private final WorkloadSettings workload;
     private final Map<String, String> lastSeen = new TreeMap<>();
     private final Map<String, String> valueOfVersion = new TreeMap<>();
@@ -66,7 +66,7 @@ public final class SimClient implements RequestSender.Outcome {
             SplittableRandom random,
             WorkloadSettings workload,
             Consumer<Operation> history,
-            Consumer<Addition> additions) {
+            Consumer<IncrOrAppend> additions) {
         this.workload = workload;
         this.id = id;
         this.world = world;
@@ -277,7 +277,7 @@ public final class SimClient implements RequestSender.Outcome {
         } else {
             input = value;
             String before =
-                    new Addition(id, key, operand, isIncrement, null, called, called).before(value);
+                    new IncrOrAppend(id, key, operand, isIncrement, null, called, called).before(value);
             expect = "".equals(before) ? null : before;
             lastSeen.put(key, version);
             valueOfVersion.put(key + "@" + version, value);
@@ -287,7 +287,7 @@ public final class SimClient implements RequestSender.Outcome {
 
     private void finishWithoutValue(String operand, @Nullable Version version) {
         inFlight = false;
-        additions.accept(new Addition(
+        additions.accept(new IncrOrAppend(
                 id,
                 key,
                 operand,

@@ -27,7 +27,7 @@ public final class Replicas {
      * Returns a slot whose replicas are not all equal in its current term, or that waits for a replacement; -1 if there
      * is none. While no coordinator runs, the state is unknown, and the result is slot 0.
      */
-    public int unequalSlot() {
+    public int firstOutOfSyncSlot() {
         View view = cluster.view();
         Assignment last = lastUnequal < 0 ? null : view.assignment(lastUnequal);
         if (last != null && unequal(last).test(lastUnequal)) {

@@ -54,7 +54,7 @@ final class FaultState {
     }
 
     boolean allInSync() {
-        return cluster.replicas().unequalSlot() < 0
+        return cluster.replicas().firstOutOfSyncSlot() < 0
                 && cluster.nodes().stream()
                         .allMatch(node ->
                                 node.running() && cluster.core(node).suspectSlotCount() == 0);

@@ -7,19 +7,20 @@ import java.util.function.Predicate;
  * One member's entry in a message, on one line: {@code n2 start=8123 inc=3 addr=10.0.0.2:5002 state=suspect by=n1,n4}.
  * Parsers skip unknown fields.
  *
- * @param start the incarnation of the member's process, as in the view; entries about other incarnations are ignored
- * @param inc SWIM's incarnation number, which only the member itself raises, to refute a suspicion
+ * @param processIncarnation the incarnation of the member's process, as in the view; entries about other
+ *     incarnations are ignored
+ * @param swimIncarnation SWIM's incarnation number, which only the member itself raises, to refute a suspicion
  * @param address the member's address, for display only; connections use the address in the view
  * @param suspectors the first few nodes that could not reach the member; empty if it is not suspect
  */
 public record GossipEntry(
-        String id, long start, long inc, String address, List<String> suspectors) {
+        String id, long processIncarnation, long swimIncarnation, String address, List<String> suspectors) {
     static final int SUSPECTORS_MAX = 3;
 
     /**
      * No member refutes suspicions this often. A suspicion with this number could not be refuted, so it is rejected.
      */
-    static final long INC_MAX = 1L << 53;
+    static final long SWIM_INCARNATION_MAX = 1L << 53;
 
     public GossipEntry {
         suspectors = List.copyOf(suspectors);
@@ -37,8 +38,8 @@ public record GossipEntry(
                 ? this
                 : new GossipEntry(
                         id,
-                        start,
-                        inc,
+                        processIncarnation,
+                        swimIncarnation,
                         address,
                         suspectors.stream().filter(isKnown).toList());
     }
@@ -46,9 +47,9 @@ public record GossipEntry(
     void append(StringBuilder text) {
         text.append(id)
                 .append(" start=")
-                .append(start)
+                .append(processIncarnation)
                 .append(" inc=")
-                .append(inc)
+                .append(swimIncarnation)
                 .append(" addr=")
                 .append(address);
         if (isSuspect()) {
@@ -68,14 +69,14 @@ public record GossipEntry(
             throw new IllegalArgumentException(line);
         }
         try {
-            long inc = Long.parseLong(field(words, "inc="));
-            if (inc < 0 || inc > INC_MAX || suspect && inc == INC_MAX) {
+            long swimIncarnation = Long.parseLong(field(words, "inc="));
+            if (swimIncarnation < 0 || swimIncarnation > SWIM_INCARNATION_MAX || suspect && swimIncarnation == SWIM_INCARNATION_MAX) {
                 throw new IllegalArgumentException(line);
             }
             return new GossipEntry(
                     words[0],
                     Long.parseLong(field(words, "start=")),
-                    inc,
+                    swimIncarnation,
                     field(words, "addr="),
                     suspectors.subList(0, Math.min(suspectors.size(), SUSPECTORS_MAX)));
         } catch (NumberFormatException e) {

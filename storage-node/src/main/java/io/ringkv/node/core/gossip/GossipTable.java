@@ -31,9 +31,9 @@ final class GossipTable {
     private final List<GossipRow> updates = new ArrayList<>();
     private int roundRobinIndex;
 
-    GossipTable(String self, long start, String address) {
+    GossipTable(String self, long processIncarnation, String address) {
         this.self = self;
-        rows.put(self, new GossipRow(self, start, address, 0));
+        rows.put(self, new GossipRow(self, processIncarnation, address, 0));
     }
 
     void onView(long now, View view) {
@@ -42,7 +42,7 @@ final class GossipTable {
         for (Member member : view.members()) {
             if (member.state() != MemberState.REMOVED && !member.id().equals(self)) {
                 GossipRow row = rows.get(member.id());
-                if (row == null || row.start != member.incarnation()) {
+                if (row == null || row.processIncarnation != member.incarnation()) {
                     row = new GossipRow(member.id(), member.incarnation(), member.address(), now);
                 }
                 row.address = member.address();
@@ -103,7 +103,7 @@ final class GossipTable {
 
     void merge(long now, GossipEntry entry) {
         GossipRow row = rows.get(entry.id());
-        if (row == null || row.start != entry.start()) {
+        if (row == null || row.processIncarnation != entry.processIncarnation()) {
             return;
         }
         if (entry.id().equals(self)) {
@@ -115,9 +115,9 @@ final class GossipTable {
 
     /** Refutes a suspicion about this node. Only the suspected member can clear a suspicion. */
     private void refute(long now, GossipEntry entry) {
-        boolean refutable = entry.inc() < GossipEntry.INC_MAX;
-        if (entry.isSuspect() && entry.inc() >= own().inc && refutable) {
-            own().inc = entry.inc() + 1;
+        boolean refutable = entry.swimIncarnation() < GossipEntry.SWIM_INCARNATION_MAX;
+        if (entry.isSuspect() && entry.swimIncarnation() >= own().swimIncarnation && refutable) {
+            own().swimIncarnation = entry.swimIncarnation() + 1;
             addUpdate(now, own());
         }
     }

@@ -57,7 +57,7 @@ class GossipMessageTest {
                 "n1 start=1 inc=0 state=suspect",
                 "n1 start=1 inc=-1 state=alive",
                 "n1 start=1 inc=9223372036854775807 state=alive",
-                "n1 start=1 inc=" + GossipEntry.INC_MAX + " state=suspect by=n2")) {
+                "n1 start=1 inc=" + GossipEntry.SWIM_INCARNATION_MAX + " state=suspect by=n2")) {
             assertThatThrownBy(() -> typed(line)).isInstanceOf(IllegalArgumentException.class);
         }
     }

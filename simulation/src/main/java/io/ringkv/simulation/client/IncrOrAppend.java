@@ -13,7 +13,7 @@ import java.math.BigInteger;
  * @param version the version that the write got; null if its outcome is unknown
  * @param returned the time of the reply; {@link Long#MAX_VALUE} if the outcome is unknown
  */
-public record Addition(
+public record IncrOrAppend(
         int client,
         String key,
         String added,
