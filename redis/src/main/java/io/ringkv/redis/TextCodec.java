@@ -1,8 +1,8 @@
 package io.ringkv.redis;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -210,10 +210,19 @@ public final class TextCodec implements ClientCodec {
             ReplyEncoder.encode(reply, out);
             return;
         }
-        ByteBuf resp = Unpooled.buffer();
-        if (session.write(reply, resp)) {
-            ReplyEncoder.encode(
-                    TextReplies.of(ByteBufUtil.getBytes(resp), owner.raw).withTag(owner.tag), out);
+        byte[] resp = completedReply(session, reply, out.alloc());
+        if (resp != null) {
+            ReplyEncoder.encode(TextReplies.of(resp, owner.raw).withTag(owner.tag), out);
+        }
+    }
+
+    /** Returns the command's reply in RESP; null if it needs more replies. The buffer is off-heap, because it may be large. */
+    private static byte @Nullable [] completedReply(Session session, Reply reply, ByteBufAllocator allocator) {
+        ByteBuf resp = allocator.buffer();
+        try {
+            return session.write(reply, resp) ? ByteBufUtil.getBytes(resp) : null;
+        } finally {
+            resp.release();
         }
     }
 
