@@ -1,5 +1,10 @@
 package io.ringkv.node.core.coordinator;
 
+import io.ringkv.protocol.codec.RequestEncoder;
+import io.ringkv.protocol.Tags;
+import io.ringkv.protocol.Limits;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -92,6 +97,10 @@ public final class UserSync {
 
     /** Forwards a client's change to the leading coordinator. */
     public void change(long now, long connection, long sequence, Request request) {
+        if (exceedsLineLimit(request)) {
+            network.sendReply(connection, sequence, Reply.error(ErrorCode.TOO_LARGE, "the user's name and rules are too long for one request; nothing was changed. Send the rules in several requests"));
+            return;
+        }
         if (pending.size() >= PENDING_MAX) {
             network.sendReply(
                     connection,
@@ -136,5 +145,12 @@ public final class UserSync {
                 ErrorCode.TIMEOUT,
                 "the coordinator did not answer in time, so the users may have been changed. See"
                         + " LIST_USERS, then try again");
+    }
+
+    /** The coordinator would close this node's connection at such a line. RESP clients are not bound by its limit. */
+    private static boolean exceedsLineLimit(Request request) {
+        ByteBuf line = Unpooled.buffer();
+        RequestEncoder.encode(request.withTag("0".repeat(Tags.CHARS_MAX)), line);
+        return line.readableBytes() > Limits.DEFAULT.lineBytesMax();
     }
 }
