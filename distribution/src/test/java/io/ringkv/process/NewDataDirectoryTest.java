@@ -56,7 +56,7 @@ class NewDataDirectoryTest {
 
     private static void assertInReadyLineAndLog(String output, String text) {
         assertThat(readyLine(output)).contains("with " + text);
-        assertThat(output).contains("begins with " + text);
+        assertThat(output).contains("starts with " + text);
     }
 
     @Test

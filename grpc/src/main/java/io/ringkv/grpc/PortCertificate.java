@@ -1,6 +1,6 @@
 package io.ringkv.grpc;
 
-import io.ringkv.transport.tls.CertificateReloader;
+import io.ringkv.transport.tls.ChangingFiles;
 import io.ringkv.transport.tls.Identity;
 
 import org.jspecify.annotations.Nullable;
@@ -22,10 +22,10 @@ import javax.net.ssl.X509ExtendedKeyManager;
 final class PortCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "port";
 
-    private final CertificateReloader<Identity> reloader;
+    private final ChangingFiles<Identity> reloader;
 
     PortCertificate(Path certificate, Path key) throws IOException {
-        reloader = new CertificateReloader<>(List.of(certificate, key), content -> {
+        reloader = new ChangingFiles<>(List.of(certificate, key), content -> {
             try {
                 Identity identity = Identity.read(content[0], content[1]);
                 if (!identity.suitsBoringSsl()) {

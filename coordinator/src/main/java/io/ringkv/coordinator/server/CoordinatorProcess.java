@@ -68,7 +68,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 DataDirectoryGuard.of(settings.listen().dataDir());
         this.onFailure = failure -> reportFailure.accept(directoryGuard.rootCause(failure));
         if (!directory.newlyCreated().isEmpty()) {
-            LOG.info("{} begins with {}", settings.self().id(), directory.newlyCreated());
+            LOG.info("{} starts with {}", settings.self().id(), directory.newlyCreated());
         }
         this.loop = ActorLoop.create(
                 "coordinator", Limits.DEFAULT, settings.listen().slowAfter(), onFailure);

@@ -18,19 +18,19 @@ import java.util.concurrent.TimeUnit;
  * do not match each other, as in the middle of an update, the old value stays. A valid certificate also stays if the
  * new one has expired.
  */
-public final class CertificateReloader<T extends CertificateReloader.Expiring> {
-    private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
+public final class ChangingFiles<T extends ChangingFiles.Certified> {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangingFiles.class);
     private static final int POLL_SECONDS = 10;
 
     /** A loaded value that contains a certificate. */
-    public interface Expiring {
+    public interface Certified {
         /** Returns when the certificate expires. */
         Instant end();
     }
 
     /** Builds the value from the contents of the files, in their order. */
     @FunctionalInterface
-    public interface CertificateLoader<T extends Expiring> {
+    public interface CertificateLoader<T extends Certified> {
         T load(byte[][] content) throws IOException;
     }
 
@@ -42,7 +42,7 @@ public final class CertificateReloader<T extends CertificateReloader.Expiring> {
     private byte[][] lastContents;
 
     /** @param files the files to load, with the certificate first */
-    public CertificateReloader(List<Path> files, CertificateLoader<T> loader) throws IOException {
+    public ChangingFiles(List<Path> files, CertificateLoader<T> loader) throws IOException {
         this.files = List.copyOf(files);
         this.loader = loader;
         this.lastContents = read();
@@ -102,7 +102,7 @@ public final class CertificateReloader<T extends CertificateReloader.Expiring> {
         }
     }
 
-    private static boolean hasExpired(Expiring value) {
+    private static boolean hasExpired(Certified value) {
         return !Instant.now().isBefore(value.end());
     }
 

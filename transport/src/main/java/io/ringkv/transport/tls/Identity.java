@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * @param key the private key of the first certificate
  */
 public record Identity(List<X509Certificate> chain, PrivateKey key)
-        implements CertificateReloader.Expiring {
+        implements ChangingFiles.Certified {
     private static final Pattern PRIVATE_KEY = Pattern.compile(
             "-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
 

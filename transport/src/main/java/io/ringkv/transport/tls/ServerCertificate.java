@@ -18,15 +18,15 @@ import java.util.concurrent.ScheduledExecutorService;
 final class ServerCertificate {
     /** @param end when the certificate expires */
     private record LoadedContext(SslContext context, Instant end)
-            implements CertificateReloader.Expiring {}
+            implements ChangingFiles.Certified {}
 
     private final Tls files;
-    private final CertificateReloader<LoadedContext> loaded;
+    private final ChangingFiles<LoadedContext> loaded;
 
     private ServerCertificate(Tls files) throws IOException {
         this.files = files;
         Path cas = files.clientCas();
-        loaded = new CertificateReloader<>(
+        loaded = new ChangingFiles<>(
                 cas == null
                         ? List.of(files.certificate(), files.key())
                         : List.of(files.certificate(), files.key(), cas),

@@ -65,7 +65,7 @@ public final class Gossip {
         this.settings = settings;
         this.random = random;
         this.transport = transport;
-        table = new GossipTable(self, own.start(), own.address());
+        table = new GossipTable(self, own.processIncarnation(), own.address());
     }
 
     public void onView(long now, View view) {
