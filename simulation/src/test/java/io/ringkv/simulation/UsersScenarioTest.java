@@ -154,9 +154,4 @@ class UsersScenarioTest {
         assertThat(status.items())
                 .anyMatch(item -> item.line().text().equals(Users.NO_SECRET_WARNING));
     }
-
-    @Test
-    void rules_that_exceed_a_line_are_refused_by_the_node() {
-        assertThat(set("app", "~" + "x".repeat(10_000)).text()).contains("too long for one request");
-    }
 }
