@@ -64,20 +64,25 @@ class UpgradeTest {
     void servers_of_the_latest_release_are_upgraded_one_by_one_while_clients_write()
             throws IOException {
         Machines machines = new Machines(Release.V0_2_0);
-        try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines);
-                Writers writers = new Writers(cluster.nodes(), 4, 400);
+        try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines)) {
+            RealServer first = cluster.nodes().get(0);
+            upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
+            // Two thirds of the keys still have a primary that cannot execute a forwarded command.
+            RespTable.check(first.port(), "commands", 2);
+            upgradeUnderLoad(cluster, machines, cluster.nodes().subList(1, 3));
+        }
+    }
+
+    private static void upgradeUnderLoad(
+            RealCluster cluster, Machines machines, List<RealServer> servers) throws IOException {
+        try (Writers writers = new Writers(cluster.nodes(), 4, 400);
                 RedisCounter counter = new RedisCounter(cluster.nodes())) {
             writers.awaitMore(500);
-            for (RealServer server : cluster.all()) {
+            for (RealServer server : servers) {
                 assertThat(version(server)).isEqualTo(Release.V0_2_0.version());
                 machines.upgrade(server);
                 cluster.awaitHealthy();
                 assertThat(version(server)).isNotEqualTo(Release.V0_2_0.version());
-                if (server == cluster.nodes().get(0)) {
-                    // Two thirds of the keys still have a primary that cannot execute a forwarded
-                    // command.
-                    RespTable.check(server.port(), "commands", 2);
-                }
                 counter.awaitMore(100);
                 writers.awaitMore(300);
             }

@@ -1,7 +1,7 @@
 package io.ringkv.redis;
 
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
@@ -217,7 +217,8 @@ public final class TextCodec implements ClientCodec {
     }
 
     /** Returns the command's reply in RESP; null if it needs more replies. The buffer is off-heap, because it may be large. */
-    private static byte @Nullable [] completedReply(Session session, Reply reply, ByteBufAllocator allocator) {
+    private static byte @Nullable [] completedReply(
+            Session session, Reply reply, ByteBufAllocator allocator) {
         ByteBuf resp = allocator.buffer();
         try {
             return session.write(reply, resp) ? ByteBufUtil.getBytes(resp) : null;

@@ -108,7 +108,8 @@ class EvictionScenarioTest {
         script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor("the restarted node to serve", () -> script.serves(downNode));
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+                "all replicas to be in sync",
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(remaining("second")).isBetween(KEYS / 5L, KEYS / 2L);
         assertThat(nodes()).allMatch(node -> bytes(node) < LIMIT);
     }

@@ -161,8 +161,8 @@ class InferredOperationsTest {
     void a_counter_that_loses_an_increment_is_reported() {
         put(PERSISTENT, "1", 0, Row.NEVER);
         stored(PERSISTENT, "11", Row.NEVER);
-        additions.add(
-                new IncrOrAppend(1, PERSISTENT, "10", true, new Version(5, 2), 10_000_000, 11_000_000));
+        additions.add(new IncrOrAppend(
+                1, PERSISTENT, "10", true, new Version(5, 2), 10_000_000, 11_000_000));
         add(Kind.CAS, PERSISTENT, "111", "11", null, 20);
         assertThat(isLinearizable()).isTrue();
         add(Kind.CAS, PERSISTENT, "1011", "11", null, 30);

@@ -51,7 +51,8 @@ class LostDiskScenarioTest extends Scenario {
         script.put(replicas.get(0), KEY, "first");
         SimHost survivor = replicas.get(2);
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+                "all replicas to be in sync",
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(acceptLoss().text()).contains("no slot has lost a majority");
         replicas.forEach(script.cluster()::kill);
         startWiped(replicas.get(0));

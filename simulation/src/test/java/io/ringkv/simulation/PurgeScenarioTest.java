@@ -75,12 +75,14 @@ class PurgeScenarioTest extends Scenario {
         assertThat(value()).isEqualTo("NOT_FOUND");
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+                "all replicas to be in sync",
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         replicas.forEach(script.cluster()::kill);
         script.seconds(1);
         replicas.forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+                "all replicas to be in sync",
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(value()).isEqualTo("NOT_FOUND");
     }
 }

@@ -68,7 +68,8 @@ class RequestIdScenarioTest extends Scenario {
         ask(put("third"));
         script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor(
-                "the replica to catch up", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+                "the replica to catch up",
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(requestIdRows(downNode)).isZero();
     }
 

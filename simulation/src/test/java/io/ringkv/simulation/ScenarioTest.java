@@ -107,7 +107,8 @@ class ScenarioTest extends Scenario {
         script.cluster().startNode(node, StoreHealth.INTACT);
         script.waitFor("it to be up", () -> script.memberOf(node).state() == MemberState.UP);
         assertThat(lost).hasSize(3);
-        script.waitFor("it to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+        script.waitFor(
+                "it to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
     }
 
     /** The machine loses power, so its connections are not closed, and it is back before its failure is detected. */
@@ -130,7 +131,8 @@ class ScenarioTest extends Scenario {
         script.waitFor(
                 "the store to be no longer suspect",
                 () -> !script.memberOf(node).suspect());
-        script.waitFor("it to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+        script.waitFor(
+                "it to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(script.now() - cut).as("before the old connections broke").isLessThan(10);
         assertThat(ask(put("second").option(Option.LEVEL, "all")).field("acks")).isEqualTo("3/3");
 

@@ -22,7 +22,8 @@ class ShortAbsenceScenarioTest extends Scenario {
             script.put(replicas.get(0), "{" + KEY + "}" + i, LARGE);
         }
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+                "all replicas to be in sync",
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
     }
 
     private long transferredBytes() {
@@ -42,7 +43,8 @@ class ShortAbsenceScenarioTest extends Scenario {
         script.put(primary, "{" + KEY + "}7", "new");
         script.cluster().startNode(downNode, StoreHealth.INTACT);
         script.waitFor(
-                "all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+                "all replicas to be in sync",
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
     }
 
     @Test

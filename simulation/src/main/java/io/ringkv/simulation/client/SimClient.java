@@ -276,8 +276,8 @@ public final class SimClient implements RequestSender.Outcome {
             finishWithoutValue(operand, Version.parse(version));
         } else {
             input = value;
-            String before =
-                    new IncrOrAppend(id, key, operand, isIncrement, null, called, called).before(value);
+            String before = new IncrOrAppend(id, key, operand, isIncrement, null, called, called)
+                    .before(value);
             expect = "".equals(before) ? null : before;
             lastSeen.put(key, version);
             valueOfVersion.put(key + "@" + version, value);

@@ -84,7 +84,10 @@ public final class MigrateStoreCommand implements Callable<Integer> {
             migrate(wanted);
             return 0;
         } catch (StoreException e) {
-            err.println("kv migrate-store: " + e.getMessage() + (isCopied ? "; the copy is complete, and the node may start with either store" : "; nothing was changed"));
+            err.println("kv migrate-store: " + e.getMessage()
+                    + (isCopied
+                            ? "; the copy is complete, and the node may start with either store"
+                            : "; nothing was changed"));
             return 1;
         }
     }

@@ -1,17 +1,17 @@
 package io.ringkv.node.core.coordinator;
 
-import io.ringkv.protocol.codec.RequestEncoder;
-import io.ringkv.protocol.Tags;
-import io.ringkv.protocol.Limits;
-import io.netty.buffer.Unpooled;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Tags;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.codec.RequestEncoder;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -98,7 +98,12 @@ public final class UserSync {
     /** Forwards a client's change to the leading coordinator. */
     public void change(long now, long connection, long sequence, Request request) {
         if (exceedsLineLimit(request)) {
-            network.sendReply(connection, sequence, Reply.error(ErrorCode.TOO_LARGE, "the user's name and rules are too long for one request; nothing was changed. Send the rules in several requests"));
+            network.sendReply(
+                    connection,
+                    sequence,
+                    Reply.error(
+                            ErrorCode.TOO_LARGE,
+                            "the user's name and rules are too long for one request; nothing was changed. Send the rules in several requests"));
             return;
         }
         if (pending.size() >= PENDING_MAX) {

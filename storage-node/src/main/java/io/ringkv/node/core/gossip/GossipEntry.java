@@ -14,7 +14,11 @@ import java.util.function.Predicate;
  * @param suspectors the first few nodes that could not reach the member; empty if it is not suspect
  */
 public record GossipEntry(
-        String id, long processIncarnation, long swimIncarnation, String address, List<String> suspectors) {
+        String id,
+        long processIncarnation,
+        long swimIncarnation,
+        String address,
+        List<String> suspectors) {
     static final int SUSPECTORS_MAX = 3;
 
     /**
@@ -70,7 +74,9 @@ public record GossipEntry(
         }
         try {
             long swimIncarnation = Long.parseLong(field(words, "inc="));
-            if (swimIncarnation < 0 || swimIncarnation > SWIM_INCARNATION_MAX || suspect && swimIncarnation == SWIM_INCARNATION_MAX) {
+            if (swimIncarnation < 0
+                    || swimIncarnation > SWIM_INCARNATION_MAX
+                    || suspect && swimIncarnation == SWIM_INCARNATION_MAX) {
                 throw new IllegalArgumentException(line);
             }
             return new GossipEntry(

@@ -52,7 +52,9 @@ final class GossipRow {
             return true;
         }
         boolean changed = false;
-        for (String suspector : entry.swimIncarnation() == swimIncarnation ? entry.suspectors() : List.<String>of()) {
+        for (String suspector : entry.swimIncarnation() == swimIncarnation
+                ? entry.suspectors()
+                : List.<String>of()) {
             changed |= addSuspector(suspector);
         }
         return changed;

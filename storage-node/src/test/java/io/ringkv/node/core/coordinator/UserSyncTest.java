@@ -13,7 +13,8 @@ class UserSyncTest {
     @Test
     void rules_that_exceed_a_line_are_refused_by_the_node() {
         ScriptedPrimary primary = ScriptedPrimary.create();
-        primary.node.client(Request.builder(Verb.SET_USER).argument("app").argument("~" + "x".repeat(10_000)));
+        primary.node.client(
+                Request.builder(Verb.SET_USER).argument("app").argument("~" + "x".repeat(10_000)));
         assertThat(primary.node.lastClientReply().isError(ErrorCode.TOO_LARGE)).isTrue();
     }
 }

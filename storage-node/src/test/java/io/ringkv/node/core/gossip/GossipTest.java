@@ -46,7 +46,11 @@ class GossipTest implements Gossip.Transport {
 
     private static GossipEntry entryOf(String id, long swimIncarnation, String... suspectors) {
         return new GossipEntry(
-                id, Long.parseLong(id.substring(1)), swimIncarnation, id + ":5000", List.of(suspectors));
+                id,
+                Long.parseLong(id.substring(1)),
+                swimIncarnation,
+                id + ":5000",
+                List.of(suspectors));
     }
 
     private static GossipMessage from(String id, long epoch, GossipEntry... entries) {
@@ -242,18 +246,22 @@ class GossipTest implements Gossip.Transport {
     @Test
     void a_suspicion_that_could_not_be_refuted_is_ignored() {
         gossip.onMessage(now, from("n2", 17, alive("n3", GossipEntry.SWIM_INCARNATION_MAX)));
-        gossip.onMessage(now, from("n2", 17, entryOf("n3", GossipEntry.SWIM_INCARNATION_MAX, "n2")));
+        gossip.onMessage(
+                now, from("n2", 17, entryOf("n3", GossipEntry.SWIM_INCARNATION_MAX, "n2")));
         StringBuilder line = new StringBuilder();
         entryAbout("n3").append(line);
-        assertThat(GossipEntry.parse(line.toString())).isEqualTo(alive("n3", GossipEntry.SWIM_INCARNATION_MAX));
+        assertThat(GossipEntry.parse(line.toString()))
+                .isEqualTo(alive("n3", GossipEntry.SWIM_INCARNATION_MAX));
     }
 
     @Test
     void a_suspicion_with_the_highest_valid_number_is_refuted_permanently() {
-        gossip.onMessage(now, from("n2", 17, entryOf("n1", GossipEntry.SWIM_INCARNATION_MAX - 1, "n2")));
+        gossip.onMessage(
+                now, from("n2", 17, entryOf("n1", GossipEntry.SWIM_INCARNATION_MAX - 1, "n2")));
         assertThat(entryAbout("n1", gossip.onMessage(now, from("n3", 17))))
                 .isEqualTo(alive("n1", GossipEntry.SWIM_INCARNATION_MAX));
-        gossip.onMessage(now, from("n2", 17, entryOf("n1", GossipEntry.SWIM_INCARNATION_MAX, "n2")));
+        gossip.onMessage(
+                now, from("n2", 17, entryOf("n1", GossipEntry.SWIM_INCARNATION_MAX, "n2")));
         assertThat(entryAbout("n1", gossip.onMessage(now, from("n3", 17))))
                 .isEqualTo(alive("n1", GossipEntry.SWIM_INCARNATION_MAX));
     }
