@@ -126,7 +126,7 @@ class RecordCodecTest {
                 "member n1 d1 7 host 5000 = 1 UP 0",
                 "move n1 0-3",
                 "move n1/d1 3-0",
-                "move n1/d1 0-16384",
+                "move n1/d1 0-16399",
                 "assign n1/d1 n1",
                 "assign nobody n1 0-3",
                 "primaries true n1",
