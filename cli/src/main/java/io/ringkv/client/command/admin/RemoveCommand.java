@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Moves everything off a node, then removes it permanently; waits until that is done.",
             "A node may be down: its data then comes from other replicas.",
             "Ctrl-C does not cancel the removal.",
-            "--force: the node is lost for good; slots without a majority keep the remaining data."
+            "--force: the node is permanently lost; slots without a majority keep what is left."
         },
         footer = {
             "",
@@ -52,8 +52,9 @@ public final class RemoveCommand extends InspectCommand {
 
     @Option(
             names = "--force",
-            description = "For a DOWN node that is lost for good, with its disk; shows what may be "
-                    + "lost, and asks.")
+            description =
+                    "For a DOWN node that is permanently lost, with its disk; shows what may be "
+                            + "lost, and asks.")
     private boolean force;
 
     @Option(
