@@ -126,16 +126,18 @@ class ShellInTerminalTest {
             terminal.expect("kv> ").type("put before c\r").expect("OK v=");
             node.pause();
             try {
-                terminal.type("put during c\r");
-                // Until the line is accepted, Ctrl-C would only clear the line.
-                Await.until(
-                        "the command is running",
-                        Duration.ofSeconds(20),
-                        () -> terminal.linesAccepted() == 2);
-                Await.until("it is interrupted", Duration.ofSeconds(20), () -> {
+                // A Ctrl-C before the request is sent only clears the line, and a second one
+                // makes the terminal discard unread output. So each attempt has exactly one.
+                Await.until("it is interrupted", Duration.ofSeconds(60), () -> {
+                    int accepted = terminal.linesAccepted();
+                    terminal.type("put during c\r");
+                    Await.holdsWithin(
+                            Duration.ofSeconds(5), () -> terminal.linesAccepted() > accepted);
                     terminal.type("\u0003");
-                    return terminal.screen()
-                            .contains("kv: interrupted; the write may have been applied");
+                    return Await.holdsWithin(
+                            Duration.ofSeconds(3),
+                            () -> terminal.screen()
+                                    .contains("kv: interrupted; the write may have been applied"));
                 });
             } finally {
                 node.resume();
@@ -338,9 +340,21 @@ class ShellInTerminalTest {
     @Test
     void withoutItsCoordinatorAClusterIsNotUnreachable() throws Exception {
         String coordinatorAddress = "127.0.0.1:" + cluster.coordinator().port();
+        // The shell's discovery of the nodes at startup fails, as it may on a busy machine.
+        cluster.coordinator().stop(Tool.TIMEOUT);
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server " + coordinatorAddress)) {
-            terminal.expect("kv> ").type("status\r").expect("health=HEALTHY");
+            try {
+                terminal.expect("help lists");
+            } finally {
+                cluster.coordinator().start();
+            }
+            cluster.awaitHealthy();
+            terminal.type("status\r").expect("health=HEALTHY");
+            Await.until("the prompt has found the cluster", Duration.ofSeconds(20), () -> {
+                terminal.type("\r");
+                return terminal.raw().contains("\u001b[32mkv");
+            });
             cluster.coordinator().stop(Tool.TIMEOUT);
             try {
                 terminal.type("status\r").expect("only a coordinator knows of losses");
@@ -352,7 +366,9 @@ class ShellInTerminalTest {
                             return terminal.screen().contains("kv (degraded)");
                         });
                 terminal.type("put without c\r").expect("OK v=").type("nodes\r").expect("epoch=");
-                assertThat(terminal.screen()).doesNotContain("unreachable");
+                String screen = terminal.screen();
+                assertThat(screen.substring(screen.indexOf("health=DEGRADED")))
+                        .doesNotContain("unreachable");
             } finally {
                 cluster.coordinator().start();
                 cluster.awaitHealthy();

@@ -28,11 +28,11 @@ import io.ringkv.protocol.view.ViewCodec;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A blocking client for CLI commands: each call sends a request and waits for the reply. All I/O runs on the command's
@@ -89,15 +89,17 @@ public final class Cluster implements AutoCloseable {
 
     /** @param others further servers of the same cluster */
     public static Cluster of(CommonOptions options, List<HostAndPort> others) {
-        List<HostAndPort> all = new ArrayList<>(options.servers());
-        others.stream().filter(server -> !all.contains(server)).forEach(all::add);
         return new Cluster(
                 loop(options.tls()),
-                all,
+                union(options.servers(), others),
                 options.requestTimeout(),
                 options.database(),
                 options.credentials(),
                 ServerCache.of(options.streams().env()));
+    }
+
+    private static List<HostAndPort> union(List<HostAndPort> first, List<HostAndPort> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
     private static CallerLoop loop(@Nullable Tls tls) {
@@ -208,6 +210,15 @@ public final class Cluster implements AutoCloseable {
             // The next request reports the problem.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Adds servers that another connection has discovered, unless this client has the cluster's view itself. */
+    public void addServers(List<HostAndPort> others) {
+        if (core.view().epoch() == 0 && !core.servers().containsAll(others)) {
+            List<HostAndPort> all = union(core.servers(), others);
+            core.close();
+            core = client(all);
         }
     }
 

@@ -150,6 +150,8 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     @Override
     public Shell.State run(String typed, Screen terminal) {
         screen = terminal;
+        // Discovery at startup may have timed out.
+        cluster.addServers(members);
         if (runner.waitsForBlock()) {
             return answer(typed, streams.out(), false);
         }
