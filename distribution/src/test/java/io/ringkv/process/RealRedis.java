@@ -18,15 +18,23 @@ final class RealRedis implements AutoCloseable {
 
     /** @param options additional options of redis-server */
     RealRedis(String... options) throws IOException {
+        this("redis-server", List.of(options));
+    }
+
+    /** Starts the version whose commands RingKV implements. CI installs it under this name. */
+    static RealRedis version72() throws IOException {
+        return new RealRedis("redis-server-7.2", List.of());
+    }
+
+    private RealRedis(String program, List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                "redis-server",
-                "--bind",
+                program, "--bind",
                 "127.0.0.1",
                 "--port",
                 Integer.toString(port),
                 "--save",
                 ""));
-        command.addAll(List.of(options));
+        command.addAll(options);
         process = Tool.builder(dir, command)
                 .redirectErrorStream(true)
                 .redirectOutput(dir.resolve("log").toFile())

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
 /** The reply tables against one server in this JVM. {@link RespRepliesTest} runs them through a cluster of processes. */
 class RespInProcessTest {
@@ -24,22 +23,7 @@ class RespInProcessTest {
 
     @BeforeAll
     static void start(@TempDir Path dir) {
-        List<String> command = List.of(
-                Tool.KV,
-                "server",
-                "--data-dir=" + dir.resolve("data"),
-                "--port=" + PORT,
-                "--coordinator-port=" + COORDINATOR_PORT,
-                "--redis-port=" + REDIS_PORT,
-                "--log-port=" + Tool.freePort(),
-                "--cluster-port=0");
-        server = new RealServer("s1", PORT, dir, command).embedded(true);
-        server.start();
-        Await.until("all databases are served", Tool.TIMEOUT, () -> {
-            try (Wire wire = server.wire()) {
-                return wire.call("COUNT").isOk() && wire.call("COUNT --db=15").isOk();
-            }
-        });
+        server = RealServer.standaloneEmbedded(dir, PORT, COORDINATOR_PORT, "--redis-port=" + REDIS_PORT);
     }
 
     @AfterAll

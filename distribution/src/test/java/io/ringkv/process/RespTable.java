@@ -40,9 +40,7 @@ final class RespTable {
     private static List<Row> rows(String section) throws IOException {
         List<Row> rows = new ArrayList<>();
         boolean inside = false;
-        try (InputStream in = RespTable.class.getResourceAsStream("/resp/replies.txt")) {
-            for (String line :
-                    new String(in.readAllBytes(), StandardCharsets.US_ASCII).split("\n")) {
+        for (String line : resource("replies.txt").split("\n")) {
                 if (line.startsWith("[")) {
                     inside = line.equals("[" + section + "]");
                 } else if (inside && !line.isEmpty() && !line.startsWith("#")) {
@@ -55,7 +53,6 @@ final class RespTable {
                             parts.length == 3 ? unescaped(parts[2]) : version2));
                 }
             }
-        }
         return rows;
     }
 
@@ -134,5 +131,11 @@ final class RespTable {
             }
         }
         softly.assertAll();
+    }
+
+    static String resource(String name) throws IOException {
+        try (InputStream in = RespTable.class.getResourceAsStream("/resp/" + name)) {
+            return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+        }
     }
 }

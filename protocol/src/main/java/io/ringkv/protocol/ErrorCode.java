@@ -66,7 +66,9 @@ public enum ErrorCode {
     NOT_AUTHORIZED(ErrorClass.AUTH),
 
     /** A Redis command failed; the reply's text is its error message. */
-    COMMAND_FAILED(ErrorClass.FATAL);
+    COMMAND_FAILED(ErrorClass.FATAL),
+    /** The verb needs a string, and the key holds a collection; {@code type=} gives its type. */
+    WRONG_TYPE(ErrorClass.FATAL);
 
     private final ErrorClass errorClass;
 

@@ -11,10 +11,13 @@ public final class Formats {
 
     /**
      * The newest format that this build supports. Format 2 adds key expiry, counters, APPEND, key scans, multi-key
-     * operations, databases and users. Format 3 adds ACL rules that name any Redis command, and forwards Redis commands
+     * operations, databases and users. Format 3 adds collections and ACL rules that name any Redis command, and forwards Redis commands
      * unchanged to their primary.
      */
     public static final int NEWEST = 3;
+
+    /** The first format whose members can store hashes, lists, sets, sorted sets and streams. */
+    public static final int COLLECTIONS = 3;
 
     private Formats() {}
 

@@ -1,6 +1,10 @@
 package io.ringkv.redis;
 
+import io.ringkv.redis.bits.BitCommands;
+import io.ringkv.redis.bits.BitFields;
+import io.ringkv.redis.bits.HyperLogLogCommands;
 import io.ringkv.redis.command.CommandTable;
+import io.ringkv.redis.geo.GeoCommands;
 import io.ringkv.redis.server.AclCommands;
 import io.ringkv.redis.server.ClusterCommands;
 import io.ringkv.redis.server.ConnectionCommands;
@@ -9,10 +13,23 @@ import io.ringkv.redis.server.ScanCommands;
 import io.ringkv.redis.server.ScriptCommands;
 import io.ringkv.redis.server.ServerCommands;
 import io.ringkv.redis.session.TransactionCommands;
+import io.ringkv.redis.stream.GroupCommands;
+import io.ringkv.redis.stream.PendingCommands;
+import io.ringkv.redis.stream.ReadCommands;
+import io.ringkv.redis.stream.StreamCommands;
+import io.ringkv.redis.stream.StreamInfo;
 import io.ringkv.redis.types.CounterCommands;
 import io.ringkv.redis.types.ExpiryCommands;
+import io.ringkv.redis.types.HashCommands;
 import io.ringkv.redis.types.KeyCommands;
+import io.ringkv.redis.types.LcsCommand;
+import io.ringkv.redis.types.ListCommands;
+import io.ringkv.redis.types.SetCommands;
+import io.ringkv.redis.types.SortCommand;
 import io.ringkv.redis.types.StringCommands;
+import io.ringkv.redis.zset.CombineCommands;
+import io.ringkv.redis.zset.RangeCommands;
+import io.ringkv.redis.zset.SortedSetCommands;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +38,7 @@ import java.util.stream.Stream;
 public final class RedisCommands {
     public static final CommandTable TABLE = new CommandTable(Stream.of(
                     StringCommands.ALL,
-                    CounterCommands.ALL,
+                    CounterCommands.ALL, HashCommands.ALL, ListCommands.ALL, SetCommands.ALL, SortedSetCommands.ALL, RangeCommands.ALL, CombineCommands.ALL, StreamCommands.ALL, ReadCommands.ALL, GroupCommands.ALL, PendingCommands.ALL, StreamInfo.ALL, BitCommands.ALL, BitFields.ALL, HyperLogLogCommands.ALL, GeoCommands.ALL, SortCommand.ALL, LcsCommand.ALL,
                     KeyCommands.ALL,
                     ExpiryCommands.ALL,
                     ScanCommands.ALL,

@@ -3,7 +3,6 @@ package io.ringkv.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.AclNames;
 import io.ringkv.protocol.access.BadRuleException;
@@ -58,7 +57,7 @@ class RedisCommandsTest {
             "replace",
             "samples");
 
-    private final MapKeyspace keys = new MapKeyspace();
+    private final MapKeyStore keys = new MapKeyStore();
     private final CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
 
     static Stream<Command> all() {
@@ -72,7 +71,7 @@ class RedisCommandsTest {
     private String run(String command) throws RespException {
         return new String(
                 executor.execute(
-                        RedisCommands.TABLE.parse(MapKeyspace.words(command)), keys, false),
+                        RedisCommands.TABLE.parse(MapKeyStore.words(command)), keys, false),
                 StandardCharsets.UTF_8);
     }
 
@@ -148,14 +147,12 @@ class RedisCommandsTest {
         ScriptExecutor script = new ScriptExecutor(
                 RedisCommands.TABLE,
                 executor,
-                keys,
-                Slots.ofDatabase(1),
-                false,
+                keys, false,
                 User.forScript("~* +msetnx"));
-        assertThat(script.call(MapKeyspace.words("MSETNX a 1 a 2"), false))
+        assertThat(script.call(MapKeyStore.words("MSETNX a 1 a 2"), false))
                 .asString()
                 .isEqualTo(":1\r\n");
-        assertThat(script.call(MapKeyspace.words("MSET a 3"), false))
+        assertThat(script.call(MapKeyStore.words("MSET a 3"), false))
                 .asString()
                 .contains("can't run this command");
         assertThat(run("get a")).isEqualTo("$1\r\n2\r\n");
@@ -192,7 +189,7 @@ class RedisCommandsTest {
 
     @Test
     void a_damaged_command_or_reply_is_rejected_with_an_illegal_argument() {
-        List<byte[]> keyList = MapKeyspace.words("a b");
+        List<byte[]> keyList = MapKeyStore.words("a b");
         byte[] intact = new ScriptCall(false, keyList.get(0), keyList, keyList).encode();
         assertThat(ScriptCall.decode(intact).encode()).isEqualTo(intact);
         SplittableRandom random = new SplittableRandom(1);

@@ -15,6 +15,7 @@ import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.Keyspace;
@@ -30,7 +31,7 @@ import java.util.List;
 
 /** Redis commands typed on a connection of the text protocol, against a node that executes them on a map. */
 class TextCodecTest {
-    private final MapKeyspace keys = new MapKeyspace();
+    private final MapKeyStore keys = new MapKeyStore();
     private final CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
     private final Login login = new Login(Users.NONE);
     private final TextCodec codec = new TextCodec(
@@ -64,11 +65,11 @@ class TextCodecTest {
                                 .map(part -> new Item(execute(part).line()))
                                 .toList());
             case GET ->
-                keys.exists(request.key())
-                        ? Reply.value(keys.get(request.key()))
+                keys.find(request.key()) != null
+                        ? Reply.value(keys.find(request.key()).value())
                         : Reply.notFound();
             case PUT -> {
-                keys.set(request.key(), request.requiredValue(), Keyspace.NO_EXPIRY);
+                keys.put(request.key(), StoredValue.ofString(request.requiredValue()), Keyspace.NO_EXPIRY);
                 yield Reply.ok();
             }
             default -> Reply.ok().with("place", "1.1");

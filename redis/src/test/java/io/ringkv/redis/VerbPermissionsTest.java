@@ -159,7 +159,7 @@ class VerbPermissionsTest {
         Users users = with(Users.NONE, "app", rules.split(" "));
         Login login = new Login(users);
         login.logInAs(users.find("app"));
-        Request call = Request.call(RedisCommands.TABLE.parse(MapKeyspace.words(command)));
+        Request call = Request.call(RedisCommands.TABLE.parse(MapKeyStore.words(command)));
         assertThat(VerbPermissions.refusal(login, call) == null).isEqualTo(allowed);
     }
 }

@@ -20,11 +20,18 @@ public final class Row {
     private static final int CHECKSUM_BYTES = 4;
     private static final int HAS_EXPIRY = 1;
     private static final int HAS_REQUEST_ID = 2;
+    private static final int HAS_PAGES = 4;
     private static final byte PUT = 1;
     private static final byte TOMBSTONE = 2;
     private static final byte NO_OP = 3;
     private static final byte FLOOR = 4;
     private static final byte PURGE = 5;
+    private static final byte HASH = 6;
+    private static final byte LIST = 7;
+    private static final byte SET = 8;
+    private static final byte ZSET = 9;
+    private static final byte STREAM = 10;
+    private static final byte PAGE = 11;
     private static final byte[] EMPTY = new byte[0];
 
     /** The expiry of a key that does not expire. */
@@ -57,6 +64,33 @@ public final class Row {
             long expiryMs,
             byte[] value) {
         return build(slot, key, version, PUT, id, expiryMs, value);
+    }
+
+    /** A row that holds a value of any type. */
+    public static Row withValue(
+            int slot, byte[] key, Version version, @Nullable RequestId id, long expiryMs, StoredValue value) {
+        byte kind = switch (value.type()) {
+            case STRING -> PUT;
+            case HASH -> HASH;
+            case LIST -> LIST;
+            case SET -> SET;
+            case ZSET -> ZSET;
+            case STREAM -> STREAM;
+        };
+        return encode(version, kind, id, expiryMs, value.bytes(), value.hasPages()).sealed(slot, key);
+    }
+
+    /** An internal row, whose key is one of the {@link PageKeys}. */
+    public static Row page(int slot, byte[] key, Version version, byte[] content) {
+        return build(slot, key, version, PAGE, null, NEVER, content);
+    }
+
+    /** Returns a copy of this row at another position of the slot's log. */
+    public Row withVersion(int slot, byte[] key, Version version) {
+        byte[] copy = bytes.clone();
+        Bytes.putLong(copy, 0, version.term());
+        Bytes.putLong(copy, 8, version.sequence());
+        return new Row(copy).sealed(slot, key);
     }
 
     /** The record of a delete. */
@@ -105,13 +139,19 @@ public final class Row {
             @Nullable RequestId id,
             long expiryMs,
             byte[] value) {
+        return encode(version, kind, id, expiryMs, value, false).sealed(slot, key);
+    }
+
+    /** Leaves the checksum to {@link #sealed}. */
+    private static Row encode(
+            Version version, byte kind, @Nullable RequestId id, long expiryMs, byte[] value, boolean hasPages) {
         int idAt = FIXED_BYTES + (expiryMs == NEVER ? 0 : Long.BYTES);
         int headerBytes = idAt + (id == null ? 0 : RequestId.BYTES);
         byte[] row = new byte[headerBytes + value.length + CHECKSUM_BYTES];
         Bytes.putLong(row, 0, version.term());
         Bytes.putLong(row, 8, version.sequence());
         row[16] = kind;
-        row[17] = (byte) ((id == null ? 0 : HAS_REQUEST_ID) | (expiryMs == NEVER ? 0 : HAS_EXPIRY));
+        row[17] = (byte) ((id == null ? 0 : HAS_REQUEST_ID) | (expiryMs == NEVER ? 0 : HAS_EXPIRY) | (hasPages ? HAS_PAGES : 0));
         if (expiryMs != NEVER) {
             Bytes.putLong(row, FIXED_BYTES, expiryMs);
         }
@@ -119,8 +159,12 @@ public final class Row {
             putRequestId(row, idAt, id);
         }
         System.arraycopy(value, 0, row, headerBytes, value.length);
-        Bytes.putInt(row, row.length - CHECKSUM_BYTES, checksum(slot, key, row));
         return new Row(row);
+    }
+
+    private Row sealed(int slot, byte[] key) {
+        Bytes.putInt(bytes, bytes.length - CHECKSUM_BYTES, checksum(slot, key, bytes));
+        return this;
     }
 
     /** Writes the 24 bytes of a request id. */
@@ -149,7 +193,7 @@ public final class Row {
     public boolean intactFor(int slot, byte[] key) {
         return bytes.length >= FIXED_BYTES + CHECKSUM_BYTES
                 && bytes[16] >= PUT
-                && bytes[16] <= PURGE
+                && bytes[16] <= PAGE
                 && bytes.length >= valueOffset() + CHECKSUM_BYTES
                 && Bytes.getInt(bytes, bytes.length - CHECKSUM_BYTES) == checksum(slot, key, bytes);
     }
@@ -166,9 +210,41 @@ public final class Row {
         return Bytes.getLong(bytes, 8);
     }
 
-    /** Whether the row holds a value. All other kinds of row are short-lived. */
+    /** Whether the row holds a key's value or a page. All other kinds of row are short-lived. */
     public boolean isPut() {
-        return bytes[16] == PUT;
+        return bytes[16] == PUT || bytes[16] >= HASH;
+    }
+
+    /** Whether the row holds the value of a user's key, of any type. */
+    public boolean holdsKey() {
+        return isPut() && !isPage();
+    }
+
+    public boolean isPage() {
+        return bytes[16] == PAGE;
+    }
+
+    /** Returns null unless the row {@linkplain #holdsKey holds a key}. */
+    public @Nullable ValueType type() {
+        return switch (bytes[16]) {
+            case PUT -> ValueType.STRING;
+            case HASH -> ValueType.HASH;
+            case LIST -> ValueType.LIST;
+            case SET -> ValueType.SET;
+            case ZSET -> ValueType.ZSET;
+            case STREAM -> ValueType.STREAM;
+            default -> null;
+        };
+    }
+
+    /** Whether the value is the head of a collection. */
+    public boolean holdsCollection() {
+        return bytes[16] >= HASH && !isPage();
+    }
+
+    /** Whether the value is the head of a collection that refers to pages. */
+    public boolean hasPages() {
+        return (bytes[17] & HAS_PAGES) != 0;
     }
 
     public boolean isTombstone() {
@@ -217,7 +293,8 @@ public final class Row {
 
     /** Returns the row without its value, to save memory where many rows that are about to be replaced are held. */
     public Row withoutValue() {
-        return new Row(Arrays.copyOf(bytes, valueOffset()), length);
+        // A head is needed to free its pages.
+        return hasPages() ? this : new Row(Arrays.copyOf(bytes, valueOffset()), length);
     }
 
     /** Returns the length of the complete row, even after {@link #withoutValue}. */

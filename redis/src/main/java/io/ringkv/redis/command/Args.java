@@ -6,7 +6,9 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.wire.Doubles;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** A command with its arguments, whose number fits its arity. The name is argument 0. Parsing errors have Redis' texts. */
@@ -57,6 +60,20 @@ public final class Args implements Invocation {
         return words.get(i);
     }
 
+    /** Returns the arguments from this one on. */
+    public List<byte[]> from(int i) {
+        return words.subList(i, words.size());
+    }
+
+    /** Applies an action to the arguments from this one on, and counts those for which it returns true. */
+    public int countFrom(int first, Predicate<byte[]> action) {
+        int count = 0;
+        for (int i = first; i < words.size(); i++) {
+            count += action.test(words.get(i)) ? 1 : 0;
+        }
+        return count;
+    }
+
     public String text(int i) {
         return new String(words.get(i), StandardCharsets.UTF_8);
     }
@@ -72,6 +89,42 @@ public final class Args implements Invocation {
             throw RespException.notAnInteger();
         }
         return WholeNumber.parse(text);
+    }
+
+    /** Parses an integer within bounds. Any other argument gets this error, without its {@code ERR}. */
+    public long integer(int i, long min, long max, String error) throws RespException {
+        byte[] text = words.get(i);
+        if (!WholeNumber.isNumber(text) || WholeNumber.parse(text) < min || WholeNumber.parse(text) > max) {
+            throw new RespException("ERR " + error);
+        }
+        return WholeNumber.parse(text);
+    }
+
+    /** Parses a count that may be 0. */
+    public long notNegative(int i) throws RespException {
+        return integer(i, 0, Long.MAX_VALUE, "value is out of range, must be positive");
+    }
+
+    /** Parses an integer whose negation is an integer too. */
+    public long negatable(int i) throws RespException {
+        long number = integer(i);
+        if (number == Long.MIN_VALUE) {
+            throw new RespException("ERR value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
+        }
+        return number;
+    }
+
+    public double decimal(int i) throws RespException {
+        double number = Doubles.parse(words.get(i));
+        if (Double.isNaN(number)) {
+            throw RespException.notAFloat();
+        }
+        return number;
+    }
+
+    /** Whether an argument is this option, given in lower case, and at least this many arguments follow it. */
+    public boolean is(int i, String option, int followers) {
+        return i + followers < words.size() && words.get(i).length == option.length() && option(i).equals(option);
     }
 
     /** Parses the number of a database. */
@@ -91,7 +144,14 @@ public final class Args implements Invocation {
                 throw RespException.wrongArity(name());
             }
         }
+        if (keys.isEmpty() && command.isData()) {
+            command.parser().parse(this);
+            throw RespException.syntax();
+        }
         for (int i = 0; i < keys.size(); i++) {
+            if (PageKeys.isReserved(keys.get(i))) {
+                throw new RespException("ERR " + PageKeys.RESERVED);
+            }
             int length = keys.get(i).length;
             if (length < 1 || length > limits.keyBytesMax()) {
                 throw new RespException("ERR a key must have 1 to " + limits.keyBytesMax()
@@ -134,6 +194,13 @@ public final class Args implements Invocation {
         }
         if (user.mayUseAllKeys()) {
             return null;
+        }
+        if (command.readsPatterns() && !user.mayUsePrefix(new byte[0], true, false)) {
+            for (int i = 2; i < count(); i++) {
+                if (text(i).indexOf('*') >= 0) {
+                    return new Denial(command.acl(), bytes(i));
+                }
+            }
         }
         boolean alsoReads = hasReadOption();
         for (KeySpec spec : command.keySpecs()) {

@@ -48,9 +48,10 @@ public final class Command {
     private List<String> categories() {
         List<String> categories = new ArrayList<>();
         String groupCategory = group.category();
-        if (groupCategory != null) {
+        if (groupCategory != null && declared.categories.isEmpty()) {
             categories.add(groupCategory);
         }
+        categories.addAll(declared.categories);
         // What a read-only script reads is authorized command by command.
         if (has(Flag.READONLY) && group != CommandGroup.SCRIPTING) {
             categories.add("read");
@@ -131,7 +132,7 @@ public final class Command {
     }
 
     List<byte[]> keysIn(List<byte[]> words) {
-        if (keySpecs.size() == 1 && keySpecs.get(0).last() == keySpecs.get(0).first()) {
+        if (keySpecs.size() == 1 && keySpecs.get(0).last() == keySpecs.get(0).first() && !keySpecs.get(0).isMovable()) {
             return List.of(words.get(keySpecs.get(0).first()));
         }
         List<byte[]> keys = new ArrayList<>();
@@ -142,6 +143,14 @@ public final class Command {
     /** Returns null if all keys must be in one slot. */
     public Declaration.@Nullable Merge merge() {
         return declared.merge;
+    }
+
+    Declaration.Parser parser() {
+        return declared.parser;
+    }
+
+    boolean readsPatterns() {
+        return declared.readsPatterns;
     }
 
     public @Nullable String readOption() {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
+import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -25,18 +26,19 @@ public final class CommandExecutor {
     /** Returns the error for a reply that exceeds the limit of one operation. */
     public static String replyTooLarge(Limits limits) {
         return "ERR the values are longer than " + limits.operationBytesMax()
-                + " bytes in total; ask for fewer keys at a time";
+                + " bytes in total; ask for fewer at a time";
     }
 
     /** Executes a command with a {@link Handler.Data} or {@link Handler.Local} function, and returns its reply in RESP. */
-    public byte[] execute(Args args, Keyspace keys, boolean resp3) {
-        run(args, keys, keys.nowMs(), writer.to(buffer, resp3), limits);
+    public byte[] execute(Args args, KeyStore store, boolean resp3) {
+        // A command that was stopped has left a part of its reply.
+        run(args, new Keyspace(store), store.nowMs(), writer.to(buffer.clear(), resp3), limits);
         return takeReply();
     }
 
     /** Returns an error reply in RESP. */
     byte[] error(String message) {
-        writer.to(buffer, false).error(message);
+        writer.to(buffer.clear(), false).error(message);
         return takeReply();
     }
 
@@ -61,6 +63,7 @@ public final class CommandExecutor {
             if (handler instanceof Handler.Data function && keys != null) {
                 args.validateKeys(limits);
                 function.run(args, keys, out);
+                keys.commit();
             } else if (handler instanceof Handler.Local function) {
                 function.run(args, nowMs, out);
             } else {
@@ -69,6 +72,9 @@ public final class CommandExecutor {
         } catch (RespException e) {
             out.truncate(start);
             out.error(e.error());
+        } catch (DamagedCollectionException e) {
+            out.truncate(start);
+            out.error("ERR " + e.getMessage());
         } catch (RespWriter.ReplyTooLargeException e) {
             out.truncate(start);
             out.error(replyTooLarge(limits));

@@ -8,6 +8,14 @@ import java.util.stream.Stream;
 /** The group of a command in {@code COMMAND DOCS} and in help, with the ACL category that all its commands have. */
 public enum CommandGroup {
     STRING("string"),
+    HASH("hash"),
+    LIST("list"),
+    SET("set"),
+    SORTED_SET("sortedset"),
+    STREAM("stream"),
+    BITMAP("bitmap"),
+    HYPERLOGLOG("hyperloglog"),
+    GEO("geo"),
     GENERIC("keyspace"),
     TRANSACTIONS("transaction"),
     SCRIPTING("scripting"),

@@ -1,5 +1,7 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.redis.wire.RespException;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -26,13 +28,22 @@ public final class Declaration {
         ALL_OK
     }
 
+    /** Throws the error for invalid arguments. */
+    @FunctionalInterface
+    public interface Parser {
+        void parse(Args args) throws RespException;
+    }
+
     final String syntax;
     final int arity;
     final @Nullable Handler handler;
     final Set<Flag> flags = EnumSet.noneOf(Flag.class);
     final List<KeySpec> keySpecs = new ArrayList<>();
     final List<Declaration> subcommands = new ArrayList<>();
+    final List<String> categories = new ArrayList<>();
     String summary = "";
+    Parser parser = args -> {};
+    boolean readsPatterns;
 
     @Nullable
     Merge merge;
@@ -77,19 +88,55 @@ public final class Declaration {
 
     /** Declares that one argument is a key. */
     public Declaration key(int index, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(index, index, 1, access));
+        keySpecs.add(new KeySpec(index, index, 1, access, null));
         return this;
     }
 
     /** Declares that every argument, or every second one with a step of 2, is a key. */
     public Declaration keys(int step, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(1, KeySpec.TO_END, step, access));
+        keySpecs.add(new KeySpec(1, KeySpec.TO_END, step, access, null));
+        return this;
+    }
+
+    /** Declares that all arguments from this one on are keys. */
+    public Declaration keysFrom(int index, KeySpec.Access access) {
+        keySpecs.add(new KeySpec(index, KeySpec.TO_END, 1, access, null));
+        return this;
+    }
+
+    /** Declares that a key follows an option, in lower case, which comes at this index or later. */
+    public Declaration keyAfter(String option, int index, KeySpec.Access access) {
+        keySpecs.add(new KeySpec(index, index, 1, access, option));
+        return this;
+    }
+
+    /** Declares that {@code STREAMS} comes at this index or later, followed by keys and as many ids. */
+    public Declaration streamKeys(int index, KeySpec.Access access) {
+        keySpecs.add(new KeySpec(index, KeySpec.FIRST_HALF, 1, access, "streams"));
+        return this;
+    }
+
+    /** Sets the parser that explains why the arguments have no key. Such a command cannot be sent to a primary. */
+    public Declaration parsedBy(Parser function) {
+        parser = function;
+        return this;
+    }
+
+    /** Declares that an argument with a {@code *} makes the command read keys that it does not name. */
+    public Declaration readsPatterns() {
+        readsPatterns = true;
+        return this;
+    }
+
+    /** Sets the ACL categories that the command has instead of its group's. */
+    public Declaration categories(String... more) {
+        categories.addAll(List.of(more));
         return this;
     }
 
     /** Declares that an argument is the number of keys that follow it. */
     public Declaration countedKeys(int countIndex, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(countIndex + 1, KeySpec.COUNTED, 1, access));
+        keySpecs.add(new KeySpec(countIndex + 1, KeySpec.COUNTED, 1, access, null));
         return this;
     }
 

@@ -1,49 +1,259 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.HashValue;
+import io.ringkv.redis.collection.ListValue;
+import io.ringkv.redis.collection.SortedSetValue;
+import io.ringkv.redis.collection.StreamValue;
+import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The keys of one database as a command sees them. Expired keys are absent. Changes are visible to the rest of the
- * operation at once, and are stored and replicated atomically when it finishes.
- */
-public interface Keyspace {
-    /** The expiry time of a key that does not expire. */
-    long NO_EXPIRY = Row.NEVER;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
 
-    /** Returns the number of the database. */
-    int database();
+/**
+ * The keys of one database as one command sees them. Changes to collections take effect when the command succeeds. A
+ * collection that does not exist is opened as an empty one, and one that ends up empty is deleted.
+ */
+public final class Keyspace {
+    /** The expiry time of a key that does not expire. */
+    public static final long NO_EXPIRY = Row.NEVER;
+
+    /** @param replaces whether the head is a new value, and not the successor of the key's old one */
+    private record Opened(byte[] key, ValueType type, Head head, long expiryMs, boolean replaces) {}
+
+    private final KeyStore store;
+    private final Map<ByteBuffer, Opened> opened = new LinkedHashMap<>(4);
+    private @Nullable Opened replacement;
+    private @Nullable PageBuffer pages;
+
+    public Keyspace(KeyStore store) {
+        this.store = store;
+    }
+
+    public int database() {
+        return Slots.databaseOf(store.slot());
+    }
+
+    /** Whether the command can reach a key that is not among its arguments. */
+    public boolean isInSlot(byte[] key) {
+        return Slots.has(store.slot(), key);
+    }
 
     /** Returns the time in milliseconds since 1970. It does not advance during an operation. */
-    long nowMs();
+    public long nowMs() {
+        return store.nowMs();
+    }
 
     /** Returns the maximum length of a string. */
-    int valueBytesMax();
+    public int valueBytesMax() {
+        return store.valueBytesMax();
+    }
 
-    boolean exists(byte[] key);
+    public RandomGenerator random() {
+        return store.random();
+    }
+
+    /** Accounts for work besides that on collections; see {@link PageReader#spend}. */
+    public void spend(long steps) {
+        store.spend(steps);
+    }
+
+    /** Accounts for memory that the command holds until it ends. */
+    public void reserve(long bytes) {
+        pages().reserve(bytes);
+    }
+
+    public boolean exists(byte[] key) {
+        return store.find(key) != null;
+    }
+
+    /** Returns null if the key does not exist. */
+    public @Nullable ValueType type(byte[] key) {
+        Row row = store.find(key);
+        return row == null ? null : row.type();
+    }
 
     /** Returns the string, or null if the key does not exist. */
-    byte @Nullable [] get(byte[] key);
+    public byte @Nullable [] get(byte[] key) throws RespException {
+        Row row = find(key, ValueType.STRING);
+        return row == null ? null : row.value();
+    }
+
+    /** Returns null also for a key of another type. */
+    public byte @Nullable [] getIfString(byte[] key) {
+        Row row = store.find(key);
+        return row == null || row.type() != ValueType.STRING ? null : row.value();
+    }
 
     /** Returns the length of the string without copying it; 0 if the key does not exist. */
-    int length(byte[] key);
+    public int length(byte[] key) throws RespException {
+        Row row = find(key, ValueType.STRING);
+        return row == null ? 0 : row.valueBytes();
+    }
 
-    /** Replaces whatever the key holds. An expiry time in the past deletes it. */
-    void set(byte[] key, byte[] value, long expiryMs);
+    /** Estimates the size of an existing key's value. */
+    public long estimateBytes(byte[] key) {
+        Row row = existing(key);
+        return row.hasPages() ? new Head(pages(), row.value()).estimateBytes() : row.valueBytes();
+    }
+
+    /** Replaces whatever the key holds by a string. An expiry time in the past deletes it. */
+    public void set(byte[] key, byte[] value, long expiryMs) {
+        store.put(key, StoredValue.ofString(value), expiryMs);
+    }
 
     /** Returns whether the key existed. */
-    boolean delete(byte[] key);
+    public boolean delete(byte[] key) {
+        boolean exists = exists(key);
+        if (exists) {
+            store.delete(key, true);
+        }
+        return exists;
+    }
 
     /** Returns when the key expires; {@link #NO_EXPIRY} if it does not expire or does not exist. */
-    long expiryMs(byte[] key);
+    public long expiryMs(byte[] key) {
+        Row row = store.find(key);
+        return row == null ? NO_EXPIRY : row.expiryMs();
+    }
 
     /** Changes the expiry time of an existing key. A time in the past deletes it. */
-    void expire(byte[] key, long expiryMs);
+    public void expire(byte[] key, long expiryMs) {
+        store.update(key, StoredValue.of(existing(key)), expiryMs);
+    }
 
     /** Replaces the destination with the value and the expiry time of an existing key. */
-    void copy(byte[] source, byte[] destination);
+    public void copy(byte[] source, byte[] destination) {
+        Row row = existing(source);
+        StoredValue value = StoredValue.of(row);
+        if (row.hasPages()) {
+            Head head = new Head(pages(), value.bytes());
+            head.copyPages();
+            replacement = new Opened(destination, value.type(), head, row.expiryMs(), true);
+        } else {
+            store.put(destination, value, row.expiryMs());
+        }
+    }
 
-    /** Like {@link #copy}, and deletes the source. Renaming a key to itself changes nothing. */
-    void rename(byte[] source, byte[] destination);
+    /** Moves an existing key without touching its pages. Renaming a key to itself changes nothing. */
+    public void rename(byte[] source, byte[] destination) {
+        if (!Arrays.equals(source, destination)) {
+            Row row = existing(source);
+            store.delete(source, false);
+            store.put(destination, StoredValue.of(row), row.expiryMs());
+        }
+    }
+
+    public HashValue openHash(byte[] key) throws RespException {
+        return new HashValue(open(key, ValueType.HASH));
+    }
+
+    /** Opens an existing hash for reading, without holding its memory until the command ends. */
+    public HashValue peekHash(byte[] key) {
+        return new HashValue(new Head(pages(), existing(key).value()));
+    }
+
+    public HashValue openSet(byte[] key) throws RespException {
+        return new HashValue(open(key, ValueType.SET));
+    }
+
+    public ListValue openList(byte[] key) throws RespException {
+        return new ListValue(open(key, ValueType.LIST));
+    }
+
+    public SortedSetValue openSortedSet(byte[] key) throws RespException {
+        return new SortedSetValue(open(key, ValueType.ZSET));
+    }
+
+    public StreamValue openStream(byte[] key) throws RespException {
+        return new StreamValue(open(key, ValueType.STREAM));
+    }
+
+    /**
+     * Returns an empty collection that will replace whatever the key holds. Until then the command can still read the
+     * old value. A command has one such destination at most.
+     */
+    public Head replace(byte[] key, ValueType type) {
+        Head head = new Head(pages(), Entry.empty());
+        replacement = new Opened(key, type, head, NO_EXPIRY, true);
+        return head;
+    }
+
+    /** Returns an empty collection that is never stored. */
+    public Head temporary() {
+        return new Head(new PageBuffer(store), Entry.empty());
+    }
+
+    private Head open(byte[] key, ValueType type) throws RespException {
+        Row row = find(key, type);
+        Opened known = opened.get(ByteBuffer.wrap(key));
+        if (known != null) {
+            return known.head;
+        }
+        byte[] stored = row == null ? Entry.empty() : row.value();
+        spend(stored.length / 64);
+        reserve(stored.length);
+        Head head = new Head(pages(), stored);
+        opened.put(ByteBuffer.wrap(key), new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false));
+        return head;
+    }
+
+    /** Writes the changed collections. */
+    public void commit() {
+        if (pages == null) {
+            return;
+        }
+        pages.flush();
+        for (Opened collection : opened.values()) {
+            if (collection.head.isChanged()) {
+                write(collection);
+            }
+        }
+        if (replacement != null) {
+            write(replacement);
+        }
+    }
+
+    private void write(Opened collection) {
+        Head head = collection.head;
+        StoredValue value = new StoredValue(collection.type, head.encode(), head.hasPages());
+        if (head.isEmpty()) {
+            if (exists(collection.key)) {
+                store.delete(collection.key, collection.replaces);
+            }
+        } else if (collection.replaces) {
+            store.put(collection.key, value, collection.expiryMs);
+        } else {
+            store.update(collection.key, value, collection.expiryMs);
+        }
+    }
+
+    private PageBuffer pages() {
+        pages = pages == null ? new PageBuffer(store) : pages;
+        return pages;
+    }
+
+    private Row existing(byte[] key) {
+        return Objects.requireNonNull(store.find(key));
+    }
+
+    private @Nullable Row find(byte[] key, ValueType type) throws RespException {
+        Row row = store.find(key);
+        if (row != null && row.type() != type) {
+            throw RespException.wrongType();
+        }
+        return row;
+    }
 }

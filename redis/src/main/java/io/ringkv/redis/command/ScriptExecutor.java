@@ -11,14 +11,12 @@ import java.util.List;
 /**
  * Serves {@code redis.call} for one run of a script: checks that the script may use the command, then executes it like any other.
  *
- * @param slot the slot that the script runs in
  * @param user whose permissions the script has; null if it may do everything
  */
 public record ScriptExecutor(
         CommandTable table,
         CommandExecutor executor,
-        Keyspace keys,
-        int slot,
+        KeyStore keys,
         boolean readOnly,
         @Nullable User user) {
     /** Returns the reply in RESP. */
@@ -53,7 +51,7 @@ public record ScriptExecutor(
         }
         Args args = new Args(command, words);
         authorize(args);
-        if (!args.isIn(slot)) {
+        if (!args.isIn(keys.slot())) {
             throw new RespException(
                     "CROSSSLOT Script attempted to access keys that do not hash to the same slot; give"
                             + " them a common {tag}, and name one as KEYS[1]");

@@ -46,7 +46,7 @@ final class CommandDocs {
             out.bulk(command.name());
             out.map(2 + count(arguments) + count(command.subcommands()));
             field("summary", command.summary(), out);
-            field("group", command.group().name().toLowerCase(Locale.ROOT), out);
+            field("group", command.group().name().toLowerCase(Locale.ROOT).replace('_', '-'), out);
             writeArguments(arguments, out);
             if (!command.subcommands().isEmpty()) {
                 out.bulk("subcommands");

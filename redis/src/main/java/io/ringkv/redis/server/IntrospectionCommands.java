@@ -4,6 +4,10 @@ import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.LOADING;
 import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
+import static io.ringkv.redis.command.KeySpec.Access.METADATA;
+import static io.ringkv.redis.command.KeySpec.Access.READ;
+import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -81,7 +85,7 @@ public final class IntrospectionCommands {
 
     private static void writeInfo(Command command, RespWriter out) {
         List<KeySpec> specs = command.keySpecs();
-        boolean movableKeys = specs.stream().anyMatch(spec -> spec.last() == KeySpec.COUNTED);
+        boolean movableKeys = specs.stream().anyMatch(KeySpec::isMovable);
         List<String> flags = Stream.of(Flag.values())
                 .filter(flag -> flag.isReported() && command.has(flag))
                 .map(flag -> flag.name().toLowerCase(Locale.ROOT))
@@ -94,9 +98,10 @@ public final class IntrospectionCommands {
         out.integer(command.arity());
         writeSet(flags, out);
         // Older clients know only this range of keys.
-        boolean hasRange = !specs.isEmpty() && !movableKeys;
+        List<KeySpec> fixed = specs.stream().filter(spec -> !spec.isMovable()).toList();
+        boolean hasRange = !fixed.isEmpty();
         out.integer(hasRange ? specs.get(0).first() : 0);
-        out.integer(hasRange ? specs.get(specs.size() - 1).last() : 0);
+        out.integer(hasRange ? fixed.get(fixed.size() - 1).last() : 0);
         out.integer(hasRange ? specs.get(0).step() : 0);
         writeSet(
                 command.acl().categories().stream()
@@ -139,16 +144,34 @@ public final class IntrospectionCommands {
                         : keyFlags(spec.access()),
                 out);
         out.bulk("begin_search");
-        writeTyped("index", List.of("index"), out, counted ? spec.first() - 1 : spec.first());
+        String keyword = spec.keyword();
+        if (keyword == null) {
+            writeTyped("index", List.of("index"), out, counted ? spec.first() - 1 : spec.first());
+        } else {
+            writeKeywordSearch(keyword, spec.first(), out);
+        }
         out.bulk("find_keys");
         if (counted) {
             writeTyped(
                     "keynum", List.of("keynumidx", "firstkey", "keystep"), out, 0, 1, spec.step());
         } else {
-            int lastKey = spec.last() == KeySpec.TO_END ? -1 : spec.last() - spec.first();
+            int lastKey = spec.last() < 0 ? -1 : spec.last() - spec.first();
+            int limit = spec.last() == KeySpec.FIRST_HALF ? 2 : 0;
             writeTyped(
-                    "range", List.of("lastkey", "keystep", "limit"), out, lastKey, spec.step(), 0);
+                    "range", List.of("lastkey", "keystep", "limit"), out, lastKey, spec.step(), limit);
         }
+    }
+
+    private static void writeKeywordSearch(String keyword, int start, RespWriter out) {
+        out.map(2);
+        out.bulk("type");
+        out.bulk("keyword");
+        out.bulk("spec");
+        out.map(2);
+        out.bulk("keyword");
+        out.bulk(keyword.toUpperCase(Locale.ROOT));
+        out.bulk("startfrom");
+        out.integer(start);
     }
 
     private static List<String> keyFlags(KeySpec.Access access) {

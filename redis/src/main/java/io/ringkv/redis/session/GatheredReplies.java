@@ -1,6 +1,7 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -42,7 +43,9 @@ final class GatheredReplies implements ReplyHandler {
     }
 
     @Override
-    public boolean accept(Reply reply, RespWriter out) {
+    public boolean accept(Reply part, RespWriter out) {
+        // Only MGET is split into GET requests, and it returns nil for a collection.
+        Reply reply = part.isError(ErrorCode.WRONG_TYPE) ? Reply.notFound() : part;
         Request request = requests.get(received);
         String failure = reply.isError()
                 ? ReplyHandlers.error(reply)

@@ -3,6 +3,7 @@ package io.ringkv.redis.session;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
 import java.util.Objects;
@@ -67,6 +68,9 @@ public final class ReplyHandlers {
         }
         if (reply.isError(ErrorCode.CROSS_SLOT)) {
             return "CROSSSLOT " + reply.text();
+        }
+        if (reply.isError(ErrorCode.WRONG_TYPE)) {
+            return RespException.wrongType().error();
         }
         if (reply.isError(ErrorCode.NO_SCRIPT)) {
             return "NOSCRIPT No matching script. Please use EVAL.";

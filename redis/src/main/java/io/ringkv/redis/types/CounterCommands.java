@@ -59,24 +59,34 @@ public final class CounterCommands {
         if (!WholeNumber.isNumber(value)) {
             throw RespException.notAnInteger();
         }
-        long current = WholeNumber.parse(value);
-        if (WholeNumber.overflows(current, increment)) {
+        long sum = sum(WholeNumber.parse(value), increment);
+        keys.set(key, WholeNumber.text(sum), keys.expiryMs(key));
+        out.integer(sum);
+    }
+
+    static long sum(long value, long increment) throws RespException {
+        if (WholeNumber.overflows(value, increment)) {
             throw new RespException("ERR increment or decrement would overflow");
         }
-        keys.set(key, WholeNumber.text(current + increment), keys.expiryMs(key));
-        out.integer(current + increment);
+        return value + increment;
+    }
+
+    /** Both must be valid numbers. */
+    static byte[] sum(byte[] value, byte[] increment) throws RespException {
+        byte[] sum = DecimalNumber.sum(value, increment);
+        if (sum == null) {
+            throw new RespException("ERR increment would produce NaN or Infinity");
+        }
+        return sum;
     }
 
     private static void incrbyfloat(Args args, Keyspace keys, RespWriter out) throws RespException {
         byte[] key = args.bytes(1);
         byte[] value = Objects.requireNonNullElse(keys.get(key), ZERO);
         if (!DecimalNumber.isNumber(value) || !DecimalNumber.isNumber(args.bytes(2))) {
-            throw new RespException("ERR value is not a valid float");
+            throw RespException.notAFloat();
         }
-        byte[] sum = DecimalNumber.sum(value, args.bytes(2));
-        if (sum == null) {
-            throw new RespException("ERR increment would produce NaN or Infinity");
-        }
+        byte[] sum = sum(value, args.bytes(2));
         keys.set(key, sum, keys.expiryMs(key));
         out.bulk(sum);
     }

@@ -10,7 +10,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -64,12 +64,14 @@ public final class KeyCommands {
                     .summary("Copies a key with its expiry time."),
             container(
                             "OBJECT",
-                            read("ENCODING key", 3, KeyCommands::encoding)
+                            read("ENCODING key", 3, ObjectEncodings::write)
                                     .key(2, METADATA)
                                     .summary("Returns the encoding that Redis would use."),
                             read("REFCOUNT key", 3, KeyCommands::refcount)
                                     .key(2, METADATA)
-                                    .summary("Returns 1 for an existing key."))
+                                    .summary("Returns 1 for an existing key."),
+ read("IDLETIME key", 3, KeyCommands::idletime).key(2, METADATA).summary("Returns 0 for an existing key."),
+ read("FREQ key", 3, KeyCommands::freq).key(2, METADATA).summary("Fails, because there is no LFU eviction."))
                     .summary("Inspects a key."));
 
     /** Redis has {@code MEMORY} among the server commands, outside the ACL category {@code @keyspace}. */
@@ -83,7 +85,6 @@ public final class KeyCommands {
     /** The approximate size of a row without its key and value. */
     private static final int ROW_OVERHEAD_BYTES = 128;
 
-    private static final int EMBSTR_BYTES_MAX = 44;
 
     private KeyCommands() {}
 
@@ -100,7 +101,8 @@ public final class KeyCommands {
     }
 
     private static void type(Args args, Keyspace keys, RespWriter out) {
-        out.simple(keys.exists(args.bytes(1)) ? "string" : "none");
+        ValueType type = keys.type(args.bytes(1));
+        out.simple(type == null ? "none" : type.typeName());
     }
 
     private static void rename(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -120,7 +122,7 @@ public final class KeyCommands {
 
     private static void requireExists(Keyspace keys, byte[] key) throws RespException {
         if (!keys.exists(key)) {
-            throw new RespException("ERR no such key");
+            throw RespException.noSuchKey();
         }
     }
 
@@ -147,16 +149,20 @@ public final class KeyCommands {
         out.integer(copies);
     }
 
-    private static void encoding(Args args, Keyspace keys, RespWriter out) {
-        byte[] value = keys.get(args.bytes(2));
-        if (value == null) {
-            out.nil();
+    /** Access times are kept only for eviction, and only approximately. */
+    private static void idletime(Args args, Keyspace keys, RespWriter out) {
+        if (keys.exists(args.bytes(2))) {
+            out.integer(0);
         } else {
-            out.bulk(
-                    WholeNumber.isNumber(value)
-                            ? "int"
-                            : value.length <= EMBSTR_BYTES_MAX ? "embstr" : "raw");
+            out.nil();
         }
+    }
+
+    private static void freq(Args args, Keyspace keys, RespWriter out) throws RespException {
+        if (keys.exists(args.bytes(2))) {
+            throw new RespException("ERR An LFU maxmemory policy is not selected, access frequency not tracked.");
+        }
+        out.nil();
     }
 
     private static void refcount(Args args, Keyspace keys, RespWriter out) {
@@ -174,7 +180,7 @@ public final class KeyCommands {
         }
         byte[] key = args.bytes(2);
         if (keys.exists(key)) {
-            out.integer(ROW_OVERHEAD_BYTES + key.length + keys.length(key));
+            out.integer(ROW_OVERHEAD_BYTES + key.length + keys.estimateBytes(key));
         } else {
             out.nil();
         }

@@ -102,7 +102,7 @@ public final class StringCommands {
 
     private StringCommands() {}
 
-    private static void get(Args args, Keyspace keys, RespWriter out) {
+    private static void get(Args args, Keyspace keys, RespWriter out) throws RespException {
         out.bulkOrNil(keys.get(args.bytes(1)));
     }
 
@@ -152,12 +152,12 @@ public final class StringCommands {
         };
     }
 
-    private static void getset(Args args, Keyspace keys, RespWriter out) {
+    private static void getset(Args args, Keyspace keys, RespWriter out) throws RespException {
         get(args, keys, out);
         keys.set(args.bytes(1), args.bytes(2), Keyspace.NO_EXPIRY);
     }
 
-    private static void getdel(Args args, Keyspace keys, RespWriter out) {
+    private static void getdel(Args args, Keyspace keys, RespWriter out) throws RespException {
         get(args, keys, out);
         keys.delete(args.bytes(1));
     }
@@ -180,7 +180,7 @@ public final class StringCommands {
 
     private static void mget(Args args, Keyspace keys, RespWriter out) {
         out.array(args.keys().size());
-        args.keys().forEach(key -> out.bulkOrNil(keys.get(key)));
+        args.keys().forEach(key -> out.bulkOrNil(keys.getIfString(key)));
     }
 
     private static void mset(Args args, Keyspace keys, RespWriter out) {
@@ -202,7 +202,7 @@ public final class StringCommands {
         }
     }
 
-    private static void strlen(Args args, Keyspace keys, RespWriter out) {
+    private static void strlen(Args args, Keyspace keys, RespWriter out) throws RespException {
         out.integer(keys.length(args.bytes(1)));
     }
 
@@ -245,7 +245,7 @@ public final class StringCommands {
         return value.length;
     }
 
-    private static byte[] getOrEmpty(Keyspace keys, byte[] key) {
+    private static byte[] getOrEmpty(Keyspace keys, byte[] key) throws RespException {
         return Objects.requireNonNullElse(keys.get(key), EMPTY);
     }
 }

@@ -19,6 +19,18 @@ public final class RespException extends Exception {
         return new RespException("ERR value is not an integer or out of range");
     }
 
+    public static RespException notAFloat() {
+        return new RespException("ERR value is not a valid float");
+    }
+
+    public static RespException wrongType() {
+        return new RespException("WRONGTYPE Operation against a key holding the wrong kind of value");
+    }
+
+    public static RespException noSuchKey() {
+        return new RespException("ERR no such key");
+    }
+
     public static RespException valueTooLong() {
         return new RespException("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
     }

@@ -81,12 +81,60 @@ public final class RespWriter {
     }
 
     public void bulk(byte[] bytes) {
-        if ((long) out.writerIndex() + bytes.length > positionMax) {
-            throw new ReplyTooLargeException();
-        }
+        requireSpace(bytes.length);
         header('$', bytes.length);
         out.writeBytes(bytes);
         out.writeShort(CRLF);
+    }
+
+    /** Writes a floating-point number: a double in RESP3, a bulk string in RESP2. */
+    public void decimal(double value) {
+        decimal(Doubles.text(value));
+    }
+
+    public void decimal(byte[] digits) {
+        if (resp3) {
+            out.writeByte(',').writeBytes(digits).writeShort(CRLF);
+        } else {
+            bulk(digits);
+        }
+    }
+
+    public void integerOrNil(@Nullable Long value) {
+        if (value == null) {
+            nil();
+        } else {
+            integer(value);
+        }
+    }
+
+    public void decimalOrNil(@Nullable Double value) {
+        if (value == null) {
+            nil();
+        } else {
+            decimal(value);
+        }
+    }
+
+    /** Starts a list of pairs, each of which starts with {@link #pair}. RESP2 has a flat array instead. */
+    public void pairs(long count) {
+        array(resp3 ? count : 2 * count);
+    }
+
+    public void pair() {
+        if (resp3) {
+            array(2);
+        }
+    }
+
+    public boolean isResp3() {
+        return resp3;
+    }
+
+    private void requireSpace(int bytes) {
+        if ((long) out.writerIndex() + bytes > positionMax) {
+            throw new ReplyTooLargeException();
+        }
     }
 
     public void bulkOrNil(byte @Nullable [] bytes) {
@@ -111,6 +159,7 @@ public final class RespWriter {
     }
 
     public void nil() {
+        requireSpace(0);
         line(resp3 ? "_" : "$-1");
     }
 
@@ -118,16 +167,16 @@ public final class RespWriter {
         line(resp3 ? "_" : "*-1");
     }
 
-    public void array(int size) {
+    public void array(long size) {
         header('*', size);
     }
 
     /** Starts a map. Its keys and values follow alternately. */
-    public void map(int pairs) {
-        header(resp3 ? '%' : '*', resp3 ? pairs : 2L * pairs);
+    public void map(long pairs) {
+        header(resp3 ? '%' : '*', resp3 ? pairs : 2 * pairs);
     }
 
-    public void set(int size) {
+    public void set(long size) {
         header(resp3 ? '~' : '*', size);
     }
 

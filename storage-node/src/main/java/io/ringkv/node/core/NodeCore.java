@@ -239,6 +239,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.sessionFloors.tick(now);
         parts.purges.tick(now);
         parts.expiries.tick(now);
+        parts.pageCollector.tick(now);
         parts.scans.tick(now);
         parts.backups.tick(now);
         parts.subscriptions.tick(now);
@@ -257,6 +258,8 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
                 || parts.expiries.hasPendingWork()
+                || parts.pageCollector.hasPendingWork()
+                || parts.data.longOperations().hasPendingWork()
                 || parts.chunkRequests.hasPendingWork()
                 || parts.transferInstaller.hasPendingWork()
                 || parts.catchUp.hasPendingWork();
@@ -281,8 +284,10 @@ public final class NodeCore implements Actor, DiskEvents {
         if (!serving.isEmpty()) {
             parts.data.startServing(now, serving);
         }
+        parts.data.longOperations().stagePages(now);
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);
+        parts.pageCollector.endTurn();
         parts.data.writes().endTurn(parts.durableEffects);
         parts.peers.endTurn();
         parts.durableEffects.endTurn(now);

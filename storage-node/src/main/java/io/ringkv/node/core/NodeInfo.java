@@ -72,10 +72,12 @@ final class NodeInfo {
     Reply stats() {
         long keys = 0;
         long primaryKeys = 0;
+        long pages = 0;
         long tombstones = 0;
         for (Slot slot : slots.all()) {
             keys += slot.counts().keys();
             primaryKeys += roles.of(slot.number()) == null ? 0 : slot.counts().keys();
+            pages += slot.counts().pages();
             tombstones += slot.counts().tombstones();
         }
         SlotSet held = laggingSlots.held(views.view());
@@ -94,6 +96,7 @@ final class NodeInfo {
                 .withItem(StatsSource.count("epoch", views.epoch()))
                 .withItem(StatsSource.count("keys", keys))
                 .withItem(StatsSource.count("keys-primary", primaryKeys))
+                .withItem(StatsSource.count("pages", pages))
                 .withItem(StatsSource.count("tombstones", tombstones))
                 .withItem(StatsSource.count("bytes-on-disk", rows.bytesOnDisk()))
                 .withItem(StatsSource.count("slots-held", heldInDatabase0))

@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+import io.ringkv.http.Endpoint;
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
@@ -19,6 +20,7 @@ import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.gossip.GossipLink;
 import io.ringkv.node.core.maintenance.Evictions;
 import io.ringkv.node.core.maintenance.Expiries;
+import io.ringkv.node.core.maintenance.PageCollector;
 import io.ringkv.node.core.maintenance.Purges;
 import io.ringkv.node.core.maintenance.SessionFloors;
 import io.ringkv.node.core.move.MovedSlotCleanup;
@@ -92,6 +94,7 @@ final class NodeParts {
     final Purges purges;
     final Expiries expiries;
     final Evictions evictions;
+    final PageCollector pageCollector;
     final PrimaryHandoff handoff;
     final Promotion promotion;
     final MovedSlotCleanup movedSlotCleanup;
@@ -220,6 +223,7 @@ final class NodeParts {
                 data,
                 clock,
                 ports.random());
+        pageCollector = new PageCollector(primaryRoles, rows, data.writes(), config);
         evictions = new Evictions(
                 config,
                 capacity,
@@ -229,8 +233,7 @@ final class NodeParts {
                 primaryRoles,
                 peers,
                 data.writes(),
-                purges,
-                clock);
+                purges, pageCollector, clock);
         info = new NodeInfo(
                 config,
                 slots,
@@ -251,8 +254,7 @@ final class NodeParts {
                         repair,
                         purges,
                         expiries,
-                        evictions,
-                        gossip));
+                        evictions, pageCollector, gossip));
         HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());

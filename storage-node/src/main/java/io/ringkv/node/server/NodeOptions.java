@@ -3,6 +3,7 @@ package io.ringkv.node.server;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.GossipSettings;
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
@@ -12,7 +13,6 @@ import io.ringkv.transport.process.ListenOptions.Listen;
 import io.ringkv.transport.process.Problems;
 
 import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Option;
 
 import java.util.List;
@@ -38,6 +38,10 @@ public final class NodeOptions {
             description = "An additional port that speaks only the Redis protocol, inline commands"
                     + " included. With 6379, redis-cli needs no arguments (default: 0, for none).")
     private String redisPort = "0";
+
+    /** For tests, which reach every split and merge of a tree with tiny pages. */
+    @Option(names = "--page-bytes", hidden = true)
+    private String pageBytes = Integer.toString(NodeBounds.DEFAULT.pageBytes());
 
     /** For the quickstart, which cannot tell whether a port will still be free when the node has started. */
     @Option(names = "--redis-port-if-free", hidden = true)
@@ -163,6 +167,7 @@ public final class NodeOptions {
                 problems.enumValue("--durability", durability, Durability.class),
                 problems.enumValue("--reads", reads, Reads.class) == Reads.LEASE,
                 Limits.DEFAULT.withValueBytesMax(valueBytesMax),
+ problems.number("--page-bytes", pageBytes, 64, 4_096),
                 atLeast(
                         problems,
                         "--sweep-interval",

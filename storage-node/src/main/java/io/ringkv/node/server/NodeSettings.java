@@ -37,6 +37,7 @@ public record NodeSettings(
         Durability durability,
         boolean leases,
         Limits limits,
+        int pageBytes,
         long scrubIntervalNanos,
         GossipSettings gossip) {
     private static final int RESERVE_DIVISOR = 8;
@@ -58,7 +59,7 @@ public record NodeSettings(
     }
 
     NodeBounds bounds() {
-        NodeBounds bounds = NodeBounds.DEFAULT.scaledTo(limits, heapBytes());
+        NodeBounds bounds = NodeBounds.DEFAULT.scaledTo(limits, heapBytes()).withPageBytes(pageBytes);
         return inMemory() ? bounds.withStoreInMemory(storeReserveBytes()) : bounds;
     }
 }

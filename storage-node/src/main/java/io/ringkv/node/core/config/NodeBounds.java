@@ -18,6 +18,7 @@ import io.ringkv.protocol.Limits;
  * @param storeReserveBytes space that puts to this node's own slots leave free in a memory store, for the largest value
  *     and for values from other primaries
  * @param scriptBytes memory of one script; its reply and the rows that it reads take up to twice as much again
+ * @param pageBytes the size above which a page of a collection is split
  * @param limits limits of one connection, enforced by the codec and advertised by HELLO
  */
 public record NodeBounds(
@@ -31,6 +32,7 @@ public record NodeBounds(
         int slotRequestIdsMax,
         long storeReserveBytes,
         long scriptBytes,
+        int pageBytes,
         Limits limits) {
 
     /** The defaults are made for a heap of this size. */
@@ -38,6 +40,8 @@ public record NodeBounds(
 
     /** The heap of a node without any rows. */
     private static final long BASE_BYTES = 40L << 20;
+
+    private static final int PAGE_BYTES = 1 << 10;
 
     private static final int SINGLE_CHUNK_FACTOR = 64;
 
@@ -69,7 +73,7 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 0,
-                scriptBytesIn(DEFAULT_HEAP_BYTES),
+                scriptBytesIn(DEFAULT_HEAP_BYTES), PAGE_BYTES,
                 Limits.DEFAULT);
     }
 
@@ -80,6 +84,11 @@ public record NodeBounds(
     public long openValuesBytes() {
         int aboveDefault = limits.valueBytesMax() - Limits.DEFAULT.valueBytesMax();
         return Math.max(2 * (heldValuesBytes - aboveDefault), limits.valueBytesMax());
+    }
+
+    /** Returns the limit for the pages that one operation changes, and for its intermediate results. */
+    public long commandBytes() {
+        return Math.max(scriptBytes, rowCacheBytes / 2);
     }
 
     private static long scriptBytesIn(long heapBytes) {
@@ -115,7 +124,7 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 storeReserveBytes,
-                scriptBytesIn(heapBytes),
+                scriptBytesIn(heapBytes), pageBytes,
                 configured);
     }
 
@@ -137,8 +146,7 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 reserveBytes,
-                scriptBytes,
-                limits);
+                scriptBytes, pageBytes, limits);
     }
 
     public NodeBounds withSingleChunkBytes(int bytesMax) {
@@ -152,7 +160,12 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 storeReserveBytes,
-                scriptBytes,
-                limits);
+                scriptBytes, pageBytes, limits);
+    }
+
+    /** Tiny pages let tests reach every split and merge with few elements. */
+    public NodeBounds withPageBytes(int bytes) {
+        return new NodeBounds(rowCacheBytes, peerBacklogBytes, transferChunkBytes, singleChunkBytes, transferInFlightBytes,
+                heldValuesBytes, openOperationsMax, slotRequestIdsMax, storeReserveBytes, scriptBytes, bytes, limits);
     }
 }

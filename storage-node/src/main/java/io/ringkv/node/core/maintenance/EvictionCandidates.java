@@ -9,6 +9,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
@@ -96,12 +97,16 @@ final class EvictionCandidates {
         try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, lastSampledKey[slot])) {
             lastSampledKey[slot] = null;
             while (read < ROWS_PER_SLOT && bytes < BYTES_PER_SLOT && cursor.next()) {
+                if (PageKeys.isReserved(cursor.key())) {
+                    lastSampledKey[slot] = PageKeys.skipFrom(cursor.key());
+                    break;
+                }
                 Key key = new Key(slot, cursor.key());
                 Row row = Row.of(cursor.row());
                 read++;
                 bytes += row.bytes().length;
                 lastSampledKey[slot] = key.bytes();
-                if (row.isPut()
+                if (row.holdsKey()
                         && (policy == Eviction.ALLKEYS_LRU || row.expiryMs() != Row.NEVER)) {
                     addToPool(new Candidate(
                             role, key, row.version(), rank(now, nowMs, slot, key, row)));

@@ -40,6 +40,7 @@ public final class Evictions implements StatsSource {
     private final Peers peers;
     private final Writes writes;
     private final Purges purges;
+    private final PageCollector collector;
     private final ClusterClock clock;
     private final EvictionCandidates candidates;
     private long primaryBytes;
@@ -57,6 +58,7 @@ public final class Evictions implements StatsSource {
             Peers peers,
             Writes writes,
             Purges purges,
+            PageCollector collector,
             ClusterClock clock) {
         this.limit = config.storeLimit();
         this.capacity = capacity;
@@ -65,6 +67,7 @@ public final class Evictions implements StatsSource {
         this.peers = peers;
         this.writes = writes;
         this.purges = purges;
+        this.collector = collector;
         this.clock = clock;
         this.candidates = new EvictionCandidates(config, rows, accessTimes, writes);
     }
@@ -114,7 +117,7 @@ public final class Evictions implements StatsSource {
         // the used space.
         boolean isOverLimit = capacity.overLimit() > 0;
         int rowsLeft = ROWS_PER_TURN;
-        while (rowsLeft > 0 && slots.bytes().sum() > targetBytes) {
+        while (rowsLeft > 0 && mustFree(targetBytes)) {
             int read = candidates.read(
                     now,
                     nowMs,
@@ -128,12 +131,16 @@ public final class Evictions implements StatsSource {
             }
             rowsLeft -= read;
             int evictionsLeft = 1 + read / SAMPLED_PER_EVICTION;
-            while (evictionsLeft > 0
-                    && slots.bytes().sum() > targetBytes
+            while (evictionsLeft > 0 && mustFree(targetBytes)
                     && evictNext(now, nowMs)) {
                 evictionsLeft--;
             }
         }
+    }
+
+    /** Evicting a large collection frees its space only later. Meanwhile no other keys are evicted in its place. */
+    private boolean mustFree(long targetBytes) {
+        return slots.bytes().sum() > targetBytes && !collector.hasPendingWork();
     }
 
     /** Whether a follower of the slot is over its limit. */

@@ -11,6 +11,7 @@ import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Row;
 
@@ -126,6 +127,11 @@ public final class Expiries implements StatsSource {
             while (count < rowsMax && cursor.next()) {
                 count++;
                 lastScannedKey = cursor.key();
+                if (PageKeys.isReserved(cursor.key())) {
+                    // Pages do not expire, so the next step continues behind them.
+                    lastScannedKey = PageKeys.skipFrom(cursor.key());
+                    return count;
+                }
                 long expiryMs = Row.of(cursor.row()).expiryMs();
                 if (expiryMs != Row.NEVER && expiryMs > nowMs) {
                     earliestRemainingMs = Math.min(earliestRemainingMs, expiryMs);

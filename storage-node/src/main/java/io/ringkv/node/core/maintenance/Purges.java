@@ -72,14 +72,14 @@ public final class Purges implements StatsSource {
     }
 
     private static boolean hasManyTombstones(SlotCounts counts) {
-        return counts.unpurged() > 0 && counts.tombstones() * KEYS_PER_TOMBSTONE >= counts.keys();
+        return counts.unpurged() > 0 && counts.tombstones() * KEYS_PER_TOMBSTONE >= counts.liveRows();
     }
 
     public void tick(long now) {
         for (PrimaryRole role : (writes.admission().full() ? quickPasses : passes).due(now)) {
             SlotCounts counts = role.slot().counts();
             if (hasManyTombstones(counts)
-                    || counts.unpurged() > 0 && counts.keys() < SMALL_SLOT_KEYS) {
+                    || counts.unpurged() > 0 && counts.liveRows() < SMALL_SLOT_KEYS) {
                 inProgress.add(role);
             }
         }

@@ -5,6 +5,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.value.DecimalNumber;
@@ -28,6 +29,8 @@ import java.util.List;
 public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     public enum Effect {
         WRITES,
+        /** The value, of any type, stays as it is. */
+        SETS_EXPIRY,
         DELETES,
         /** The key is unchanged; the reply says why. */
         NOTHING
@@ -52,6 +55,9 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
      * @param valueBytesMax the maximum size of a value
      */
     public static Change of(Request request, @Nullable Row live, long nowMs, int valueBytesMax) {
+        if (live != null && live.holdsCollection() && needsString(request)) {
+            return noChange(ReadReply.wrongType(live));
+        }
         Change change = switch (request.verb()) {
             case PUT ->
                 hasConflictingExpiries(request)
@@ -72,7 +78,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
                         ? noChange(Reply.notFound())
                         : live.expiryMs() == Row.NEVER
                                 ? noChange(Reply.ok().with("changed", "0"))
-                                : writes(live.value(), Row.NEVER, WRITTEN);
+                                : setsExpiry(Row.NEVER);
             default -> throw new IllegalArgumentException(request.verb() + " writes no key");
         };
         return live == null || !request.has(Option.GET)
@@ -91,6 +97,14 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
 
     private static Change writes(byte[] value, long expiryMs, Reply reply) {
         return new Change(Effect.WRITES, value, expiryMs, reply);
+    }
+
+    private static Change setsExpiry(long expiryMs) {
+        return new Change(Effect.SETS_EXPIRY, NO_VALUE, expiryMs, WRITTEN);
+    }
+
+    private static boolean needsString(Request request) {
+        return request.verb() == Verb.INCR || request.verb() == Verb.APPEND || request.has(Option.GET);
     }
 
     private static Change noChange(Reply reply) {
@@ -143,7 +157,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
             holds &= condition.holds(live.expiryMs(), newExpiryMs);
         }
         return holds
-                ? writes(live.value(), newExpiryMs, WRITTEN)
+                ? setsExpiry(newExpiryMs)
                 : noChange(Condition.conflict(live.version()));
     }
 

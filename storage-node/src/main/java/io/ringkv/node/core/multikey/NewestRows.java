@@ -11,6 +11,8 @@ import java.util.List;
 /** The source from which an operation reads the rows that it has not read yet. */
 @FunctionalInterface
 public interface NewestRows {
+    int READ_AHEAD_BYTES = 256 << 10;
+
     /** Returns the newest row of a key, which may be a tombstone; null if the key has none. */
     @Nullable
     Row find(Key key);
@@ -21,6 +23,21 @@ public interface NewestRows {
         for (Key key : keys) {
             Row row = find(key);
             found.add(row == null ? null : row.withoutValue());
+        }
+        return found;
+    }
+
+    /** Returns the rows of the first keys, as many as is cheap to read at once. Stops before a key without a row. */
+    default List<Row> findFirst(List<Key> keys) {
+        List<Row> found = new ArrayList<>(keys.size());
+        long bytes = 0;
+        for (Key key : keys) {
+            Row row = bytes < READ_AHEAD_BYTES ? find(key) : null;
+            if (row == null) {
+                break;
+            }
+            found.add(row);
+            bytes += row.length();
         }
         return found;
     }

@@ -2,13 +2,14 @@ package io.ringkv.node.core.multikey;
 
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +56,8 @@ public final class OperationRows {
     private final NewestRows rows;
     private final SlotLogPosition position;
     private final long nowMs;
-    private final int valueBytesMax;
+    private final OperationLimits limits;
+    private final OperationPages pages;
     private final Map<Key, Entry> entries = new LinkedHashMap<>();
     private final List<Entry> written = new ArrayList<>();
     /** Keys that were written without being read, so that their old rows have not been loaded yet. */
@@ -67,11 +69,12 @@ public final class OperationRows {
     private long bytesRead;
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
-    public OperationRows(NewestRows rows, SlotLogPosition position, long nowMs, int valueBytesMax) {
+    public OperationRows(NewestRows rows, SlotLogPosition position, long nowMs, OperationLimits limits) {
         this.rows = rows;
         this.position = position;
         this.nowMs = nowMs;
-        this.valueBytesMax = valueBytesMax;
+        this.limits = limits;
+        this.pages = new OperationPages(rows, position, limits.inBackground());
     }
 
     /** Returns the position in the slot's log after which the operation takes effect. */
@@ -84,9 +87,12 @@ public final class OperationRows {
         return nowMs;
     }
 
-    /** Returns the maximum size of one value. */
-    public int valueBytesMax() {
-        return valueBytesMax;
+    public OperationLimits limits() {
+        return limits;
+    }
+
+    public OperationPages pages() {
+        return pages;
     }
 
     /**
@@ -164,6 +170,7 @@ public final class OperationRows {
      */
     private void expire(Entry entry) {
         if (position.rules().isEnabled(Rule.G6)) {
+            freePages(entry.current);
             delete(entry);
         } else {
             entry.current = null;
@@ -200,6 +207,7 @@ public final class OperationRows {
                 blindWrite.stream().map(entry -> entry.key).toList());
         for (int i = 0; i < blindWrite.size(); i++) {
             blindWrite.get(i).before = found.get(i);
+            freePages(found.get(i));
         }
         blindWrite.clear();
     }
@@ -218,14 +226,20 @@ public final class OperationRows {
         return version;
     }
 
-    private void write(Entry entry, byte[] value, long expiryMs) {
-        Row row =
-                Row.put(position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
+    private void write(Entry entry, StoredValue value, long expiryMs) {
+        Row row = Row.withValue(position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
         replace(entry, row);
         if (row.hasExpiredAt(nowMs)) {
             // The expiry is already in the past, so the rest of the operation must not see the
             // value.
+            freePages(row);
             delete(entry);
+        }
+    }
+
+    private void freePages(@Nullable Row replaced) {
+        if (replaced != null && replaced.hasPages() && position.rules().isEnabled(Rule.C2)) {
+            pages.addGarbage(GarbageList.ofHead(replaced));
         }
     }
 
@@ -260,34 +274,36 @@ public final class OperationRows {
         if (bytesRead > READ_BYTES_MAX) {
             dropReadOnlyEntries();
         }
-        return live(entry(key));
+        // A pattern of SORT can produce any key.
+        return PageKeys.isReserved(key) ? null : live(entry(key));
     }
 
-    /** Writes a value without reading the old one. Returns the key's new version. */
-    Version put(byte[] key, byte[] value, long expiryMs) {
+    /** Writes a value without reading the old one, whose pages are freed. Returns the key's new version. */
+    Version put(byte[] key, StoredValue value, long expiryMs) {
         Entry entry = blindWrite(key);
+        freePages(entry.current);
+        write(entry, value, expiryMs);
+        return position(entry);
+    }
+
+    /** Writes a value that takes over the pages of the old one. Returns the key's new version. */
+    Version update(byte[] key, StoredValue value, long expiryMs) {
+        Entry entry = entry(key);
         write(entry, value, expiryMs);
         return position(entry);
     }
 
     /** Deletes a key that exists. Returns the version of the tombstone. */
-    Version delete(byte[] key) {
+    Version delete(byte[] key, boolean freesPages) {
         Entry entry = entry(key);
+        freePages(freesPages ? entry.current : null);
         delete(entry);
         return position(entry);
     }
 
-    /** Copies or renames a key that exists, and returns the version of the destination. */
-    Version copy(byte[] source, byte[] destination, boolean deletesSource) {
-        Row row = Objects.requireNonNull(find(source));
-        if (deletesSource && Arrays.equals(source, destination)) {
-            // Nothing changes, so WATCH must not see a change.
-            return row.version();
-        }
-        if (deletesSource) {
-            delete(source);
-        }
-        return put(destination, row.value(), row.expiryMs());
+    /** Returns the version of a key that this operation has read or written. */
+    Version version(byte[] key) {
+        return Objects.requireNonNull(entry(key).current).version();
     }
 
     /** Returns the slot's last log position. The reply then waits until that position is committed (rule G7). */

@@ -1,10 +1,13 @@
 package io.ringkv.node.core.multikey;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /** Builds the reply to a read from the key's row. */
 public final class ReadReply {
@@ -16,6 +19,9 @@ public final class ReadReply {
             return Reply.notFound();
         }
         boolean isGet = verb == Verb.GET;
+        if (isGet && row.holdsCollection()) {
+            return wrongType(row);
+        }
         Reply reply = isGet
                 ? Reply.value(row.value(), row.version())
                 : Reply.ok().with("v", row.version());
@@ -26,7 +32,19 @@ public final class ReadReply {
     }
 
     private static Reply withMetadata(Row row, Reply reply) {
-        Reply sized = reply.with("bytes", row.valueBytes());
+        Reply sized = row.holdsCollection() ? reply.with("type", typeName(row)) : reply.with("bytes", row.valueBytes());
         return row.expiryMs() == Row.NEVER ? sized : sized.with("until-ms", row.expiryMs());
+    }
+
+    /** Returns the error for a verb that needs a string, and has found a collection. */
+    static Reply wrongType(Row row) {
+        return Reply.error(
+                        ErrorCode.WRONG_TYPE,
+                        "the key holds a " + typeName(row) + ", not a string; nothing was applied. Use the Redis commands for that type")
+                .with("type", typeName(row));
+    }
+
+    private static String typeName(Row row) {
+        return Objects.requireNonNull(row.type()).typeName();
     }
 }

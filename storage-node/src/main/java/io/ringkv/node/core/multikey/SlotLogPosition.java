@@ -3,6 +3,7 @@ package io.ringkv.node.core.multikey;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.tree.PageId;
 
 /**
  * The position in a slot's log against which an operation is evaluated. The result is valid only as long as nothing
@@ -23,6 +24,11 @@ public record SlotLogPosition(int slot, long term, long lastSequence, Version pu
     /** Whether this is still the end of the slot's log, and the role still serves the slot. */
     public boolean isLogEndOf(PrimaryRole role) {
         return !role.hasEnded() && role.lastSequence() == lastSequence;
+    }
+
+    /** Returns the id of a page that an operation at this position creates, with the number 0. */
+    public PageId pageId() {
+        return new PageId(term, lastSequence, 0);
     }
 
     /** Returns the version of the operation's row with this number, counted from 1. */

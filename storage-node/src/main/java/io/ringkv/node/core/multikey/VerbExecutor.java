@@ -7,12 +7,17 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.command.Keyspace;
+
+import java.util.Objects;
 
 /** Executes a verb of the text protocol as a part of a multi-key operation. */
 public final class VerbExecutor {
     private VerbExecutor() {}
 
-    public static Reply execute(Request request, OperationRows rows) {
+    public static Reply execute(Request request, RowKeyStore store) {
+        OperationRows rows = store.rows();
         if (request.verb() == Verb.WATCH) {
             return Reply.ok().with("place", rows.watch());
         }
@@ -29,16 +34,26 @@ public final class VerbExecutor {
             return Condition.conflict(request, current);
         }
         if (copies) {
-            return Reply.ok()
-                    .with("v", rows.copy(request.key(), key, request.verb() == Verb.RENAME));
+            copy(request, new Keyspace(store), key);
+            return Reply.ok().with("v", rows.version(key));
         }
-        Change change = Change.of(request, current, rows.nowMs(), rows.valueBytesMax());
+        Change change = Change.of(request, current, rows.nowMs(), store.valueBytesMax());
         return switch (change.effect()) {
             case WRITES ->
-                change.replyWithVersion(rows.put(key, change.value(), change.expiryMs()));
-            case DELETES -> change.replyWithVersion(rows.delete(key));
+                change.replyWithVersion(rows.put(key, StoredValue.ofString(change.value()), change.expiryMs()));
+            case SETS_EXPIRY -> change.replyWithVersion(rows.update(key, StoredValue.of(Objects.requireNonNull(current)), change.expiryMs()));
+            case DELETES -> change.replyWithVersion(rows.delete(key, true));
             case NOTHING -> change.reply();
         };
+    }
+
+    private static void copy(Request request, Keyspace keys, byte[] destination) {
+        if (request.verb() == Verb.RENAME) {
+            keys.rename(request.key(), destination);
+        } else {
+            keys.copy(request.key(), destination);
+        }
+        keys.commit();
     }
 
     /** Whether the request is a {@code COPY} or a {@code RENAME}. */

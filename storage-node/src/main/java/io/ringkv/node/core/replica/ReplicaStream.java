@@ -16,6 +16,7 @@ import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.transfer.TransferInstaller;
 import io.ringkv.node.core.transfer.TransferWriter;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
@@ -191,6 +192,10 @@ public final class ReplicaStream implements StatsSource {
     /** Deletes count as 0 bytes, since a purge removes their tombstones. */
     private static int permanentBytes(ReplicatedRecord record) {
         Row row = record.row();
+        if (row.holdsCollection() || row.isPage()) {
+            // A full replica must still accept a command that shrinks or deletes a collection.
+            return PageKeys.isGarbageList(record.key()) ? 0 : Math.max(0, row.length() - record.replacedBytes());
+        }
         return row.isPut() || row.isNote() ? row.bytes().length : 0;
     }
 

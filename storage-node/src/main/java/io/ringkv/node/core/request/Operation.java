@@ -43,6 +43,11 @@ public record Operation(
         return !forwarded && request.has(Option.FORWARDED);
     }
 
+    /** Returns a number that differs from request to request, for commands that choose elements at random. */
+    public long seed() {
+        return (arrivedAt * 31 + connection) * 0x9E3779B97F4A7C15L + sequence;
+    }
+
     public boolean isWrite() {
         return request.writes();
     }

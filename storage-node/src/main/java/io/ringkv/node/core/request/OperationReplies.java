@@ -12,6 +12,12 @@ import io.ringkv.protocol.actor.Network;
  * counted. The reply to a client with an old epoch also carries the current epoch.
  */
 public final class OperationReplies {
+    public static final Reply UNSUPPORTED_FORMAT = Reply.error(
+            ErrorCode.STARTING,
+            "some members of this cluster run an older version, or have just started, and do not support this"
+                    + " request; nothing was applied. kv status names them. Try again once all are"
+                    + " upgraded");
+
     private final Network network;
     private final FrameReceiver frames;
     private final Traces traces;

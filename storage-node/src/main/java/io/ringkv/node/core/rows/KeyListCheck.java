@@ -57,7 +57,7 @@ public final class KeyListCheck {
             }
             try (RowCursor rows = store.scanAll(RowSpace.DATA)) {
                 while (rows.next()) {
-                    if (Row.of(rows.row()).isPut()) {
+                    if (Row.of(rows.row()).holdsKey()) {
                         batch.addToKeyList(rows.slot(), rows.key());
                         writer.added();
                     }

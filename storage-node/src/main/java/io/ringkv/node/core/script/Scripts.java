@@ -1,8 +1,6 @@
 package io.ringkv.node.core.script;
 
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.multikey.OperationRows;
-import io.ringkv.node.core.multikey.RowKeyspace;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -12,6 +10,7 @@ import io.ringkv.protocol.access.User;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptExecutor;
 import io.ringkv.script.Commands;
@@ -85,10 +84,10 @@ public final class Scripts {
     }
 
     /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
-    public Reply call(Request request, OperationRows rows) {
+    public Reply call(Request request, KeyStore store) {
         boolean resp3 = request.longOption(Option.RESP, 2) == 3;
         return Reply.ok()
-                .withBlock(executor.execute(Args.of(request), new RowKeyspace(rows), resp3));
+                .withBlock(executor.execute(Args.of(request), store, resp3));
     }
 
     private ScriptEngine engine() {
@@ -102,9 +101,9 @@ public final class Scripts {
 
     /**
      * Returns the script's reply. It is an error reply only if nothing may be written. Throws {@link StoppedException}
-     * if the budget ran out before the script finished; {@code rows} may then hold some of the script's writes.
+     * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
      */
-    public Reply run(Request request, OperationRows rows, ScriptBudget budget) {
+    public Reply run(Request request, KeyStore store, ScriptBudget budget) {
         ScriptCall call = ScriptCall.decode(request.requiredValue());
         if (call.digest()) {
             return NO_SCRIPT;
@@ -118,8 +117,7 @@ public final class Scripts {
                     new ScriptExecutor(
                             RedisCommands.TABLE,
                             executor,
-                            new RowKeyspace(rows),
-                            rows.position().slot(),
+                            store,
                             readOnly,
                             user),
                     budget);

@@ -21,7 +21,6 @@ import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.LongOperations;
-import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.Background;
@@ -109,6 +108,7 @@ public final class DataRequests implements StatsSource {
                 scripts,
                 longOperations,
                 accessTimes);
+        longOperations.writeWith(writes.multiKey());
         this.redirects = new Redirects(config, views, replies);
         this.admission = new RequestAdmission(config, views, replies, scriptTable, redirects);
         this.localReads = new LocalReads(
@@ -117,15 +117,6 @@ public final class DataRequests implements StatsSource {
     }
 
     private final class LongOperationListener implements LongOperations.Listener {
-        @Override
-        public void decided(
-                long now,
-                Operation operation,
-                PrimaryRole role,
-                MultiKeyEvaluator.Decision decision) {
-            writes.multiKey().writeIfPossible(now, operation, role, decision);
-        }
-
         @Override
         public void restart(long now, Operation operation) {
             held.addFirst(now, new ArrayDeque<>(List.of(operation)));
@@ -140,6 +131,10 @@ public final class DataRequests implements StatsSource {
     /** Returns the handler of SCRIPT KILL, which stops the scripts that run in the background. */
     public ScriptKill scriptKill(Network network) {
         return new ScriptKill(network, peers, longOperations);
+    }
+
+    public LongOperations longOperations() {
+        return longOperations;
     }
 
     public ScriptTable scripts() {
@@ -242,8 +237,8 @@ public final class DataRequests implements StatsSource {
 
         if (operation.level() == Operation.Level.ONE
                 && !operation.isWrite()
-                && hasLiveReplica(slots.get(operation.slot()), assignment)) {
-            localReads.readAsReplica(now, operation);
+                && hasLiveReplica(slots.get(operation.slot()), assignment)
+                && localReads.readAsReplica(now, operation)) {
             return;
         }
         boolean isPrimaryHere = assignment.primary().equals(config.id());

@@ -54,13 +54,18 @@ final class LocalReads {
         return count;
     }
 
-    /** Replies at once, because a read at level {@code one} may return an older value. */
-    void readAsReplica(long now, Operation operation) {
-        replies.complete(
-                operation,
-                operation.verb() == Verb.CALL
-                        ? writes.multiKey().readReplica(now, operation, config.rules())
-                        : readReply(now, operation, rows.find(operation.slot(), operation.key())));
+    /**
+     * Replies at once, because a read at level {@code one} may return an older value. Returns false if the read takes
+     * so long that the primary must execute it.
+     */
+    boolean readAsReplica(long now, Operation operation) {
+        Reply reply = operation.verb() == Verb.CALL
+                ? writes.multiKey().readReplica(now, operation, config.rules())
+                : readReply(now, operation, rows.find(operation.slot(), operation.key()));
+        if (reply != null) {
+            replies.complete(operation, reply);
+        }
+        return reply != null;
     }
 
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
@@ -77,7 +82,7 @@ final class LocalReads {
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
         } else if (operation.verb() == Verb.CALL) {
-            writes.multiKey().read(now, operation, role);
+            writes.multiKey().execute(now, operation, role);
         } else {
             reads.add(
                     operation,

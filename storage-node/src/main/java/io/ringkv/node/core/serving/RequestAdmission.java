@@ -6,11 +6,13 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.script.ScriptTable;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.redis.CallRequests;
 import io.ringkv.redis.wire.RespException;
 
@@ -34,11 +36,8 @@ final class RequestAdmission {
             "all keys of one operation must be in the same slot; nothing was applied. Give them a common {tag}, such as"
                     + " {user:1}name and {user:1}mail");
 
-    private static final Reply UNSUPPORTED_FORMAT = Reply.error(
-            ErrorCode.STARTING,
-            "some members of this cluster run an older version, or have just started, and do not support this"
-                    + " request; nothing was applied. kv status names them. Try again once all are"
-                    + " upgraded");
+
+    private static final Reply RESERVED_KEY = Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
 
     private final NodeConfig config;
     private final DurableView views;
@@ -105,7 +104,7 @@ final class RequestAdmission {
             replies.complete(operation, CROSS_SLOT);
             return null;
         }
-        Reply refusal = formatError(request);
+        Reply refusal = namesReservedKey(request) ? RESERVED_KEY : formatError(request);
         if (refusal != null) {
             replies.complete(operation, refusal);
             return null;
@@ -127,8 +126,16 @@ final class RequestAdmission {
     @Nullable
     Reply formatError(Request request) {
         return Formats.neededBy(request) > views.view().format() && views.accepting()
-                ? UNSUPPORTED_FORMAT
+                ? OperationReplies.UNSUPPORTED_FORMAT
                 : null;
+    }
+
+    private static boolean namesReservedKey(Request request) {
+        // The executor checks the keys of Redis commands.
+        return PageKeys.isReserved(request.key())
+                || request.verb() != Verb.CALL
+                        && Operation.isMultiKey(request)
+                        && request.keys().stream().anyMatch(PageKeys::isReserved);
     }
 
     /** Refuses every request from now on. */

@@ -2,6 +2,7 @@ package io.ringkv.node.core.slot;
 
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
@@ -52,7 +53,7 @@ public final class AppliedRecord {
         } else {
             rows.apply(slot.number(), key, row);
         }
-        if (row.isPut() != record.replacesLive()) {
+        if (row.isPut() != record.replacesLive() && !PageKeys.isReserved(key.bytes())) {
             rows.setListed(slot.number(), key, row.isPut());
         }
         if (!record.previous().isNone() && !record.replacesLive()) {
@@ -64,8 +65,8 @@ public final class AppliedRecord {
         slot.changeDigest(SlotDigest.of(key, record.previous()), SlotDigest.of(key, row.version()));
         long added = (long) key.bytes().length + row.bytes().length;
         slot.changeBytes(added - replacedBytes(slot, record));
-        slot.counts().replaced(record.previous(), record.replacesLive(), slot.watermarks());
-        slot.added(row);
+        slot.counts().replaced(key.bytes(), record.previous(), record.replacesLive(), slot.watermarks());
+        slot.added(key, row);
     }
 
     /**
@@ -76,7 +77,7 @@ public final class AppliedRecord {
         if (record.previous().isNone()) {
             return 0;
         }
-        long rows = slot.counts().keys() + slot.counts().tombstones();
+        long rows = slot.counts().liveRows() + slot.counts().tombstones();
         return record.replacedBytes() == ReplicatedRecord.UNKNOWN_LENGTH
                 ? slot.bytes() / Math.max(1, rows)
                 : record.key().length + record.replacedBytes();

@@ -258,8 +258,8 @@ public final class Slot {
     }
 
     /** Counts a row that was just written. {@link SlotCounts#replaced} takes the replaced row out of the counts. */
-    void added(Row row) {
-        counts.added(row, watermarks);
+    void added(Key key, Row row) {
+        counts.added(key.bytes(), row, watermarks);
         if (row.isTombstone()) {
             trackRequestId(row);
         }
@@ -317,7 +317,7 @@ public final class Slot {
                 counts.firstExpiryMs() == Long.MAX_VALUE ? 0 : counts.firstExpiryMs(),
                 storedSessions.ids(),
                 hasIds ? storedSessions.oldestMs() : 0,
-                hasIds ? storedSessions.newestMs() + 1 : 0);
+                hasIds ? storedSessions.newestMs() + 1 : 0, counts.pages(), counts.garbageLists());
     }
 
     /** Restores the state. Call it after {@link #restoreMetadata}. */

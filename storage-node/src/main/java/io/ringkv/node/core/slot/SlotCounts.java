@@ -1,11 +1,14 @@
 package io.ringkv.node.core.slot;
 
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 /** Counts the keys and tombstones of a slot. Every written row updates the counts, so they never need a scan. */
 public final class SlotCounts {
     private long keys;
+    private long pages;
+    private long garbageLists;
     private long tombstones;
     private long unpurged;
     private long firstExpiryMs = Long.MAX_VALUE;
@@ -13,6 +16,8 @@ public final class SlotCounts {
     static SlotCounts of(SlotState state) {
         SlotCounts counts = new SlotCounts();
         counts.keys = state.keys();
+        counts.pages = state.pages();
+        counts.garbageLists = state.garbageLists();
         counts.tombstones = state.tombstones();
         counts.unpurged = state.unpurged();
         counts.firstExpiryMs = state.firstExpiryMs() == 0 ? Long.MAX_VALUE : state.firstExpiryMs();
@@ -22,6 +27,20 @@ public final class SlotCounts {
     /** Returns the number of keys with a value. */
     public long keys() {
         return keys;
+    }
+
+    /** Returns the number of pages of collections, including the garbage lists. */
+    public long pages() {
+        return pages;
+    }
+
+    public long garbageLists() {
+        return garbageLists;
+    }
+
+    /** Returns the number of rows that are not tombstones. */
+    public long liveRows() {
+        return keys + pages;
     }
 
     public long tombstones() {
@@ -46,12 +65,12 @@ public final class SlotCounts {
         firstExpiryMs = found;
     }
 
-    void added(Row row, SlotWatermarks marks) {
+    void added(byte[] key, Row row, SlotWatermarks marks) {
         if (row.isTombstone()) {
             tombstones++;
             unpurged += row.version().compareTo(marks.purged()) > 0 ? 1 : 0;
         } else {
-            keys++;
+            addLive(key, 1);
             if (row.expiryMs() != Row.NEVER) {
                 firstExpiryMs = Math.min(firstExpiryMs, row.expiryMs());
             }
@@ -59,9 +78,9 @@ public final class SlotCounts {
     }
 
     /** @param version {@link Version#NONE} if there was no row */
-    void replaced(Version version, boolean hadValue, SlotWatermarks marks) {
+    void replaced(byte[] key, Version version, boolean hadValue, SlotWatermarks marks) {
         if (hadValue) {
-            keys--;
+            addLive(key, -1);
         } else if (!version.isNone()) {
             tombstones--;
             unpurged -= version.compareTo(marks.purged()) > 0 ? 1 : 0;
@@ -77,5 +96,14 @@ public final class SlotCounts {
     void purged(boolean isNew, boolean isGone) {
         unpurged -= isNew ? 1 : 0;
         tombstones -= isGone ? 1 : 0;
+    }
+
+    private void addLive(byte[] key, int change) {
+        if (PageKeys.isReserved(key)) {
+            pages += change;
+            garbageLists += PageKeys.isGarbageList(key) ? change : 0;
+        } else {
+            keys += change;
+        }
     }
 }

@@ -69,7 +69,7 @@ public final class SlotScan {
         bytes += data.key().length + row.bytes().length;
         if (row.intactFor(slot, data.key())) {
             digest += SlotDigest.of(new Key(slot, data.key()), row.version());
-            counts.added(row, marks);
+            counts.added(data.key(), row, marks);
         }
         return row.bytes().length;
     }

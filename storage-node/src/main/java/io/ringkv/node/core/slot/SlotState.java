@@ -25,8 +25,10 @@ record SlotState(
         long firstExpiryMs,
         long ids,
         long oldestSessionMs,
-        long sessionsEndMs) {
-    private static final int NUMBERS = 10;
+        long sessionsEndMs,
+        long pages,
+        long garbageLists) {
+    private static final int NUMBERS = 12;
     private static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
@@ -44,6 +46,9 @@ record SlotState(
         end = put(buffer, end, ids);
         end = put(buffer, end, oldestSessionMs);
         end = put(buffer, end, sessionsEndMs);
+        if (pages > 0) {
+            end = put(buffer, put(buffer, end, pages), garbageLists);
+        }
         return Arrays.copyOf(buffer, end);
     }
 
@@ -61,7 +66,7 @@ record SlotState(
     static SlotState decode(byte[] row) {
         long[] numbers = new long[NUMBERS];
         int at = Long.BYTES;
-        for (int i = 0; i < NUMBERS; i++) {
+        for (int i = 0; i < NUMBERS && at < row.length; i++) {
             int shift = 0;
             while (row[at] < 0) {
                 numbers[i] |= (row[at++] & 0x7fL) << shift;
@@ -80,6 +85,6 @@ record SlotState(
                 numbers[6],
                 numbers[7],
                 numbers[8],
-                numbers[9]);
+                numbers[9], numbers[10], numbers[11]);
     }
 }

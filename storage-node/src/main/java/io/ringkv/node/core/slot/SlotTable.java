@@ -62,9 +62,9 @@ public final class SlotTable {
                 Key key = new Key(rows.slot(), rows.key());
                 Row row = Row.of(rows.row());
                 addRow(rows.slot(), key, row);
-                if (row.isPut()) {
+                if (row.holdsKey()) {
                     keyList.expect(rows.slot(), key);
-                } else {
+                } else if (row.isTombstone()) {
                     tombstones.expect(rows.slot(), row.version());
                 }
             }
@@ -91,7 +91,7 @@ public final class SlotTable {
         Slot slot = slots[number];
         slot.changeDigest(0, SlotDigest.of(key, row.version()));
         slot.changeBytes(key.bytes().length + row.bytes().length);
-        slot.added(row);
+        slot.added(key, row);
         advance(slot, row.term(), row.sequence());
     }
 

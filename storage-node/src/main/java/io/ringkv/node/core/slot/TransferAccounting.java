@@ -18,7 +18,7 @@ public final class TransferAccounting {
             Row row = Row.of(rows.row());
             slot.changeBytes(bytes(rows.key(), rows.row()));
             slot.changeDigest(0, SlotDigest.of(key, row.version()));
-            slot.added(row);
+            slot.added(key, row);
         }
         for (byte[] id : rows.ids()) {
             StoredRequestId storedId = StoredRequestId.decode(id);
@@ -34,7 +34,7 @@ public final class TransferAccounting {
             slot.changeBytes(-bytes(rows.key(), rows.row()));
             if (row.intactFor(slot.number(), rows.key())) {
                 slot.changeDigest(SlotDigest.of(key, row.version()), 0);
-                slot.counts().replaced(row.version(), row.isPut(), slot.watermarks());
+                slot.counts().replaced(key.bytes(), row.version(), row.isPut(), slot.watermarks());
             }
         }
         for (byte[] id : rows.ids()) {

@@ -138,7 +138,7 @@ public final class TransferWriter {
      */
     private void dropOldContent(Slot slot, TransferChunk chunk) {
         if (chunk.incremental()
-                && chunk.keys().size() * LOOKUP_COST_IN_ROWS < slot.counts().keys()) {
+                && chunk.keys().size() * LOOKUP_COST_IN_ROWS < slot.counts().liveRows()) {
             List<byte[]> keys = chunk.keys().stream().map(StoredKey::key).toList();
             List<StoredKey> stored = StoredKeys.of(rows, slot.number(), chunk.after(), keys);
             for (int i = 0; i < stored.size(); i++) {
@@ -212,7 +212,7 @@ public final class TransferWriter {
             rows.invalidate(key);
             rows.batch().put(RowSpace.DATA, slot.number(), incomingKey.key(), incomingKey.row());
             Row row = Row.of(incomingKey.row());
-            rows.setListed(slot.number(), key, row.isPut());
+            rows.setListed(slot.number(), key, row.holdsKey());
             if (row.isTombstone()) {
                 rows.indexTombstone(slot.number(), key, row.version(), true);
             }

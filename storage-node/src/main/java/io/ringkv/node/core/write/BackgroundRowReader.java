@@ -41,4 +41,13 @@ record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) impl
         }
         return found;
     }
+
+    @Override
+    public List<Row> findFirst(List<Key> keys) {
+        List<Row> found = new ArrayList<>();
+        // Reading through a large collection must not push everything else out of the row cache.
+        NewestRows direct = key -> rows.peek(slot, key);
+        core.runOnLoop(() -> found.addAll(direct.findFirst(keys)));
+        return found;
+    }
 }

@@ -1,9 +1,12 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.multikey.NewestRows;
+import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.multikey.SlotLogPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
@@ -13,6 +16,7 @@ import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Verb;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -23,6 +27,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -31,15 +36,8 @@ import java.util.function.Predicate;
  * the lock; that is safe because none of its changes has been written yet.
  */
 public final class LongOperations {
-    /** Notified of the outcome of an operation, and when the operations that wait for its slot can continue. */
+    /** Notified when an operation restarts, and when the operations that wait for its slot can continue. */
     public interface Listener {
-        /** The operation has been evaluated and can be written now. */
-        void decided(
-                long now,
-                Operation operation,
-                PrimaryRole role,
-                MultiKeyEvaluator.Decision decision);
-
         /** The operation restarts, ahead of all operations that wait for its slot. */
         void restart(long now, Operation operation);
 
@@ -53,6 +51,8 @@ public final class LongOperations {
             ErrorCode.TOO_LARGE,
             "the script did not finish in time; nothing was written. Do less work per script");
 
+    private static final Reply COMMAND_TOO_LONG = Reply.error(
+            ErrorCode.TOO_LARGE, "the command did not finish in time; nothing was written. Split it");
     private static final Reply KILLED = Reply.error(
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
@@ -72,6 +72,7 @@ public final class LongOperations {
     private int running;
 
     private boolean stopping;
+    private @Nullable MultiKeyWrites writes;
 
     public LongOperations(
             Background background,
@@ -92,8 +93,12 @@ public final class LongOperations {
     private static final class SlotLock {
         final Operation operation;
         final PrimaryRole role;
-        final SlotLogPosition position;
         final long nowMs;
+        SlotLogPosition position;
+
+        /** Set once the operation is evaluated, if it has too many pages to be written at once. */
+        @Nullable
+        PageStaging staging;
 
         @Nullable
         Attempt attempt;
@@ -141,10 +146,10 @@ public final class LongOperations {
         public void run(Background.CoreAccess core) {
             NewestRows reader = new BackgroundRowReader(rows, slotLock.operation.slot(), core);
             OperationRows operationRows = new OperationRows(
-                    reader, slotLock.position, slotLock.nowMs, bounds.limits().valueBytesMax());
+                    reader, slotLock.position, slotLock.nowMs, OperationLimits.inBackground(bounds));
             try {
                 decision = MultiKeyEvaluator.evaluate(
-                        slotLock.operation.request(), operationRows, scripts, core::isCancelled);
+                        slotLock.operation.request(), operationRows, scripts, core::isCancelled, slotLock.operation.seed());
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
@@ -156,12 +161,19 @@ public final class LongOperations {
             running--;
             idleEngines.push(scripts);
             if (slotLock.attempt == this) {
-                release(slotLock);
-                decided(now, slotLock, decision);
-                listener.slotUnlocked(now);
+                if (decision != null && !decision.isRefused() && PageStaging.isNeeded(decision.rows())) {
+                    slotLock.staging = new PageStaging(decision);
+                } else {
+                    finish(now, slotLock, decision);
+                }
             }
             startNext();
         }
+    }
+
+    /** Must be called once, before the first operation. */
+    public void writeWith(MultiKeyWrites multiKeyWrites) {
+        writes = multiKeyWrites;
     }
 
     /** Whether an operation has locked the slot. */
@@ -184,8 +196,10 @@ public final class LongOperations {
     }
 
     private void startNext() {
+        // An operation holds its memory until its pages are appended.
+        long staging = locks.values().stream().filter(each -> each.staging != null).count();
         for (SlotLock each : locks.values()) {
-            if (stopping || running >= background.concurrency()) {
+            if (stopping || running + staging >= background.concurrency()) {
                 return;
             }
             if (each.attempt == null) {
@@ -204,14 +218,53 @@ public final class LongOperations {
         lock.cancelAttempt();
     }
 
-    private void decided(long now, SlotLock lock, MultiKeyEvaluator.@Nullable Decision decision) {
+    private void finish(long now, SlotLock lock, MultiKeyEvaluator.@Nullable Decision decision) {
+        release(lock);
         if (!isStillValid(lock)) {
             listener.restart(now, lock.operation);
         } else if (decision == null) {
-            replies.complete(lock.operation, TOO_LONG);
+            replies.complete(lock.operation, tooLong(lock));
         } else {
-            listener.decided(now, lock.operation, lock.role, decision);
+            List<PageWrite> alsoWritten = lock.staging == null ? List.of() : lock.staging.completion();
+            Objects.requireNonNull(writes).writeIfPossible(now, lock.operation, lock.role, decision, alsoWritten);
         }
+        listener.slotUnlocked(now);
+    }
+
+    private static Reply tooLong(SlotLock lock) {
+        return lock.operation.verb() == Verb.CALL ? COMMAND_TOO_LONG : TOO_LONG;
+    }
+
+    /** Whether an operation can append more of its pages in the next turn. */
+    public boolean hasPendingWork() {
+        return nextToStage() != null;
+    }
+
+    private @Nullable SlotLock nextToStage() {
+        for (SlotLock lock : locks.values()) {
+            if (lock.staging != null && lock.attempt != null && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 4)) {
+                return lock;
+            }
+        }
+        return null;
+    }
+
+    /** Appends some pages of one evaluated operation, or writes its heads once all pages are appended. */
+    public void stagePages(long now) {
+        SlotLock lock = nextToStage();
+        if (lock == null) {
+            return;
+        }
+        PageStaging staging = Objects.requireNonNull(lock.staging);
+        if (staging.isDone() || !isStillValid(lock)) {
+            finish(now, lock, staging.decision());
+        } else if (Objects.requireNonNull(writes).stage(lock.operation, lock.role, staging)) {
+            lock.position = SlotLogPosition.of(lock.role);
+        } else {
+            release(lock);
+            listener.slotUnlocked(now);
+        }
+        startNext();
     }
 
     private boolean isStillValid(SlotLock lock) {
@@ -223,16 +276,17 @@ public final class LongOperations {
         for (SlotLock lock :
                 releaseIf(each -> each.operation.deadline() <= now || !isStillValid(each))) {
             if (lock.operation.deadline() <= now) {
-                replies.complete(lock.operation, TOO_LONG);
+                replies.complete(lock.operation, tooLong(lock));
             } else {
                 listener.restart(now, lock.operation);
             }
         }
+        startNext();
     }
 
     /** Kills all scripts that run in the background. Returns their number. */
     int kill(long now) {
-        List<SlotLock> killed = releaseIf(each -> each.attempt != null);
+        List<SlotLock> killed = releaseIf(each -> each.attempt != null && each.staging == null && each.operation.verb() != Verb.CALL);
         killed.forEach(lock -> replies.complete(lock.operation, KILLED));
         listener.slotUnlocked(now);
         return killed.size();

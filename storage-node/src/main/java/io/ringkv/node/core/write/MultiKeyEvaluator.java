@@ -1,6 +1,8 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.RowKeyStore;
 import io.ringkv.node.core.multikey.VerbExecutor;
 import io.ringkv.node.core.multikey.WatchPosition;
 import io.ringkv.node.core.script.ScriptBudget;
@@ -38,6 +40,12 @@ public final class MultiKeyEvaluator {
             "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and "
                     + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB; nothing was written. Split it");
 
+    private static final Reply TOO_LARGE_FOR_VERBS = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "only Redis commands can write this much to collections; nothing was written. Use CALL for every write");
+
+    private static final int GARBAGE_LISTS_MAX = 1_024;
+
     /**
      * The result of evaluating an operation.
      *
@@ -50,32 +58,60 @@ public final class MultiKeyEvaluator {
     }
 
     private final OperationRows operationRows;
+    private final RowKeyStore store;
     private final Scripts scripts;
     private final ScriptBudget budget;
 
-    private MultiKeyEvaluator(OperationRows operationRows, Scripts scripts, ScriptBudget budget) {
-        this.operationRows = operationRows;
+    private MultiKeyEvaluator(RowKeyStore store, Scripts scripts, ScriptBudget budget) {
+        this.operationRows = store.rows();
+        this.store = store;
         this.scripts = scripts;
         this.budget = budget;
     }
 
-    /** Throws {@link StoppedException} if the budget ran out before the evaluation finished. */
+    /**
+     * Throws {@link StoppedException} if the budget ran out before the evaluation finished.
+     *
+     * @param seed for commands that choose elements at random
+     */
     static Decision evaluate(
-            Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget) {
-        MultiKeyEvaluator evaluator = new MultiKeyEvaluator(
-                operationRows, scripts, new SizeLimitedBudget(operationRows, budget));
+            Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget, long seed) {
+        RowKeyStore store = new RowKeyStore(operationRows, budget::isExhausted, seed);
+        MultiKeyEvaluator evaluator =
+                new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(operationRows, budget));
         try {
             Reply reply = request.verb() == Verb.BATCH
                     ? evaluator.batch(request)
                     : evaluator.run(request);
             operationRows.loadReplacedRows();
-            return new Decision(operationRows, reply);
+            boolean versionsShift = PageStaging.isNeeded(operationRows) && reportsVersions(request);
+            return new Decision(operationRows, versionsShift ? TOO_LARGE_FOR_VERBS : reply);
         } catch (StoppedException e) {
             if (isTooLarge(operationRows)) {
                 return new Decision(operationRows, TOO_LARGE);
             }
+            if (store.isOutOfMemory() && operationRows.limits().inBackground()) {
+                return new Decision(operationRows, outOfMemory(operationRows.limits()));
+            }
             throw e;
         }
+    }
+
+    /** Staged pages take the log positions that the reply of a verb would have promised. */
+    private static boolean reportsVersions(Request request) {
+        return switch (request.verb()) {
+            case BATCH -> request.parts().stream().anyMatch(MultiKeyEvaluator::reportsVersions);
+            case CALL, EVAL -> false;
+            default -> request.writes();
+        };
+    }
+
+    private static Reply outOfMemory(OperationLimits limits) {
+        return Reply.error(
+                ErrorCode.TOO_LARGE,
+                "the operation needs more than the " + (limits.memoryBytes() >> 20)
+                        + " MiB of memory that one may use on this node; nothing was written. Split it, or give the"
+                        + " node a larger heap");
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
@@ -99,9 +135,9 @@ public final class MultiKeyEvaluator {
 
     private Reply run(Request request) {
         Reply reply = switch (request.verb()) {
-            case CALL -> scripts.call(request, operationRows);
-            case EVAL -> scripts.run(request, operationRows, budget);
-            default -> VerbExecutor.execute(request, operationRows);
+            case CALL -> scripts.call(request, store);
+            case EVAL -> scripts.run(request, store, budget);
+            default -> VerbExecutor.execute(request, store);
         };
         return isTooLarge(operationRows) ? TOO_LARGE : reply;
     }
@@ -146,9 +182,10 @@ public final class MultiKeyEvaluator {
     }
 
     private static boolean isTooLarge(OperationRows operationRows) {
-        long bytesMax = Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.valueBytesMax());
+        long bytesMax = Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.limits().valueBytesMax());
         return operationRows.count() > Limits.OPERATION_KEYS_MAX
-                || operationRows.bytes() > bytesMax
+                || operationRows.pages().garbageLists() > GARBAGE_LISTS_MAX
+                || operationRows.bytes() + PageStaging.unstagedBytes(operationRows) > bytesMax
                 || operationRows.bytesProduced() > REWRITE_FACTOR_MAX * bytesMax;
     }
 }

@@ -1,10 +1,13 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.multikey.SlotLogPosition;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -25,6 +28,7 @@ import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.script.StoppedException;
 
@@ -55,6 +59,7 @@ public final class MultiKeyWrites {
     private final OperationReplies replies;
     private final ClusterClock clock;
     private final NodeBounds bounds;
+    private final OperationLimits limits;
     private final Scripts scripts;
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
@@ -80,52 +85,57 @@ public final class MultiKeyWrites {
         this.replies = replies;
         this.clock = clock;
         this.bounds = bounds;
+        this.limits = OperationLimits.onEventLoop(bounds);
         this.scripts = scripts;
         this.longOperations = longOperations;
         this.accessTimes = accessTimes;
     }
 
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
-    void execute(long now, Operation operation, PrimaryRole role) {
-        OperationRows operationRows = rowsAt(now, SlotLogPosition.of(role));
-        MultiKeyEvaluator.Decision decision;
-        try {
-            decision = MultiKeyEvaluator.evaluate(
-                    operation.request(), operationRows, scripts, new TimeSliceBudget());
-        } catch (StoppedException e) {
-            if (!longOperations.tryLock(operation, role, operationRows.nowMs())) {
-                replies.overloaded(
-                        operation,
-                        "too many long scripts run on this node; nothing was applied."
-                                + " End them with SCRIPT KILL, or try again later",
-                        "1s");
-            }
-            return;
+    public void execute(long now, Operation operation, PrimaryRole role) {
+        long nowMs = clock.millis(now);
+        MultiKeyEvaluator.Decision decision = evaluateNow(operation, SlotLogPosition.of(role), nowMs);
+        if (decision != null) {
+            finish(now, operation, role, decision, List.of());
+        } else if (!longOperations.tryLock(operation, role, nowMs)) {
+            replies.overloaded(
+                    operation,
+                    "too many long scripts or commands run on this node; nothing was applied."
+                            + " End scripts with SCRIPT KILL, or try again later",
+                    "1s");
         }
-        write(now, operation, role, decision);
     }
 
-    private OperationRows rowsAt(long now, SlotLogPosition position) {
-        return new OperationRows(
-                key -> rows.find(position.slot(), key),
-                position,
-                clock.millis(now),
-                bounds.limits().valueBytesMax());
+    /** Returns null if the operation exceeds its time slice. */
+    private MultiKeyEvaluator.@Nullable Decision evaluateNow(Operation operation, SlotLogPosition position, long nowMs) {
+        OperationRows operationRows =
+                new OperationRows(key -> rows.find(position.slot(), key), position, nowMs, limits);
+        try {
+            return MultiKeyEvaluator.evaluate(
+                    operation.request(), operationRows, scripts, new TimeSliceBudget(), operation.seed());
+        } catch (StoppedException e) {
+            return null;
+        }
     }
 
-    /** Executes a read-only Redis command on the primary. The reply waits for the read confirmation. */
-    public void read(long now, Operation operation, PrimaryRole role) {
-        OperationRows operationRows = rowsAt(now, SlotLogPosition.of(role));
-        Reply reply = scripts.call(operation.request(), operationRows);
-        operationRows.keys().forEach(key -> accessTimes.recordAccess(now, key));
-        reads.add(operation, role, deleteExpired(role, operationRows), reply);
+    /**
+     * Executes a read-only Redis command on this node's replica, for consistency level one. Returns null if it exceeds
+     * its time slice, because only the primary can keep the slot unchanged for longer.
+     */
+    public @Nullable Reply readReplica(long now, Operation operation, Rules rules) {
+        MultiKeyEvaluator.Decision decision = evaluateNow(
+                operation, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules), clock.millis(now));
+        return decision == null ? null : decision.reply();
     }
 
-    /** Executes a read-only Redis command on this node's replica, for consistency level one. */
-    public Reply readReplica(long now, Operation operation, Rules rules) {
-        return scripts.call(
-                operation.request(),
-                rowsAt(now, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules)));
+    private void finish(
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision, List<PageWrite> alsoWritten) {
+        decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
+        if (operation.isWrite()) {
+            write(operation, role, decision, alsoWritten);
+        } else {
+            reads.add(operation, role, deleteExpired(role, decision.rows()), decision.reply());
+        }
     }
 
     /**
@@ -143,16 +153,31 @@ public final class MultiKeyWrites {
      * write.
      */
     public void writeIfPossible(
-            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
-        if (!admission.refuseIfNotAdmitted(now, operation, role)) {
-            write(now, operation, role, decision);
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision, List<PageWrite> alsoWritten) {
+        if (!operation.isWrite() || !admission.refuseIfNotAdmitted(now, operation, role)) {
+            finish(now, operation, role, decision, alsoWritten);
         }
+    }
+
+    /** Appends the next pages of a large operation. Returns false if the operation was refused instead. */
+    boolean stage(Operation operation, PrimaryRole role, PageStaging staging) {
+        if (refuseIfFormatTooOld(operation) || admission.refuseIfNoSpace(operation, role)) {
+            return false;
+        }
+        staging.appendNext(slotLog, role);
+        return true;
+    }
+
+    private boolean refuseIfFormatTooOld(Operation operation) {
+        if (!slotLog.acceptsCollections()) {
+            replies.complete(operation, OperationReplies.UNSUPPORTED_FORMAT);
+        }
+        return !slotLog.acceptsCollections();
     }
 
     /** Writes the rows of the operation and the row of its request id atomically. */
     private void write(
-            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
-        decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
+            Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision, List<PageWrite> alsoWritten) {
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
         Reply reply = decision.reply();
         List<OperationRows.Written> written = List.of();
@@ -166,13 +191,19 @@ public final class MultiKeyWrites {
             return;
         }
         boolean overwritesId = false;
-        boolean hasPut = false;
+        boolean hasString = false;
+        boolean hasCollection = false;
         for (OperationRows.Written keyWrite : written) {
             overwritesId |= keyWrite.before() != null && keyWrite.before().requestId() != null;
-            hasPut |= keyWrite.row().isPut();
+            hasString |= keyWrite.row().type() == ValueType.STRING;
+            hasCollection |= keyWrite.row().holdsCollection();
         }
         // A command such as EXPIRE or GETEX may or may not need space, which only its result shows.
-        if (hasPut && admission.refuseIfFull(operation, role)) {
+        if (hasString && admission.refuseIfFull(operation, role)) {
+            return;
+        }
+        // A script can call commands that are newer than the request that carries it.
+        if (hasCollection && refuseIfFormatTooOld(operation)) {
             return;
         }
         if (overwritesId
@@ -190,8 +221,11 @@ public final class MultiKeyWrites {
         }
         List<ReplicatedRecord> records = new ArrayList<>(written.size() + 1);
         for (OperationRows.Written keyWrite : written) {
-            role.nextSequence();
-            records.add(record(role, keyWrite.key(), keyWrite.before(), keyWrite.row()));
+            records.add(record(role, keyWrite.key(), keyWrite.before(), atNextPosition(role, keyWrite)));
+        }
+        if (!written.isEmpty()) {
+            decision.rows().pages().takeAll().forEach(page -> records.add(slotLog.pageRecord(role, page)));
+            alsoWritten.forEach(page -> records.add(slotLog.pageRecord(role, page)));
         }
         if (id != null && storedReply != null) {
             Version position = new Version(role.term(), role.nextSequence());
@@ -203,6 +237,14 @@ public final class MultiKeyWrites {
         slotLog.append(role, records);
         Version last = records.get(records.size() - 1).row().version();
         writes.awaitReplication(role, new PendingWrite(operation, last, last.sequence(), reply));
+    }
+
+    /** The row has this position already, unless the operation has staged pages since it was evaluated. */
+    private static Row atNextPosition(PrimaryRole role, OperationRows.Written write) {
+        long sequence = role.nextSequence();
+        return write.row().sequence() == sequence
+                ? write.row()
+                : write.row().withVersion(role.slotNumber(), write.key().bytes(), new Version(role.term(), sequence));
     }
 
     /**

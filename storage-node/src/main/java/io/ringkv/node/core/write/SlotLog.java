@@ -2,6 +2,9 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.multikey.GarbageList;
+import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.RequestIds;
@@ -9,14 +12,19 @@ import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.tree.PageId;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
@@ -53,6 +61,8 @@ final class SlotLog {
     private final Predicate<StoredRequestId> isAcknowledged;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
+    private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
+    private long pagesWritten;
 
     SlotLog(Rows rows, DurableView views, RequestIds requestIds) {
         this.rows = rows;
@@ -113,9 +123,62 @@ final class SlotLog {
         writtenThisTurn.add(new LocalWrite(role, sequence));
     }
 
+    /** Appends changes of internal rows as one entry. */
+    void appendPages(PrimaryRole role, List<PageWrite> writes) {
+        List<ReplicatedRecord> records = new ArrayList<>(writes.size());
+        writes.forEach(write -> records.add(pageRecord(role, write)));
+        append(role, records);
+    }
+
+    /** Gives the change the next position of the log. */
+    ReplicatedRecord pageRecord(PrimaryRole role, PageWrite write) {
+        Row before = write.before();
+        return new ReplicatedRecord(
+                role.slotNumber(),
+                role.term(),
+                before == null ? Version.NONE : before.version(),
+                before != null,
+                write.key().bytes(),
+                write.toRow(role.slotNumber(), new Version(role.term(), role.nextSequence())),
+                null,
+                replacedBytesField(before));
+    }
+
+    /**
+     * Appends a record that deletes or replaces a value. If that has pages, their garbage list follows in the same
+     * entry (rule C2).
+     */
+    void appendReplacing(PrimaryRole role, Key key, ReplicatedRecord record, @Nullable Row replaced) {
+        if (replaced == null || !replaced.hasPages() || !role.rules().isEnabled(Rule.C2)) {
+            append(role, key, record);
+            return;
+        }
+        PageId id = new PageId(role.term(), record.row().sequence() - 1, 0);
+        PageWrite garbage = PageWrite.ofGarbage(role.slotNumber(), id, GarbageList.ofHead(replaced));
+        append(role, List.of(record, pageRecord(role, garbage)));
+    }
+
+    void onNewGarbageList(BiConsumer<PrimaryRole, byte[]> action) {
+        onNewGarbageList = action;
+    }
+
+    long pagesWritten() {
+        return pagesWritten;
+    }
+
+    /** Whether every member of the cluster can store collections. */
+    boolean acceptsCollections() {
+        return views.view().format() >= Formats.COLLECTIONS;
+    }
+
     private void apply(PrimaryRole role, Key key, ReplicatedRecord record) {
         AppliedRecord.apply(rows, role.slot(), key, record, true);
-        if (listener != null) {
+        if (PageKeys.isReserved(key.bytes())) {
+            pagesWritten += record.row().isPage() ? 1 : 0;
+            if (record.previous().isNone() && PageKeys.isGarbageList(key.bytes())) {
+                onNewGarbageList.accept(role, key.bytes());
+            }
+        } else if (listener != null) {
             listener.appended(role, key, record.row());
         }
     }

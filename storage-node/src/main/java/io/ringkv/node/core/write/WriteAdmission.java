@@ -56,7 +56,7 @@ public final class WriteAdmission {
     }
 
     boolean refuseIfNotAdmitted(long now, Operation operation, PrimaryRole role) {
-        if (mayNeedSpace(operation.request()) && refuseIfFull(operation, role)) {
+        if (refuseIfNoSpace(operation, role)) {
             return true;
         }
         if (!role.followersKeepUp(bounds.peerBacklogBytes() / 2)) {
@@ -80,6 +80,11 @@ public final class WriteAdmission {
             return true;
         }
         return false;
+    }
+
+    /** Like {@link #refuseIfFull}, but lets operations pass that only delete. */
+    boolean refuseIfNoSpace(Operation operation, PrimaryRole role) {
+        return mayNeedSpace(operation.request()) && refuseIfFull(operation, role);
     }
 
     /** Refuses the operation if a replica of its slot has no space for more values. */

@@ -6,6 +6,7 @@ import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Change;
+import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;
@@ -30,9 +31,14 @@ import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 
 /**
  * Executes writes on the primary in the order of the slot's log: checks the condition, assigns a version, writes to the
@@ -102,6 +108,21 @@ public final class Writes {
         slotLog.setListener(listener);
     }
 
+    /** Sets the action for each garbage list that is written, with the key of its row. */
+    public void onNewGarbageList(BiConsumer<PrimaryRole, byte[]> action) {
+        slotLog.onNewGarbageList(action);
+    }
+
+    /** Returns the number of pages that this process has written as a primary. */
+    public long pagesWritten() {
+        return slotLog.pagesWritten();
+    }
+
+    /** Changes internal rows atomically. No client waits for this write. */
+    public void writePages(PrimaryRole role, List<PageWrite> pages) {
+        slotLog.appendPages(role, pages);
+    }
+
     public MultiKeyWrites multiKey() {
         return multiKey;
     }
@@ -165,7 +186,7 @@ public final class Writes {
         Row tombstone = Row.tombstone(slot, key.bytes(), version, null);
         StoredRequestId overwrittenId =
                 requestIds.rowForOverwritten(value, role.slot().watermarks().floorMs());
-        slotLog.append(
+        slotLog.appendReplacing(
                 role,
                 key,
                 new ReplicatedRecord(
@@ -176,7 +197,7 @@ public final class Writes {
                         key.bytes(),
                         tombstone,
                         overwrittenId,
-                        slotLog.replacedBytesField(value)));
+                        slotLog.replacedBytesField(value)), value);
         return tombstone;
     }
 
@@ -244,9 +265,11 @@ public final class Writes {
         int slot = operation.slot();
         Key key = operation.key();
         Version version = new Version(role.term(), role.nextSequence());
-        Row row = change.effect() == Change.Effect.DELETES
-                ? Row.tombstone(slot, key.bytes(), version, id)
-                : Row.put(slot, key.bytes(), version, id, change.expiryMs(), change.value());
+        Row row = switch (change.effect()) {
+            case DELETES -> Row.tombstone(slot, key.bytes(), version, id);
+            case SETS_EXPIRY -> Row.withValue(slot, key.bytes(), version, id, change.expiryMs(), StoredValue.of(Objects.requireNonNull(previous)));
+            default -> Row.put(slot, key.bytes(), version, id, change.expiryMs(), change.value());
+        };
         Version replaced = previous == null ? Version.NONE : previous.version();
         InvariantViolation.require(
                 replaced.compareTo(version) < 0, "a new version is higher than all earlier ones");
@@ -260,7 +283,8 @@ public final class Writes {
                 row,
                 overwrittenId,
                 slotLog.replacedBytesField(previous));
-        replicate(role, operation, record, change.replyWithVersion(version));
+        slotLog.appendReplacing(role, key, record, row.hasPages() ? null : previous);
+        awaitReplication(role, new PendingWrite(operation, version, role.lastSequence(), change.replyWithVersion(version)));
     }
 
     void replicate(PrimaryRole role, Operation operation, ReplicatedRecord record, Reply success) {

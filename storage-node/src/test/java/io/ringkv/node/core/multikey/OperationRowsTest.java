@@ -29,11 +29,11 @@ class OperationRowsTest {
                 key -> Row.put(SLOT, key.bytes(), old, null, new byte[VALUE_BYTES]),
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
-                2 * VALUE_BYTES);
+                new OperationLimits(2 * VALUE_BYTES, 1_024, VALUE_BYTES, false));
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;
         VerbExecutor.execute(
-                (hasValue ? request.value("new".getBytes(UTF_8)) : request).build(), rows);
+                (hasValue ? request.value("new".getBytes(UTF_8)) : request).build(), new RowKeyStore(rows, () -> false, 1));
         rows.loadReplacedRows();
         Row before = Objects.requireNonNull(rows.written().get(0).before());
         assertThat(before.bytes()).hasSizeLessThan(100);

@@ -1,0 +1,118 @@
+package io.ringkv.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Sends generated commands on all data types to RingKV and to Redis 7.2, and compares the replies. Pages have 64 bytes,
+ * so that trees are deep and every kind of split and merge happens.
+ */
+@Tag("process")
+@Tag("machine")
+class DifferentialTest {
+    private static final int COMMANDS = Integer.getInteger("ringkv.differential.commands", 12_000);
+    private static final int PIPELINE_DEPTH = 50;
+    private static final Set<String> UNORDERED = Set.of(
+            "HKEYS", "HVALS", "HGETALL", "HRANDFIELD", "SMEMBERS", "SRANDMEMBER", "SPOP", "SINTER", "SUNION", "SDIFF",
+            "ZRANDMEMBER", "HSCAN", "SSCAN", "ZSCAN");
+
+    private static RealRedis redis;
+    private static RealServer server;
+
+    @BeforeAll
+    static void start(@TempDir Path dir) throws IOException {
+        redis = RealRedis.version72();
+        server = RealServer.standaloneEmbedded(dir, Tool.freePort(), Tool.freePort(), "--page-bytes=64");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        redis.close();
+        assertThat(server.stop(Tool.TIMEOUT)).as(server.logText()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "2, 3"})
+    void generated_commands_get_the_replies_of_redis_and_leak_no_page(long seed, String protocol) throws IOException {
+        RandomCommands commands = new RandomCommands(seed + Long.getLong("ringkv.differential.seed", 0));
+        try (RespWire ringKv = new RespWire(server.port());
+                RespWire reference = new RespWire(redis.port())) {
+            for (RespWire wire : List.of(ringKv, reference)) {
+                wire.call("HELLO", protocol);
+                wire.call("SELECT", "1");
+                wire.call("FLUSHDB");
+            }
+            List<String> mismatches = new ArrayList<>();
+            for (int sent = 0; sent < COMMANDS && mismatches.size() < 10; sent += PIPELINE_DEPTH) {
+                mismatches.addAll(mismatches(Stream.generate(commands::next).limit(PIPELINE_DEPTH).toList(), ringKv, reference));
+            }
+            assertThat(mismatches).isEmpty();
+            assertThat(pages()).isGreaterThan(100);
+            ringKv.call("FLUSHDB");
+            Await.until("all pages are freed", Tool.TIMEOUT, () -> pages() == 0);
+        }
+    }
+
+    private static List<String> mismatches(List<List<String>> commands, RespWire ringKv, RespWire reference) throws IOException {
+        String pipeline = commands.stream().map(RespWire::command).collect(Collectors.joining());
+        ringKv.send(pipeline);
+        reference.send(pipeline);
+        List<String> mismatches = new ArrayList<>();
+        for (List<String> command : commands) {
+            String actual = normalized(command, ringKv.readReply());
+            String expected = normalized(command, reference.readReply());
+            if (!actual.equals(expected)) {
+                int from = Math.max(0, Arrays.mismatch(actual.toCharArray(), expected.toCharArray()) - 60);
+                mismatches.add("\n" + cut(String.join(" ", command), 0) + ": " + cut(actual, from) + " INSTEAD OF " + cut(expected, from));
+            }
+        }
+        return mismatches;
+    }
+
+    private static String cut(String text, int from) {
+        return text.substring(from, Math.min(text.length(), from + 200));
+    }
+
+    /** Removes what may differ: the order of unordered replies, times, and the last digits of scores. */
+    private static String normalized(List<String> command, String reply) {
+        String name = command.get(0);
+        String text = Pattern.compile("(?:\\$\\d+\r\n|(,))(-?\\d+\\.\\d{13,}(?:e[-+]\\d+)?|\\d\\.?\\d*e[-+]\\d+)\r\n")
+                .matcher(reply)
+                .replaceAll(number -> String.format(Locale.ROOT, "%s%.11g\r\n", number.group(1), Double.valueOf(number.group(2))))
+                .replace("$2\r\n-0\r\n", "$1\r\n0\r\n")
+                .replace(",-0\r\n", ",0\r\n");
+        if (name.equals("XINFO") || name.equals("XPENDING")) {
+            text = text.replaceAll(":\\d{13}\r\n", ":time\r\n")
+                    .replaceAll("((?:idle|inactive|radix-tree-keys|radix-tree-nodes)\r\n):\\d+", "$1:n")
+                    .replaceAll("(\r\nC\\d\r\n):\\d+", "$1:time");
+        }
+        Stream<String> lines = text.lines();
+        return (UNORDERED.contains(name) ? lines.sorted() : lines).collect(Collectors.joining(" "));
+    }
+
+    private static long pages() throws IOException {
+        try (Wire wire = server.wire()) {
+            return wire.call("STATS").items().stream()
+                    .filter(item -> item.word(0).equals("pages"))
+                    .mapToLong(item -> Long.parseLong(item.word(1)))
+                    .sum();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.ringkv.protocol.record;
+
+import java.util.Arrays;
+
+/**
+ * The keys of a slot's internal rows: the pages of collections, and the garbage lists that name pages to be deleted.
+ * No client can use a key with their prefix.
+ *
+ * <pre>
+ *   0xFF "RKVpage" | kind 1 | slot 2 | id
+ * </pre>
+ *
+ * The slot is part of the key because the row cache finds rows by key alone.
+ */
+public final class PageKeys {
+    /** The error for a client that names such a key. */
+    public static final String RESERVED = "keys that start with \\xffRKVpage are reserved";
+
+    private static final byte[] PREFIX = {(byte) 0xff, 'R', 'K', 'V', 'p', 'a', 'g', 'e'};
+    private static final byte GARBAGE = 0;
+    private static final byte PAGE = 1;
+
+    private PageKeys() {}
+
+    public static boolean isReserved(byte[] key) {
+        return key.length >= PREFIX.length
+                && key[0] == PREFIX[0]
+                && Arrays.equals(key, 0, PREFIX.length, PREFIX, 0, PREFIX.length);
+    }
+
+    public static boolean isGarbageList(byte[] key) {
+        return isReserved(key) && key.length > PREFIX.length && key[PREFIX.length] == GARBAGE;
+    }
+
+    public static byte[] page(int slot, byte[] id) {
+        return key(PAGE, slot, id);
+    }
+
+    public static byte[] garbageList(int slot, byte[] id) {
+        return key(GARBAGE, slot, id);
+    }
+
+    /** Returns a key just before the garbage lists, which are the first internal rows. */
+    public static byte[] beforeAll() {
+        return PREFIX.clone();
+    }
+
+    /** Returns the key after which a scan continues to skip the internal rows, once it has met this reserved key. */
+    public static byte[] skipFrom(byte[] reserved) {
+        byte[] end = key((byte) (PAGE + 1), 0, new byte[0]);
+        return Arrays.compareUnsigned(reserved, end) > 0 ? reserved : end;
+    }
+
+    private static byte[] key(byte kind, int slot, byte[] id) {
+        byte[] key = Arrays.copyOf(PREFIX, PREFIX.length + 3 + id.length);
+        key[PREFIX.length] = kind;
+        key[PREFIX.length + 1] = (byte) (slot >>> 8);
+        key[PREFIX.length + 2] = (byte) slot;
+        System.arraycopy(id, 0, key, PREFIX.length + 3, id.length);
+        return key;
+    }
+}

@@ -1,0 +1,185 @@
+package io.ringkv.redis.bits;
+
+import io.ringkv.redis.wire.RespException;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
+/**
+ * A HyperLogLog of 16,384 registers in Redis' format, so that the strings can move between both.
+ *
+ * <pre>
+ *   "HYLL" | 0 for dense, 1 for sparse | 3 unused bytes | cached count 8, whose top bit marks it as stale | registers
+ * </pre>
+ *
+ * Dense registers have 6 bits each, lowest bits first. Sparse ones are runs: {@code 00nnnnnn} and
+ * {@code 01nnnnnn nnnnnnnn} are n + 1 zeros, and {@code 1vvvvvnn} is n + 1 times the value v + 1.
+ */
+final class HyperLogLog {
+    private static final int INDEX_BITS = 14;
+    private static final int REGISTERS = 1 << INDEX_BITS;
+    private static final int RANK_MAX = Long.SIZE - INDEX_BITS + 1;
+    private static final int HEADER_BYTES = 16;
+    private static final int DENSE_BYTES = HEADER_BYTES + REGISTERS / 4 * 3;
+    private static final int SPARSE_BYTES_MAX = 3_000;
+    private static final int SPARSE_VALUE_MAX = 32;
+    private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
+
+    private final byte[] registers = new byte[REGISTERS];
+    private boolean isDense;
+
+    /** Raises each register to that of a stored HyperLogLog. */
+    void merge(byte[] stored) throws RespException {
+        if (stored.length < HEADER_BYTES
+                || !Arrays.equals(stored, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
+                || stored[4] != 1 && (stored[4] != 0 || stored.length != DENSE_BYTES)) {
+            throw new RespException("WRONGTYPE Key is not a valid HyperLogLog string value.");
+        }
+        if (stored[4] == 0) {
+            mergeDense(stored);
+        } else if (!mergeSparse(stored)) {
+            throw new RespException("INVALIDOBJ Corrupted HLL object detected");
+        }
+    }
+
+    private void mergeDense(byte[] stored) {
+        isDense = true;
+        for (int index = 0, at = HEADER_BYTES; index < REGISTERS; index += 4, at += 3) {
+            int four = stored[at] & 0xff | (stored[at + 1] & 0xff) << 8 | (stored[at + 2] & 0xff) << 16;
+            for (int i = 0; i < 4; i++) {
+                raise(index + i, four >> 6 * i & 0x3f);
+            }
+        }
+    }
+
+    private boolean mergeSparse(byte[] stored) {
+        int index = 0;
+        int at = HEADER_BYTES;
+        while (at < stored.length && index <= REGISTERS) {
+            int code = stored[at++] & 0xff;
+            if (code >= 0x80) {
+                for (int i = 0; i <= (code & 3) && index + i < REGISTERS; i++) {
+                    raise(index + i, (code >> 2 & 0x1f) + 1);
+                }
+                index += (code & 3) + 1;
+            } else if (code < 0x40) {
+                index += code + 1;
+            } else {
+                index += at < stored.length ? ((code & 0x3f) << 8 | stored[at++] & 0xff) + 1 : REGISTERS + 1;
+            }
+        }
+        return index == REGISTERS;
+    }
+
+    private boolean raise(int index, int value) {
+        boolean rises = value > registers[index];
+        registers[index] = (byte) Math.max(value, registers[index]);
+        return rises;
+    }
+
+    /** Returns whether a register has changed. */
+    boolean add(byte[] element) {
+        long hash = murmur64a(element);
+        return raise((int) hash & REGISTERS - 1, Long.numberOfTrailingZeros(hash >>> INDEX_BITS | 1L << RANK_MAX - 1) + 1);
+    }
+
+    /** Estimates the cardinality with the improved estimator of Otmar Ertl (arXiv:1702.01284). */
+    long count() {
+        int[] histogram = new int[Long.SIZE];
+        for (byte register : registers) {
+            histogram[register]++;
+        }
+        double m = REGISTERS;
+        double z = m * tau((m - histogram[RANK_MAX]) / m);
+        for (int rank = RANK_MAX - 1; rank >= 1; rank--) {
+            z = (z + histogram[rank]) / 2;
+        }
+        z += m * sigma(histogram[0] / m);
+        return Math.round(m * m / (2 * StrictMath.log(2)) / z);
+    }
+
+    private static double sigma(double fraction) {
+        if (fraction == 1) {
+            return Double.POSITIVE_INFINITY;
+        }
+        double power = fraction;
+        double sum = fraction;
+        double previous = -1;
+        for (double weight = 1; sum != previous; weight *= 2) {
+            previous = sum;
+            power *= power;
+            sum += power * weight;
+        }
+        return sum;
+    }
+
+    private static double tau(double fraction) {
+        if (fraction == 0 || fraction == 1) {
+            return 0;
+        }
+        double root = fraction;
+        double sum = 1 - fraction;
+        double previous = -1;
+        for (double weight = 0.5; sum != previous; weight /= 2) {
+            previous = sum;
+            root = Math.sqrt(root);
+            sum -= (1 - root) * (1 - root) * weight;
+        }
+        return sum / 3;
+    }
+
+    byte[] encode() {
+        ByteBuffer stored = ByteBuffer.allocate(DENSE_BYTES).put(MAGIC).put(4, (byte) 1);
+        stored.put(HEADER_BYTES - 1, (byte) 0x80).position(HEADER_BYTES);
+        if (!isDense && encodeSparse(stored)) {
+            return Arrays.copyOf(stored.array(), stored.position());
+        }
+        stored.put(4, (byte) 0).position(HEADER_BYTES);
+        for (int i = 0; i < REGISTERS; i += 4) {
+            int four = registers[i] | registers[i + 1] << 6 | registers[i + 2] << 12 | registers[i + 3] << 18;
+            stored.put((byte) four).put((byte) (four >> 8)).put((byte) (four >> 16));
+        }
+        return stored.array();
+    }
+
+    /** Returns false if the registers need the dense form. */
+    private boolean encodeSparse(ByteBuffer stored) {
+        int index = 0;
+        while (index < REGISTERS && stored.position() <= SPARSE_BYTES_MAX && registers[index] <= SPARSE_VALUE_MAX) {
+            int value = registers[index];
+            int run = 1;
+            while (index + run < REGISTERS && registers[index + run] == value && (value == 0 || run < 4)) {
+                run++;
+            }
+            if (value > 0) {
+                stored.put((byte) (0x80 | value - 1 << 2 | run - 1));
+            } else if (run <= 0x40) {
+                stored.put((byte) (run - 1));
+            } else {
+                stored.putShort((short) (0x4000 | run - 1));
+            }
+            index += run;
+        }
+        return index == REGISTERS && stored.position() <= SPARSE_BYTES_MAX;
+    }
+
+    /** Austin Appleby's MurmurHash64A, with the seed that is part of Redis' format. */
+    private static long murmur64a(byte[] bytes) {
+        long multiplier = 0xc6a4a7935bd1e995L;
+        ByteBuffer input = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        long hash = 0xadc83b19L ^ bytes.length * multiplier;
+        while (input.remaining() >= Long.BYTES) {
+            long word = input.getLong() * multiplier;
+            hash = (hash ^ (word ^ word >>> 47) * multiplier) * multiplier;
+        }
+        if (input.hasRemaining()) {
+            for (int shift = 0; input.hasRemaining(); shift += Byte.SIZE) {
+                hash ^= (input.get() & 0xffL) << shift;
+            }
+            hash *= multiplier;
+        }
+        hash = (hash ^ hash >>> 47) * multiplier;
+        return hash ^ hash >>> 47;
+    }
+}

@@ -1,0 +1,67 @@
+package io.ringkv.redis.bits;
+
+import static io.ringkv.redis.command.Declaration.read;
+import static io.ringkv.redis.command.Declaration.write;
+import static io.ringkv.redis.command.Flag.DENYOOM;
+import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.KeySpec.Access.READ;
+import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+import static io.ringkv.redis.command.KeySpec.Access.WRITE;
+
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import java.util.List;
+
+/** The commands on HyperLogLogs. Unlike in Redis, {@code PFCOUNT} caches nothing, so that it remains a read. */
+public final class HyperLogLogCommands {
+    public static final List<Command> ALL = CommandGroup.HYPERLOGLOG.of(
+            write("PFADD key [element...]", -2, HyperLogLogCommands::pfadd)
+                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Adds elements and returns whether the estimate may have changed."),
+            read("PFCOUNT key...", -2, (args, keys, out) -> out.integer(union(args, keys).count()))
+                    .keys(1, READ).summary("Estimates the number of distinct elements in the union."),
+            write("PFMERGE destination [source...]", -2, HyperLogLogCommands::pfmerge)
+                    .key(1, READ_WRITE).keysFrom(2, READ).flags(DENYOOM).summary("Merges HyperLogLogs into the first one."));
+
+    private static final int STEPS_PER_KEY = 100;
+
+    private HyperLogLogCommands() {}
+
+    private static HyperLogLog union(Args args, Keyspace keys) throws RespException {
+        HyperLogLog union = new HyperLogLog();
+        for (byte[] key : args.keys()) {
+            keys.spend(STEPS_PER_KEY);
+            byte[] stored = keys.get(key);
+            if (stored != null) {
+                union.merge(stored);
+            }
+        }
+        return union;
+    }
+
+    private static void pfadd(Args args, Keyspace keys, RespWriter out) throws RespException {
+        HyperLogLog registers = union(args, keys);
+        boolean changes = args.countFrom(2, registers::add) > 0 || !keys.exists(args.bytes(1));
+        if (changes) {
+            store(args.bytes(1), registers, keys);
+        }
+        out.integer(changes);
+    }
+
+    private static void pfmerge(Args args, Keyspace keys, RespWriter out) throws RespException {
+        store(args.bytes(1), union(args, keys), keys);
+        out.ok();
+    }
+
+    private static void store(byte[] key, HyperLogLog registers, Keyspace keys) throws RespException {
+        byte[] value = registers.encode();
+        if (value.length > keys.valueBytesMax()) {
+            throw RespException.valueTooLong();
+        }
+        keys.set(key, value, keys.expiryMs(key));
+    }
+}

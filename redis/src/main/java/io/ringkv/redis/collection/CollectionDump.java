@@ -1,0 +1,78 @@
+package io.ringkv.redis.collection;
+
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.tree.PageReader;
+import io.ringkv.redis.wire.Doubles;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Turns a stored collection into the Redis commands that rebuild it from nothing, one command at a time. A missing page
+ * causes a {@link DamagedCollectionException}.
+ */
+public final class CollectionDump {
+    private static final int ELEMENTS_MAX = 4_000;
+
+    private final byte[] key;
+    private final String command;
+
+    /** The arguments of each element. Those of a stream are whole commands. */
+    private final Iterator<List<byte[]>> elements;
+
+    public CollectionDump(byte[] key, ValueType type, byte[] head, PageReader pages) {
+        Head trees = new Head(new PageBuffer(pages), head);
+        this.key = key;
+        this.command = switch (type) {
+            case HASH -> "HSET";
+            case LIST -> "RPUSH";
+            case SET -> "SADD";
+            case ZSET -> "ZADD";
+            case STREAM -> "";
+            case STRING -> throw new IllegalArgumentException("a string is not a collection");
+        };
+        this.elements = type == ValueType.STREAM
+                ? new StreamDump(key, new StreamValue(trees))
+                : elements(type, trees).iterator();
+    }
+
+    private static Iterable<List<byte[]>> elements(ValueType type, Head head) {
+        if (type == ValueType.LIST) {
+            ListValue list = new ListValue(head);
+            return Iterables.map(list.range(0, list.size(), false), List::of);
+        }
+        if (type == ValueType.ZSET) {
+            SortedSetValue set = new SortedSetValue(head);
+            return Iterables.map(
+                    set.range(0, set.size(), false), each -> List.of(Doubles.text(each.score()), each.member()));
+        }
+        return Iterables.map(
+                new HashValue(head).entries(),
+                entry -> type == ValueType.HASH ? List.of(entry.key(), entry.value()) : List.of(entry.key()));
+    }
+
+    public boolean hasNext() {
+        return elements.hasNext();
+    }
+
+    /** Returns the next command. It ends with the element that brings it to this size. */
+    public List<byte[]> next(int bytesMax) {
+        if (command.isEmpty()) {
+            return elements.next();
+        }
+        List<byte[]> words = new ArrayList<>(List.of(command.getBytes(StandardCharsets.US_ASCII), key));
+        long bytes = 0;
+        int count = 0;
+        do {
+            for (byte[] word : elements.next()) {
+                words.add(word);
+                bytes += word.length;
+            }
+        } while (++count < ELEMENTS_MAX && bytes < bytesMax && elements.hasNext());
+        return words;
+    }
+}

@@ -1,0 +1,265 @@
+package io.ringkv.redis.collection;
+
+import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.Tree;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * A consumer group of a stream. All groups share one tree, in which a count is the difference of two ranks.
+ *
+ * <pre>
+ *   0 | name                          -> group 8 | last delivered id 16 | entries read 8
+ *   1 | group 8 | consumer's name     -> consumer 8 | seen ms 8 | active ms 8
+ *   2 | group 8 | id 16               -> delivered ms 8 | deliveries 8 | consumer's name
+ *   3 | group 8 | consumer 8 | id 16  -> nothing
+ * </pre>
+ */
+public final class ConsumerGroup {
+    private static final byte GROUP = 0;
+    private static final byte CONSUMER = 1;
+    private static final byte PENDING = 2;
+    private static final byte OWNED = 3;
+    private static final int PREFIX_BYTES = 1 + Long.BYTES;
+
+    /** @param activeMs when it last got entries; -1 for never */
+    public record Member(byte[] name, long number, long seenMs, long activeMs) {}
+
+    /** An entry that was delivered and not acknowledged. */
+    public record Pending(StreamId id, byte[] consumer, long deliveredMs, long deliveries) {
+        /** The clock of a new primary may be slightly behind. */
+        public long idleMs(long nowMs) {
+            return Math.max(0, nowMs - deliveredMs);
+        }
+    }
+
+    /** Consecutive pending entries. The group must not change while they are read. */
+    public record PendingRange(long size, Iterable<Pending> entries) {}
+
+    private final StreamValue stream;
+    private final Tree tree;
+    private final byte[] name;
+    private final long number;
+    private StreamId lastDelivered = StreamId.MIN;
+    private long entriesRead;
+
+    private ConsumerGroup(StreamValue stream, Tree tree, byte[] name, long number) {
+        this.stream = stream;
+        this.tree = tree;
+        this.name = name;
+        this.number = number;
+    }
+
+    private static ConsumerGroup decode(StreamValue stream, Tree tree, byte[] name, byte[] value) {
+        ByteBuffer stored = ByteBuffer.wrap(value);
+        ConsumerGroup group = new ConsumerGroup(stream, tree, name, stored.getLong());
+        group.lastDelivered = StreamId.read(stored);
+        group.entriesRead = stored.getLong();
+        return group;
+    }
+
+    static @Nullable ConsumerGroup find(StreamValue stream, Tree tree, byte[] name) {
+        byte[] value = tree.get(groupKey(name));
+        return value == null ? null : decode(stream, tree, name, value);
+    }
+
+    static void create(StreamValue stream, Tree tree, byte[] name, StreamId lastDelivered, long entriesRead) {
+        new ConsumerGroup(stream, tree, name, stream.nextNumber()).setPosition(lastDelivered, entriesRead);
+    }
+
+    static long count(Tree tree) {
+        return tree.rank(new byte[] {CONSUMER});
+    }
+
+    static Iterable<ConsumerGroup> all(StreamValue stream, Tree tree) {
+        return Iterables.map(
+                tree.range(0, count(tree), false), entry -> decode(stream, tree, rest(entry.key(), 1), entry.value()));
+    }
+
+    public byte[] name() {
+        return name;
+    }
+
+    public StreamId lastDelivered() {
+        return lastDelivered;
+    }
+
+    /** May be {@link StreamValue#UNKNOWN}. */
+    public long entriesRead() {
+        return entriesRead;
+    }
+
+    public void setPosition(StreamId delivered, long read) {
+        lastDelivered = delivered;
+        entriesRead = read;
+        ByteBuffer stored = ByteBuffer.allocate(2 * Long.BYTES + StreamId.BYTES).putLong(number);
+        tree.put(groupKey(name), delivered.writeTo(stored).putLong(read).array());
+    }
+
+    /** Moves the group's position to the stream's next entry. */
+    public void advanceTo(StreamId id) {
+        boolean isCounted = entriesRead != StreamValue.UNKNOWN && !stream.hasGapFrom(id);
+        setPosition(id, isCounted ? entriesRead + 1 : stream.entriesAddedThrough(id));
+    }
+
+    /** Returns the number of entries that the group has yet to read; null if deletions have made that unknown. */
+    public @Nullable Long lag() {
+        boolean isCounted =
+                stream.entriesAdded() > 0 && entriesRead != StreamValue.UNKNOWN && !stream.hasGapFrom(lastDelivered);
+        long read = isCounted ? entriesRead : stream.entriesAddedThrough(lastDelivered);
+        return read == StreamValue.UNKNOWN ? null : stream.entriesAdded() - read;
+    }
+
+    public void destroy() {
+        for (byte kind = CONSUMER; kind <= OWNED; kind++) {
+            tree.removeRange(start(kind, number), start(kind, number + 1));
+        }
+        tree.remove(groupKey(name));
+    }
+
+    public long consumerCount() {
+        return start(CONSUMER, number + 1) - start(CONSUMER, number);
+    }
+
+    /** Returns the consumers in the order of their names. */
+    public Iterable<Member> consumers() {
+        return Iterables.map(
+                tree.range(start(CONSUMER, number), start(CONSUMER, number + 1), false),
+                entry -> member(rest(entry.key(), PREFIX_BYTES), entry.value()));
+    }
+
+    public @Nullable Member consumer(byte[] consumer) {
+        byte[] value = tree.get(consumerKey(consumer));
+        return value == null ? null : member(consumer, value);
+    }
+
+    /** Records that a consumer was seen, and creates it if necessary. */
+    public Member touch(byte[] consumer, long nowMs, boolean isActive) {
+        Member old = consumer(consumer);
+        Member member = new Member(
+                consumer,
+                old == null ? stream.nextNumber() : old.number,
+                nowMs,
+                isActive ? nowMs : old == null ? -1 : old.activeMs);
+        ByteBuffer stored = ByteBuffer.allocate(3 * Long.BYTES);
+        tree.put(consumerKey(consumer), stored.putLong(member.number).putLong(nowMs).putLong(member.activeMs).array());
+        return member;
+    }
+
+    /** Deletes a consumer with its pending entries, and returns their number. */
+    public long deleteConsumer(Member member) {
+        long count = allPending(member).size();
+        for (long i = 0; i < count; i++) {
+            tree.remove(pendingKey(idOf(tree.at(tree.rank(ownedKey(member, StreamId.MIN)) + i))));
+        }
+        long from = tree.rank(ownedKey(member, StreamId.MIN));
+        tree.removeRange(from, from + count);
+        tree.remove(consumerKey(member.name));
+        return count;
+    }
+
+    public @Nullable Pending pending(StreamId id) {
+        byte[] value = tree.get(pendingKey(id));
+        return value == null ? null : pending(id, value);
+    }
+
+    /**
+     * Returns the pending entries between two ids, both included.
+     *
+     * @param owner null for those of all consumers
+     */
+    public PendingRange pending(@Nullable Member owner, StreamId first, StreamId last) {
+        long from = tree.rank(owner == null ? pendingKey(first) : ownedKey(owner, first));
+        byte[] lastKey = owner == null ? pendingKey(last) : ownedKey(owner, last);
+        long to = Math.max(from, tree.rank(Arrays.copyOf(lastKey, lastKey.length + 1)));
+        return new PendingRange(
+                to - from,
+                Iterables.map(
+                        tree.range(from, to, false),
+                        entry -> owner == null
+                                ? pending(idOf(entry), entry.value())
+                                : Objects.requireNonNull(pending(idOf(entry)))));
+    }
+
+    public PendingRange allPending(@Nullable Member owner) {
+        return pending(owner, StreamId.MIN, StreamId.MAX);
+    }
+
+    /** Returns null if no id from this one on is pending. */
+    public @Nullable StreamId firstPendingFrom(StreamId id) {
+        long rank = tree.rank(pendingKey(id));
+        return rank < start(PENDING, number + 1) ? idOf(tree.at(rank)) : null;
+    }
+
+    /** Returns the highest pending id. There must be one. */
+    public StreamId lastPendingId() {
+        return idOf(tree.at(start(PENDING, number + 1) - 1));
+    }
+
+    /** Makes an entry pending for a consumer, and for no other. */
+    public void assign(StreamId id, Member owner, long deliveredMs, long deliveries) {
+        ByteBuffer stored = ByteBuffer.allocate(2 * Long.BYTES + owner.name.length);
+        byte[] old = tree.put(pendingKey(id), stored.putLong(deliveredMs).putLong(deliveries).put(owner.name).array());
+        disown(id, old);
+        tree.put(ownedKey(owner, id), Entry.empty());
+    }
+
+    /** Returns whether the entry was pending. */
+    public boolean acknowledge(StreamId id) {
+        byte[] old = tree.remove(pendingKey(id));
+        disown(id, old);
+        return old != null;
+    }
+
+    private void disown(StreamId id, byte @Nullable [] pendingValue) {
+        if (pendingValue != null) {
+            tree.remove(ownedKey(Objects.requireNonNull(consumer(pending(id, pendingValue).consumer)), id));
+        }
+    }
+
+    private long start(byte kind, long group) {
+        return tree.rank(ByteBuffer.allocate(PREFIX_BYTES).put(kind).putLong(group).array());
+    }
+
+    private ByteBuffer key(byte kind, int restBytes) {
+        return ByteBuffer.allocate(PREFIX_BYTES + restBytes).put(kind).putLong(number);
+    }
+
+    private static byte[] groupKey(byte[] name) {
+        return ByteBuffer.allocate(1 + name.length).put(GROUP).put(name).array();
+    }
+
+    private byte[] consumerKey(byte[] consumer) {
+        return key(CONSUMER, consumer.length).put(consumer).array();
+    }
+
+    private byte[] pendingKey(StreamId id) {
+        return id.writeTo(key(PENDING, StreamId.BYTES)).array();
+    }
+
+    private byte[] ownedKey(Member owner, StreamId id) {
+        return id.writeTo(key(OWNED, Long.BYTES + StreamId.BYTES).putLong(owner.number)).array();
+    }
+
+    private static StreamId idOf(Entry entry) {
+        return StreamId.read(ByteBuffer.wrap(entry.key(), entry.key().length - StreamId.BYTES, StreamId.BYTES));
+    }
+
+    private static Member member(byte[] name, byte[] value) {
+        ByteBuffer stored = ByteBuffer.wrap(value);
+        return new Member(name, stored.getLong(), stored.getLong(), stored.getLong());
+    }
+
+    private static Pending pending(StreamId id, byte[] value) {
+        ByteBuffer stored = ByteBuffer.wrap(value);
+        return new Pending(id, rest(value, 2 * Long.BYTES), stored.getLong(), stored.getLong());
+    }
+
+    private static byte[] rest(byte[] bytes, int from) {
+        return Arrays.copyOfRange(bytes, from, bytes.length);
+    }
+}

@@ -1,0 +1,62 @@
+package io.ringkv.redis.collection;
+
+import io.ringkv.protocol.record.Bytes;
+import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.Tree;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+
+/**
+ * A map in a tree whose keys start with a 32-bit hash. A scan's cursor is such a hash, so it stays valid whatever
+ * changes between two calls. Collisions cost nothing, because the rest of the key tells the entries apart.
+ */
+record HashIndex(Tree tree) {
+    byte @Nullable [] get(byte[] key) {
+        return tree.get(withHash(key));
+    }
+
+    byte @Nullable [] put(byte[] key, byte[] value) {
+        return tree.put(withHash(key), value);
+    }
+
+    byte @Nullable [] remove(byte[] key) {
+        return tree.remove(withHash(key));
+    }
+
+    /** Passes on about {@code count} entries from a cursor on. Returns the next cursor; 0 at the end. */
+    long scan(long cursor, long count, Consumer<Entry> visitor) {
+        if (cursor >>> Integer.SIZE != 0) {
+            return 0;
+        }
+        byte[] start = new byte[Integer.BYTES];
+        Bytes.putInt(start, 0, (int) cursor);
+        long visited = 0;
+        long previous = -1;
+        for (Entry entry : tree.range(tree.rank(start), tree.size(), false)) {
+            long hash = Integer.toUnsignedLong(Bytes.getInt(entry.key(), 0));
+            if (visited++ >= count && hash != previous) {
+                return hash;
+            }
+            previous = hash;
+            visitor.accept(withoutHash(entry));
+        }
+        return 0;
+    }
+
+    static Entry withoutHash(Entry entry) {
+        return new Entry(Arrays.copyOfRange(entry.key(), Integer.BYTES, entry.key().length), entry.value());
+    }
+
+    private static byte[] withHash(byte[] key) {
+        CRC32C hash = new CRC32C();
+        hash.update(key, 0, key.length);
+        byte[] prefixed = new byte[Integer.BYTES + key.length];
+        Bytes.putInt(prefixed, 0, (int) hash.getValue());
+        System.arraycopy(key, 0, prefixed, Integer.BYTES, key.length);
+        return prefixed;
+    }
+}

@@ -1,0 +1,4 @@
+package io.ringkv.redis.collection;
+
+/** An element of a sorted set. */
+public record ScoredMember(byte[] member, double score) {}

@@ -1,0 +1,131 @@
+package io.ringkv.redis.collection;
+
+import io.ringkv.protocol.record.Bytes;
+import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.Tree;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/**
+ * A sorted set: a tree whose keys are {@code score 8 | member}, and a {@link HashIndex} from members to scores. The
+ * index is built when the first tree outgrows its root. Ranges of ranks exclude their end.
+ */
+public final class SortedSetValue {
+    private static final int SCORE_BYTES = Long.BYTES;
+
+    private final Tree byScore;
+    private final HashIndex byMember;
+
+    public SortedSetValue(Head head) {
+        byScore = head.tree(0);
+        byMember = new HashIndex(head.tree(1));
+    }
+
+    public long size() {
+        return byScore.size();
+    }
+
+    private boolean isIndexed() {
+        return byMember.tree().size() > 0;
+    }
+
+    public @Nullable Double score(byte[] member) {
+        if (isIndexed()) {
+            byte[] score = byMember.get(member);
+            return score == null ? null : decodeScore(score);
+        }
+        int rank = byScore.findInRoot(SCORE_BYTES, member);
+        return rank < 0 ? null : decodeScore(byScore.at(rank).key());
+    }
+
+    /** @param oldScore what {@link #score} has returned for the member */
+    public void put(byte[] member, @Nullable Double oldScore, double score) {
+        if (oldScore != null) {
+            byScore.remove(key(oldScore, member));
+        }
+        byScore.put(key(score, member), Entry.empty());
+        if (isIndexed()) {
+            index(member, score);
+        } else if (byScore.isPaged()) {
+            range(0, size(), false).forEach(each -> index(each.member(), each.score()));
+        }
+    }
+
+    private void index(byte[] member, double score) {
+        byMember.put(member, key(score, Entry.empty()));
+    }
+
+    /** Returns whether the member existed. */
+    public boolean remove(byte[] member) {
+        Double score = score(member);
+        if (score != null) {
+            byScore.remove(key(score, member));
+            byMember.remove(member);
+        }
+        return score != null;
+    }
+
+    public void removeRange(long from, long to) {
+        if (to - from == size()) {
+            byMember.tree().removeRange(0, byMember.tree().size());
+        } else if (isIndexed()) {
+            range(from, to, false).forEach(each -> byMember.remove(each.member()));
+        }
+        byScore.removeRange(from, to);
+    }
+
+    /** Returns the number of elements before this one, which need not exist. */
+    public long rank(double score, byte[] member) {
+        return byScore.rank(key(score, member));
+    }
+
+    /** Returns the number of elements with a lower score, or with a score that is not higher. */
+    public long countBelow(double score, boolean orEqual) {
+        byte[] key = key(score, Entry.empty());
+        if (orEqual) {
+            Bytes.putLong(key, 0, Bytes.getLong(key, 0) + 1);
+        }
+        return byScore.rank(key);
+    }
+
+    public ScoredMember at(long rank) {
+        return decode(byScore.at(rank));
+    }
+
+    public Iterable<ScoredMember> range(long from, long to, boolean backwards) {
+        return Iterables.map(byScore.range(from, to, backwards), SortedSetValue::decode);
+    }
+
+    /** Passes on about {@code count} elements, or all of a small set. Returns the next cursor; 0 at the end. */
+    public long scan(long cursor, long count, Consumer<ScoredMember> visitor) {
+        if (isIndexed()) {
+            return byMember.scan(
+                    cursor, count, entry -> visitor.accept(new ScoredMember(entry.key(), decodeScore(entry.value()))));
+        }
+        range(0, size(), false).forEach(visitor);
+        return 0;
+    }
+
+    /** Encodes the score so that the order of the bytes is that of the numbers. Adding 0.0 turns -0.0 into 0.0. */
+    private static byte[] key(double score, byte[] member) {
+        long bits = Double.doubleToLongBits(score + 0.0);
+        byte[] key = new byte[SCORE_BYTES + member.length];
+        Bytes.putLong(key, 0, bits < 0 ? ~bits : bits | Long.MIN_VALUE);
+        System.arraycopy(member, 0, key, SCORE_BYTES, member.length);
+        return key;
+    }
+
+    private static double decodeScore(byte[] key) {
+        long bits = Bytes.getLong(key, 0);
+        return Double.longBitsToDouble(bits < 0 ? bits & Long.MAX_VALUE : ~bits);
+    }
+
+    private static ScoredMember decode(Entry entry) {
+        return new ScoredMember(
+                Arrays.copyOfRange(entry.key(), SCORE_BYTES, entry.key().length), decodeScore(entry.key()));
+    }
+}

@@ -1,0 +1,40 @@
+package io.ringkv.redis.command;
+
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.tree.PageStore;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.random.RandomGenerator;
+
+/**
+ * The rows of one slot, as one operation sees them. Expired keys are absent. Changes are visible to the rest of the
+ * operation at once, and are stored and replicated atomically when it finishes.
+ */
+public interface KeyStore extends PageStore {
+    int slot();
+
+    /** Returns the time in milliseconds since 1970. It does not advance during an operation. */
+    long nowMs();
+
+    /** Returns the maximum length of a string or an element. */
+    int valueBytesMax();
+
+    RandomGenerator random();
+
+    /** Returns null if the key does not exist. */
+    @Nullable
+    Row find(byte[] key);
+
+    /**
+     * Replaces the key's value, and frees the pages of the old one. An expiry time in the past deletes the key.
+     */
+    void put(byte[] key, StoredValue value, long expiryMs);
+
+    /** Like {@link #put}, but the old value's pages stay, because the new value or another key has them now. */
+    void update(byte[] key, StoredValue value, long expiryMs);
+
+    /** Deletes a key that exists, and frees its pages unless they were moved or freed already. */
+    void delete(byte[] key, boolean freesPages);
+}

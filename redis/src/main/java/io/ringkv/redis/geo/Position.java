@@ -1,0 +1,72 @@
+package io.ringkv.redis.geo;
+
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/** A point on the earth, in degrees. */
+record Position(double longitude, double latitude) {
+    static final double LONGITUDE_MAX = 180;
+
+    /** The limit of the Web Mercator projection. */
+    static final double LATITUDE_MAX = 85.05112878;
+
+    static final double EARTH_RADIUS_METERS = 6372797.560856;
+
+    private static final String BASE_32 = "0123456789bcdefghjkmnpqrstuvwxyz";
+
+    static Position parse(Args args, int i) throws RespException {
+        Position position = new Position(args.decimal(i), args.decimal(i + 1));
+        if (Math.abs(position.longitude) > LONGITUDE_MAX || Math.abs(position.latitude) > LATITUDE_MAX) {
+            throw new RespException(String.format(
+                    Locale.ROOT, "ERR invalid longitude,latitude pair %f,%f", position.longitude, position.latitude));
+        }
+        return position;
+    }
+
+    static Position ofScore(double score) {
+        return Cell.ofHash((long) score).center();
+    }
+
+    double score() {
+        return (double) Cell.of(this, Cell.STEPS_MAX, LATITUDE_MAX).hash();
+    }
+
+    /** Returns the standard geohash, which covers all latitudes. A score has no bits for its last character. */
+    String geohash() {
+        long hash = Cell.of(this, Cell.STEPS_MAX, 90).hash();
+        StringBuilder text = new StringBuilder();
+        for (int shift = 2 * Cell.STEPS_MAX - 5; shift >= 0; shift -= 5) {
+            text.append(BASE_32.charAt((int) (hash >> shift) & 0x1f));
+        }
+        return text.append('0').toString();
+    }
+
+    /** Returns the great-circle distance in meters, by the haversine formula. */
+    double distanceTo(Position other) {
+        double east = StrictMath.sin((radians(other.longitude) - radians(longitude)) / 2);
+        if (east == 0) {
+            return EARTH_RADIUS_METERS * Math.abs(radians(other.latitude) - radians(latitude));
+        }
+        double north = StrictMath.sin((radians(other.latitude) - radians(latitude)) / 2);
+        double chord = north * north + StrictMath.cos(radians(latitude)) * StrictMath.cos(radians(other.latitude)) * east * east;
+        return 2 * EARTH_RADIUS_METERS * StrictMath.asin(Math.sqrt(chord));
+    }
+
+    static double radians(double degrees) {
+        return degrees * (Math.PI / 180);
+    }
+
+    void write(RespWriter out) {
+        out.array(2);
+        for (double degrees : new double[] {longitude, latitude}) {
+            BigDecimal digits = new BigDecimal(degrees).setScale(17, RoundingMode.HALF_EVEN).stripTrailingZeros();
+            out.decimal(digits.toPlainString().getBytes(StandardCharsets.US_ASCII));
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package io.ringkv.redis.stream;
+
+import static io.ringkv.redis.command.Declaration.read;
+import static io.ringkv.redis.command.Declaration.write;
+import static io.ringkv.redis.command.KeySpec.Access.READ;
+import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+
+import io.ringkv.redis.collection.ConsumerGroup;
+import io.ringkv.redis.collection.StreamEntry;
+import io.ringkv.redis.collection.StreamId;
+import io.ringkv.redis.collection.StreamValue;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.types.IndexRange;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** {@code XREAD} and {@code XREADGROUP}. */
+public final class ReadCommands {
+    public static final List<Command> ALL = CommandGroup.STREAM.of(
+            read("XREAD [COUNT count] STREAMS key... id...", -4, (args, keys, out) -> new ReadCommands(args).run(keys, out))
+                    .streamKeys(1, READ).parsedBy(ReadCommands::new).categories("stream", "blocking")
+                    .summary("Returns the entries after an id from each stream."),
+            write("XREADGROUP GROUP group consumer [COUNT count] [NOACK] STREAMS key... id...", -7,
+                            (args, keys, out) -> new ReadCommands(args).run(keys, out))
+                    .streamKeys(4, READ_WRITE).parsedBy(ReadCommands::new).categories("stream", "blocking")
+                    .summary("Delivers new entries to a consumer for the id >, and otherwise its pending ones."));
+
+    /** @param after null for the entries that the group has not delivered yet */
+    private record Source(byte[] key, StreamValue stream, @Nullable ConsumerGroup group, @Nullable StreamId after) {
+        boolean readsHistory() {
+            return group != null && after != null;
+        }
+    }
+
+    private final Args args;
+    private long count = -1;
+    private boolean blocks;
+    private boolean acknowledges;
+
+    /** The index of the group's name, which the consumer's follows; 0 for none. */
+    private int groupIndex;
+
+    private ReadCommands(Args args) throws RespException {
+        this.args = args;
+        boolean needsGroup = args.name().equals("xreadgroup");
+        int at = 1;
+        while (!args.is(at, "streams", 1)) {
+            at = parseOption(at, needsGroup);
+        }
+        if ((args.count() - at - 1) % 2 != 0) {
+            throw new RespException("ERR Unbalanced '" + args.name() + "' list of streams: for each stream key an ID or '"
+                    + (needsGroup ? '>' : '$') + "' must be specified.");
+        }
+        if (needsGroup && groupIndex == 0) {
+            throw new RespException("ERR Missing GROUP option for XREADGROUP");
+        }
+        // Permissions were checked for the keys that follow the first word STREAMS, which may have been a name.
+        if (args.count() - at - 1 != 2 * args.keys().size()) {
+            throw RespException.syntax();
+        }
+    }
+
+    private int parseOption(int at, boolean needsGroup) throws RespException {
+        if (args.is(at, "count", 1)) {
+            count = args.integer(at + 1) > 0 ? args.integer(at + 1) : -1;
+            return at + 2;
+        }
+        if (args.is(at, "block", 1)) {
+            args.integer(at + 1, Long.MIN_VALUE, Long.MAX_VALUE, "timeout is not an integer or out of range");
+            args.integer(at + 1, 0, Long.MAX_VALUE, "timeout is negative");
+            blocks = true;
+            return at + 2;
+        }
+        boolean isGroup = args.is(at, "group", 2);
+        if (!isGroup && !args.is(at, "noack", 0)) {
+            throw RespException.syntax();
+        }
+        if (!needsGroup) {
+            throw new RespException("ERR The " + (isGroup ? "GROUP" : "NOACK")
+                    + " option is only supported by XREADGROUP. You called XREAD instead.");
+        }
+        groupIndex = isGroup ? at + 1 : groupIndex;
+        acknowledges |= !isGroup;
+        return isGroup ? at + 3 : at + 1;
+    }
+
+    private void run(Keyspace keys, RespWriter out) throws RespException {
+        List<Source> sources = new ArrayList<>();
+        for (int i = 0; i < args.keys().size(); i++) {
+            sources.add(open(args.keys().get(i), args.text(args.count() - args.keys().size() + i), keys));
+        }
+        List<Source> ready = new ArrayList<>();
+        Set<ByteBuffer> delivering = new LinkedHashSet<>();
+        for (Source source : sources) {
+            if (source.group != null) {
+                source.group.touch(args.bytes(groupIndex + 1), keys.nowMs(), false);
+            }
+            boolean isRepeated = source.after == null && !delivering.add(ByteBuffer.wrap(source.key));
+            if (source.readsHistory() || !isRepeated && newEntries(source).size() > 0) {
+                ready.add(source);
+            }
+        }
+        if (ready.isEmpty() && blocks) {
+            throw new RespException("ERR there are no entries, and BLOCK is not supported yet; poll without it");
+        }
+        if (ready.isEmpty()) {
+            out.nilArray();
+        } else if (out.isResp3()) {
+            out.map(ready.size());
+        } else {
+            out.array(ready.size());
+        }
+        ready.forEach(source -> reply(source, keys, out));
+    }
+
+    private Source open(byte[] key, String id, Keyspace keys) throws RespException {
+        StreamValue stream = keys.openStream(key);
+        ConsumerGroup group = groupIndex == 0 ? null : stream.group(args.bytes(groupIndex));
+        if (groupIndex > 0 && group == null) {
+            throw new RespException("NOGROUP No such key '" + new String(key, StandardCharsets.UTF_8)
+                    + "' or consumer group '" + args.text(groupIndex) + "' in XREADGROUP with GROUP option");
+        }
+        if (id.equals("$") && group != null) {
+            throw new RespException("ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.");
+        }
+        if (id.equals(">") && group == null) {
+            throw new RespException("ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.");
+        }
+        return new Source(key, stream, group, id.equals(">") ? null : id.equals("$") ? stream.lastId() : Streams.parse(id, 0));
+    }
+
+    private IndexRange newEntries(Source source) {
+        StreamId after = source.after == null ? Objects.requireNonNull(source.group).lastDelivered() : source.after;
+        return new IndexRange(source.stream.countThrough(after), source.stream.size()).limited(0, count, false);
+    }
+
+    private void reply(Source source, Keyspace keys, RespWriter out) {
+        if (!out.isResp3()) {
+            out.array(2);
+        }
+        out.bulk(source.key);
+        if (source.group == null) {
+            Streams.writeRange(source.stream, newEntries(source), false, out);
+        } else if (source.after == null) {
+            deliver(source, source.group, keys, out);
+        } else {
+            redeliver(source.stream, source.group, source.after, keys, out);
+        }
+    }
+
+    private void deliver(Source source, ConsumerGroup group, Keyspace keys, RespWriter out) {
+        ConsumerGroup.Member consumer = group.touch(args.bytes(groupIndex + 1), keys.nowMs(), !acknowledges);
+        IndexRange range = newEntries(source);
+        out.array(range.size());
+        for (StreamEntry entry : source.stream.range(range.from(), range.to(), false)) {
+            Streams.write(entry, out);
+            group.advanceTo(entry.id());
+            if (!acknowledges) {
+                group.assign(entry.id(), consumer, keys.nowMs(), 1);
+            }
+        }
+    }
+
+    private void redeliver(StreamValue stream, ConsumerGroup group, StreamId after, Keyspace keys, RespWriter out) {
+        ConsumerGroup.Member consumer = Objects.requireNonNull(group.consumer(args.bytes(groupIndex + 1)));
+        List<ConsumerGroup.Pending> history = after.equals(StreamId.MAX)
+                ? List.of()
+                : Streams.first(group.pending(consumer, after.next(), StreamId.MAX), count < 0 ? Long.MAX_VALUE : count, keys);
+        out.array(history.size());
+        for (ConsumerGroup.Pending pending : history) {
+            StreamEntry entry = stream.get(pending.id());
+            if (entry == null) {
+                out.array(2);
+                Streams.write(pending.id(), out);
+                out.nilArray();
+            } else {
+                Streams.write(entry, out);
+                group.assign(pending.id(), consumer, keys.nowMs(), pending.deliveries() + 1);
+            }
+        }
+    }
+}

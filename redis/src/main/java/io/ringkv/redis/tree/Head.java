@@ -1,0 +1,101 @@
+package io.ringkv.redis.tree;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The value under a collection's key: the roots of its trees, each with its length. Empty trees at the end are left
+ * out.
+ */
+public final class Head {
+    private final PageBuffer pages;
+    private final List<Tree> trees = new ArrayList<>(3);
+
+    /** @param stored empty for a new collection */
+    public Head(PageBuffer pages, byte[] stored) {
+        this.pages = pages;
+        for (byte[] root : roots(stored)) {
+            trees.add(new Tree(pages, new Page(root)));
+        }
+    }
+
+    private static List<byte[]> roots(byte[] stored) {
+        List<byte[]> roots = new ArrayList<>(3);
+        int at = 0;
+        while (at < stored.length) {
+            int start = Varints.skip(stored, at);
+            at = start + (int) Varints.get(stored, at);
+            roots.add(Arrays.copyOfRange(stored, start, at));
+        }
+        return roots;
+    }
+
+    /** Returns the pages that a stored head refers to. */
+    public static List<PageId> childrenOf(byte[] stored) {
+        List<PageId> children = new ArrayList<>();
+        roots(stored).forEach(root -> children.addAll(Page.childrenOf(root)));
+        return children;
+    }
+
+    public Tree tree(int number) {
+        while (trees.size() <= number) {
+            trees.add(new Tree(pages, new Page(0)));
+        }
+        return trees.get(number);
+    }
+
+    public boolean isChanged() {
+        for (int i = 0; i < trees.size(); i++) {
+            if (trees.get(i).isChanged()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean isEmpty() {
+        return storedTrees() == 0;
+    }
+
+    public boolean hasPages() {
+        for (int i = 0; i < trees.size(); i++) {
+            if (trees.get(i).isPaged()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public long estimateBytes() {
+        return trees.stream().mapToLong(Tree::estimateBytes).sum();
+    }
+
+    /** Makes this head independent of the one that it was read from. */
+    public void copyPages() {
+        trees.forEach(Tree::copyPages);
+    }
+
+    public byte[] encode() {
+        int count = storedTrees();
+        int length = 0;
+        for (int i = 0; i < count; i++) {
+            length += Varints.length(trees.get(i).root().length()) + trees.get(i).root().length();
+        }
+        byte[] stored = new byte[length];
+        int at = 0;
+        for (int i = 0; i < count; i++) {
+            Page root = trees.get(i).root();
+            at = root.encode(stored, Varints.put(stored, at, root.length()));
+        }
+        return stored;
+    }
+
+    private int storedTrees() {
+        int count = trees.size();
+        while (count > 0 && trees.get(count - 1).size() == 0) {
+            count--;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,287 @@
+package io.ringkv.redis.tree;
+
+import io.ringkv.protocol.record.Bytes;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * One node of a tree. It is edited in its stored form, so that a small change does not decode and encode every entry.
+ *
+ * <pre>
+ *   level 1 | entries: key length, key, value length, value
+ * </pre>
+ *
+ * Leaves have level 0. In an inner page, a key is a lower bound for the keys of a child, and a value is
+ * {@code number of elements 4 | page id}. The first key of an inner page is not used.
+ */
+public final class Page {
+    static final byte[] EMPTY = {};
+
+    private static final int SPARE_BYTES = 64;
+
+    /** Null for a root, and for a new page until it is linked into its tree. */
+    @Nullable
+    PageId id;
+
+    private byte[] bytes;
+
+    /** Where each entry starts, and where the last one ends. */
+    private int[] offsets;
+
+    private int size;
+
+    /** Whether the array belongs to someone else, and must be copied before the first change. */
+    private boolean isShared = true;
+
+    Page(int level) {
+        this(new byte[] {(byte) level});
+    }
+
+    Page(byte[] content) {
+        bytes = content;
+        offsets = new int[Math.min(64, content.length / 2) + 2];
+        int at = 1;
+        while (at < content.length) {
+            growOffsets(size + 1);
+            offsets[size++] = at;
+            at = skip(skip(at));
+        }
+        offsets[size] = at;
+    }
+
+    /** Returns the pages that a stored page refers to; none for a leaf. */
+    public static List<PageId> childrenOf(byte[] content) {
+        if (content[0] == 0) {
+            return List.of();
+        }
+        Page page = new Page(content);
+        List<PageId> children = new ArrayList<>(page.size);
+        for (int i = 0; i < page.size; i++) {
+            children.add(page.childId(i));
+        }
+        return children;
+    }
+
+    int level() {
+        return bytes[0];
+    }
+
+    boolean isLeaf() {
+        return bytes[0] == 0;
+    }
+
+    /** Returns the number of entries. */
+    int size() {
+        return size;
+    }
+
+    /** Returns the number of stored bytes. */
+    int length() {
+        return offsets[size];
+    }
+
+    /** Returns the number of elements in the subtree. */
+    long count() {
+        return countBefore(size);
+    }
+
+    long countBefore(int index) {
+        if (isLeaf()) {
+            return index;
+        }
+        long count = 0;
+        for (int i = 0; i < index; i++) {
+            count += childCount(i);
+        }
+        return count;
+    }
+
+    long childCount(int index) {
+        return Integer.toUnsignedLong(Bytes.getInt(bytes, valueAt(index)));
+    }
+
+    PageId childId(int index) {
+        return PageId.decode(bytes, valueAt(index) + Integer.BYTES);
+    }
+
+    byte[] key(int index) {
+        int from = Varints.skip(bytes, offsets[index]);
+        return slice(from, skip(offsets[index]));
+    }
+
+    byte[] value(int index) {
+        return slice(valueAt(index), offsets[index + 1]);
+    }
+
+    Entry entry(int index) {
+        return new Entry(key(index), value(index));
+    }
+
+    int compareKey(int index, byte[] key) {
+        int at = offsets[index];
+        return Arrays.compareUnsigned(bytes, Varints.skip(bytes, at), skip(at), key, 0, key.length);
+    }
+
+    /** Whether the entry's key, without its first bytes, equals this text. */
+    boolean keyEndsWith(int index, int prefixLength, byte[] text) {
+        int at = offsets[index];
+        return Varints.get(bytes, at) == prefixLength + text.length
+                && Arrays.equals(bytes, Varints.skip(bytes, at) + prefixLength, skip(at), text, 0, text.length);
+    }
+
+    /** In a leaf, returns the first entry whose key is not smaller. In an inner page, returns the key's child. */
+    int search(byte[] key) {
+        boolean isLeaf = isLeaf();
+        int low = isLeaf ? 0 : 1;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            int order = compareKey(middle, key);
+            if (order < 0 || order == 0 && !isLeaf) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return isLeaf ? low : low - 1;
+    }
+
+    void insert(int index, byte[] key, byte[] value) {
+        replace(index, index, key, value);
+    }
+
+    void setValue(int index, byte[] value) {
+        replace(index, index + 1, key(index), value);
+    }
+
+    void remove(int from, int to) {
+        resize(from, to, 0, 0);
+    }
+
+    /** Makes an entry refer to a child. Returns false if it did so already, with the same count. */
+    boolean link(int index, PageId child, long count) {
+        byte[] value = new byte[Integer.BYTES + child.length()];
+        Bytes.putInt(value, 0, (int) count);
+        child.encode(value, Integer.BYTES);
+        if (Arrays.equals(bytes, valueAt(index), offsets[index + 1], value, 0, value.length)) {
+            return false;
+        }
+        setValue(index, value);
+        return true;
+    }
+
+    /** Returns the entry nearest to the middle of the bytes, leaving at least this many entries on each side. */
+    int middle(int entriesMin) {
+        int index = entriesMin;
+        while (index < size - entriesMin && offsets[index] + offsets[index + 1] < length()) {
+            index++;
+        }
+        return index;
+    }
+
+    /** Returns the number of bytes of the entries before this one. */
+    int lengthBefore(int index) {
+        return offsets[index];
+    }
+
+    /** Returns the shortest key that separates this entry from the previous one. */
+    byte[] separatorBefore(int index) {
+        byte[] key = key(index);
+        return isLeaf() ? Arrays.copyOf(key, Arrays.mismatch(key(index - 1), key) + 1) : key;
+    }
+
+    /** Moves the entries from this one on to a new page. */
+    Page splitAt(int index) {
+        Page right = new Page(level());
+        right.append(this, index, EMPTY);
+        remove(index, size);
+        if (bytes.length > 2 * length() + 16 * SPARE_BYTES) {
+            bytes = Arrays.copyOf(bytes, length() + SPARE_BYTES);
+        }
+        return right;
+    }
+
+    /** Appends the entries of another page, from an index on. In an inner page the first one gets this key. */
+    void append(Page other, int from, byte[] separator) {
+        int first = from;
+        if (!isLeaf()) {
+            insert(size, separator, other.value(first++));
+        }
+        int index = size;
+        int start = other.offsets[first];
+        int at = resize(index, index, other.size - first, other.length() - start);
+        System.arraycopy(other.bytes, start, bytes, at, other.length() - start);
+        for (int i = first; i < other.size; i++) {
+            offsets[index++] = other.offsets[i] - start + at;
+        }
+    }
+
+    byte[] encode() {
+        return Arrays.copyOf(bytes, length());
+    }
+
+    /** Returns the position after the page. */
+    int encode(byte[] to, int at) {
+        System.arraycopy(bytes, 0, to, at, length());
+        return at + length();
+    }
+
+    private void replace(int from, int to, byte[] key, byte[] value) {
+        int length = Varints.length(key.length) + key.length + Varints.length(value.length) + value.length;
+        int at = resize(from, to, 1, length);
+        put(put(at, key), value);
+    }
+
+    private int put(int at, byte[] text) {
+        int start = Varints.put(bytes, at, text.length);
+        System.arraycopy(text, 0, bytes, start, text.length);
+        return start + text.length;
+    }
+
+    /** Replaces entries by a gap for new ones, and returns where the gap starts. */
+    private int resize(int from, int to, int entries, int gapBytes) {
+        int start = offsets[from];
+        int end = offsets[to];
+        int shift = start + gapBytes - end;
+        byte[] old = bytes;
+        if (isShared || length() + shift > bytes.length) {
+            bytes = new byte[length() + shift + SPARE_BYTES];
+            System.arraycopy(old, 0, bytes, 0, start);
+            isShared = false;
+        }
+        System.arraycopy(old, end, bytes, start + gapBytes, length() - end);
+        int newSize = size - (to - from) + entries;
+        growOffsets(newSize);
+        System.arraycopy(offsets, to, offsets, from + entries, size - to + 1);
+        size = newSize;
+        for (int i = from + entries; i <= size; i++) {
+            offsets[i] += shift;
+        }
+        offsets[from] = start;
+        return start;
+    }
+
+    private void growOffsets(int entries) {
+        if (entries >= offsets.length) {
+            offsets = Arrays.copyOf(offsets, 2 * entries);
+        }
+    }
+
+    private int valueAt(int index) {
+        return Varints.skip(bytes, skip(offsets[index]));
+    }
+
+    /** Returns the position after the key or value whose length is stored here. */
+    private int skip(int at) {
+        int first = bytes[at];
+        return first >= 0 ? at + 1 + first : Varints.skip(bytes, at) + (int) Varints.get(bytes, at);
+    }
+
+    private byte[] slice(int from, int to) {
+        return from == to ? EMPTY : Arrays.copyOfRange(bytes, from, to);
+    }
+}

@@ -1,0 +1,138 @@
+package io.ringkv.redis.tree;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The pages that one command has read and changed. No change reaches the store before {@link #flush}, so a command
+ * that fails has changed nothing.
+ */
+public final class PageBuffer {
+    private static final int CACHED_BYTES_MAX = 4 << 20;
+    private static final int PAGE_OVERHEAD_BYTES = 400;
+    private static final int STEPS_PER_READ = 20;
+    private static final int STEPS_PER_WRITE = 40;
+    private static final int BYTES_PER_STEP = 512;
+
+    private final PageReader reader;
+    private final Map<PageId, Page> cached = new LinkedHashMap<>();
+    private final Map<PageId, Page> changed = new LinkedHashMap<>();
+    private final List<PageId> freed = new ArrayList<>(0);
+    private final List<PageId> freedSubtrees = new ArrayList<>(0);
+    private long cachedBytes;
+    private long reservedBytes;
+
+    /** @param reader must be a {@link PageStore} if trees are changed */
+    public PageBuffer(PageReader reader) {
+        this.reader = reader;
+    }
+
+    private PageStore store() {
+        return (PageStore) reader;
+    }
+
+    /** Returns the size above which a page is split. */
+    public int pageBytes() {
+        return store().pageBytes();
+    }
+
+    void spend(long steps) {
+        reader.spend(steps);
+    }
+
+    /** Accounts for memory that is held until the command ends. */
+    public void reserve(long bytes) {
+        reservedBytes += bytes;
+        store().requireMemory(reservedBytes);
+    }
+
+    @Nullable
+    Page loaded(PageId id) {
+        Page page = changed.get(id);
+        return page == null ? cached.get(id) : page;
+    }
+
+    Page load(PageId id) {
+        Page page = loaded(id);
+        if (page != null) {
+            return page;
+        }
+        byte[] content = reader.read(id);
+        if (content == null) {
+            throw new DamagedCollectionException();
+        }
+        return cache(id, content);
+    }
+
+    /** Loads pages that will be needed in this order. None of them may be loaded yet. */
+    void loadAhead(List<PageId> ids) {
+        List<byte[]> contents = reader.readAhead(ids);
+        for (int i = 0; i < contents.size(); i++) {
+            cache(ids.get(i), contents.get(i));
+        }
+    }
+
+    private Page cache(PageId id, byte[] content) {
+        spend(STEPS_PER_READ + content.length / BYTES_PER_STEP);
+        if (cachedBytes > CACHED_BYTES_MAX) {
+            cached.clear();
+            cachedBytes = 0;
+        }
+        Page page = new Page(content);
+        page.id = id;
+        cached.put(id, page);
+        cachedBytes += PAGE_OVERHEAD_BYTES + content.length;
+        return page;
+    }
+
+    /** Marks a page as changed, and returns the id under which it will be written. */
+    PageId markChanged(Page page) {
+        PageId id = page.id;
+        if (id != null && changed.containsKey(id)) {
+            return id;
+        }
+        spend(STEPS_PER_WRITE + page.length() / BYTES_PER_STEP);
+        reserve(PAGE_OVERHEAD_BYTES + (id == null ? 0L : page.length()));
+        if (id == null || !store().mayOverwrite(id)) {
+            free(page);
+            id = store().allocate();
+            page.id = id;
+        }
+        changed.put(id, page);
+        return id;
+    }
+
+    /** Frees a page, but not its children. */
+    void free(Page page) {
+        PageId id = page.id;
+        if (id != null) {
+            changed.remove(id);
+            cached.remove(id);
+            freed.add(id);
+            page.id = null;
+        }
+    }
+
+    void freeSubtree(PageId id) {
+        freedSubtrees.add(id);
+    }
+
+    /** Writes all changes to the store. */
+    public void flush() {
+        cached.clear();
+        for (Iterator<Map.Entry<PageId, Page>> all = changed.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<PageId, Page> next = all.next();
+            store().write(next.getKey(), next.getValue().encode());
+            all.remove();
+        }
+        freed.forEach(store()::free);
+        freedSubtrees.forEach(store()::freeSubtree);
+        freed.clear();
+        freedSubtrees.clear();
+    }
+}

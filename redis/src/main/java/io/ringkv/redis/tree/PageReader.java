@@ -1,0 +1,26 @@
+package io.ringkv.redis.tree;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** Reads the pages of one slot. */
+@FunctionalInterface
+public interface PageReader {
+    /** Returns the content of the page; null if there is no such page. */
+    byte @Nullable [] read(PageId id);
+
+    /**
+     * Reads the first of these pages, and as many of the following ones as is cheap. Stops before a missing page.
+     */
+    default List<byte[]> readAhead(List<PageId> ids) {
+        byte[] first = read(ids.get(0));
+        return first == null ? List.of() : List.of(first);
+    }
+
+    /**
+     * Accounts for work, in steps of about 0.2 microseconds. Throws an unchecked exception if the operation has to
+     * stop.
+     */
+    default void spend(long steps) {}
+}

@@ -1,0 +1,23 @@
+package io.ringkv.redis.tree;
+
+/** The pages of one slot, as one operation sees them. */
+public interface PageStore extends PageReader {
+    /** Returns the size above which a page is split. */
+    int pageBytes();
+
+    PageId allocate();
+
+    /** Whether a changed page keeps its id. If not, it is written under a new one (copy-on-write). */
+    boolean mayOverwrite(PageId id);
+
+    void write(PageId id, byte[] content);
+
+    /** Deletes a page that was read, and none of the pages that it refers to. */
+    void free(PageId id);
+
+    /** Deletes a page and all pages below it, in the background. */
+    void freeSubtree(PageId id);
+
+    /** Throws an unchecked exception if the running command may not hold this much memory. */
+    void requireMemory(long bytes);
+}

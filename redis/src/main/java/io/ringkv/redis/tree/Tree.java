@@ -1,0 +1,334 @@
+package io.ringkv.redis.tree;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+
+/**
+ * A B+tree whose inner pages count the elements below them, so that access by key and by rank both take O(log n). The
+ * root is stored in the collection's head; a small tree has no other page. A tree is either ordered by unique keys, or
+ * is used by rank alone.
+ */
+public final class Tree {
+    private static final int BYTES_PER_STEP = 512;
+    private static final int STEPS_PER_LEVEL = 2;
+
+    private final PageBuffer pages;
+    private Page root;
+    private long size;
+    private int rootLeafPages = 1;
+    private boolean isChanged;
+
+    Tree(PageBuffer pages, Page root) {
+        this.pages = pages;
+        this.root = root;
+        this.size = root.count();
+    }
+
+    /** Keeps the whole tree in its root, however large it gets. The caller must bound its size. */
+    public Tree neverPaged() {
+        rootLeafPages = Integer.MAX_VALUE;
+        return this;
+    }
+
+    Page root() {
+        return root;
+    }
+
+    boolean isChanged() {
+        return isChanged;
+    }
+
+    public long size() {
+        return size;
+    }
+
+    public boolean isPaged() {
+        return !root.isLeaf();
+    }
+
+    /** Returns the size of the root, in pages. */
+    public int rootPages() {
+        return root.length() / pages.pageBytes();
+    }
+
+    /** Estimates the stored bytes from the leaf in the middle. */
+    public long estimateBytes() {
+        Page leaf = TreePath.toRank(pages, root, size / 2, 0).leaf();
+        return size == 0 ? 0 : size * leaf.length() / leaf.size();
+    }
+
+    public byte @Nullable [] get(byte[] key) {
+        TreePath path = TreePath.toKey(pages, root, key);
+        return path.isAt(key) ? path.leaf().value(path.index()) : null;
+    }
+
+    /** Returns the number of smaller keys. */
+    public long rank(byte[] key) {
+        return TreePath.toKey(pages, root, key).rank();
+    }
+
+    /**
+     * Searches a tree that is not paged for a key that consists of any prefix of this length and this text. Returns its
+     * rank, or -1.
+     */
+    public int findInRoot(int prefixLength, byte[] text) {
+        pages.spend(1 + root.size() / 32);
+        for (int i = 0; i < root.size(); i++) {
+            if (root.keyEndsWith(i, prefixLength, text)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    public Entry at(long rank) {
+        TreePath path = TreePath.toRank(pages, root, rank, 0);
+        return entry(path.leaf(), path.index());
+    }
+
+    private Entry entry(Page leaf, int index) {
+        Entry entry = leaf.entry(index);
+        pages.spend(1 + (entry.key().length + entry.value().length) / BYTES_PER_STEP);
+        return entry;
+    }
+
+    /** Returns the elements with ranks from {@code from} to before {@code to}. The tree must not change meanwhile. */
+    public Iterable<Entry> range(long from, long to, boolean backwards) {
+        return () -> new Cursor(backwards ? to - 1 : from, Math.max(0, to - from), backwards ? -1 : 1);
+    }
+
+    private final class Cursor implements Iterator<Entry> {
+        private final int step;
+        private long rank;
+        private long remaining;
+        private @Nullable Page leaf;
+        private int index;
+
+        Cursor(long rank, long remaining, int step) {
+            this.rank = rank;
+            this.remaining = remaining;
+            this.step = step;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return remaining > 0;
+        }
+
+        @Override
+        public Entry next() {
+            if (remaining <= 0) {
+                throw new NoSuchElementException();
+            }
+            Page page = leaf;
+            if (page == null || index < 0 || index >= page.size()) {
+                TreePath path = TreePath.toRank(pages, root, rank, step * remaining);
+                page = path.leaf();
+                leaf = page;
+                index = path.index();
+            }
+            Entry entry = entry(page, index);
+            index += step;
+            rank += step;
+            remaining--;
+            return entry;
+        }
+    }
+
+    /** Returns the previous value, or null if the key is new. */
+    public byte @Nullable [] put(byte[] key, byte[] value) {
+        TreePath path = TreePath.toKey(pages, root, key);
+        if (!path.isAt(key)) {
+            insert(path, key, value);
+            return null;
+        }
+        byte[] old = path.leaf().value(path.index());
+        setValue(path, value);
+        return old;
+    }
+
+    /** Returns the removed value, or null if there is no such key. */
+    public byte @Nullable [] remove(byte[] key) {
+        TreePath path = TreePath.toKey(pages, root, key);
+        if (!path.isAt(key)) {
+            return null;
+        }
+        byte[] old = path.leaf().value(path.index());
+        path.leaf().remove(path.index(), path.index() + 1);
+        size--;
+        rebalance(path, 0, 0, true);
+        return old;
+    }
+
+    /** Only for a tree that is not ordered by key. */
+    public void insertAt(long rank, byte[] key, byte[] value) {
+        insert(TreePath.toRank(pages, root, rank, 0), key, value);
+    }
+
+    public void setValueAt(long rank, byte[] value) {
+        setValue(TreePath.toRank(pages, root, rank, 0), value);
+    }
+
+    private void insert(TreePath path, byte[] key, byte[] value) {
+        pages.reserve(key.length + value.length + 8L);
+        path.leaf().insert(path.index(), key, value);
+        size++;
+        rebalance(path, 0, path.edge(), false);
+    }
+
+    private void setValue(TreePath path, byte[] value) {
+        pages.reserve(value.length);
+        int length = path.leaf().length();
+        path.leaf().setValue(path.index(), value);
+        rebalance(path, 0, 0, path.leaf().length() < length);
+    }
+
+    /** Removes the ranks from {@code from} to before {@code to}. Whole subtrees are freed without being read. */
+    public void removeRange(long from, long to) {
+        long remaining = to - from;
+        while (remaining > 0) {
+            TreePath path = TreePath.toRank(pages, root, from, 0);
+            int level = 0;
+            // Climbs as long as the whole page is to be removed.
+            while (level < root.level() && path.indexes[level] == 0 && path.pages[level].count() <= remaining) {
+                level++;
+            }
+            long removed = removeFrom(path, level, remaining);
+            remaining -= removed;
+            size -= removed;
+            rebalance(path, level, 0, true);
+        }
+    }
+
+    /** Removes as many entries of one page as cover at most this number of elements. Returns their number. */
+    private long removeFrom(TreePath path, int level, long elementsMax) {
+        Page page = path.pages[level];
+        int first = path.indexes[level];
+        if (page.isLeaf()) {
+            int count = (int) Math.min(elementsMax, page.size() - first);
+            page.remove(first, first + count);
+            return count;
+        }
+        long removed = 0;
+        int end = first;
+        while (end < page.size() && removed + page.childCount(end) <= elementsMax) {
+            if (end == first && level == 1) {
+                // This leaf has been read, so freeing it needs no garbage list.
+                pages.free(path.leaf());
+            } else {
+                pages.freeSubtree(page.childId(end));
+            }
+            removed += page.childCount(end++);
+        }
+        page.remove(first, end);
+        return removed;
+    }
+
+    /**
+     * Restores the tree's invariants from a changed page upwards.
+     *
+     * @param edge the {@link TreePath#edge} of an insertion
+     */
+    private void rebalance(TreePath path, int changedLevel, int edge, boolean hasShrunk) {
+        isChanged = true;
+        pages.spend((long) STEPS_PER_LEVEL * path.pages.length);
+        for (int level = changedLevel; level < root.level(); level++) {
+            Page page = path.pages[level];
+            Page parent = path.pages[level + 1];
+            int index = path.indexes[level + 1];
+            if (page.size() == 0) {
+                pages.free(page);
+                parent.remove(index, index + 1);
+            } else if (!(hasShrunk && merge(parent, index, page)) && !store(parent, index, page, edge)) {
+                return;
+            }
+        }
+        rebalanceRoot(edge);
+    }
+
+    /** Links a changed page into its parent, in pieces if it is too large. Returns whether the parent has changed. */
+    private boolean store(Page parent, int index, Page page, int edge) {
+        int entriesMin = page.isLeaf() ? 1 : 2;
+        int bytesMax = pages.pageBytes();
+        if (page.length() <= bytesMax || page.size() < 2 * entriesMin) {
+            return parent.link(index, pages.markChanged(page), page.count());
+        }
+        // Appending and prepending leave full pages behind.
+        int cut = page.middle(entriesMin);
+        if (edge > 0 && page.lengthBefore(page.size() - 1) <= bytesMax) {
+            cut = page.size() - 1;
+        } else if (edge < 0 && page.length() - page.lengthBefore(1) < bytesMax) {
+            cut = 1;
+        }
+        parent.insert(index + 1, page.separatorBefore(cut), Page.EMPTY);
+        store(parent, index + 1, page.splitAt(cut), 0);
+        store(parent, index, page, 0);
+        return true;
+    }
+
+    /** Merges a page that is less than a quarter full with a neighbour, if that leaves a quarter free. */
+    private boolean merge(Page parent, int index, Page page) {
+        if (page.length() >= pages.pageBytes() / 4 || parent.size() < 2) {
+            return false;
+        }
+        int leftIndex = index == 0 ? 0 : index - 1;
+        Page neighbour = pages.load(parent.childId(index == 0 ? 1 : leftIndex));
+        if (page.length() + neighbour.length() > pages.pageBytes() * 3 / 4) {
+            return false;
+        }
+        Page left = index == 0 ? page : neighbour;
+        Page right = index == 0 ? neighbour : page;
+        left.append(right, 0, parent.key(leftIndex + 1));
+        pages.free(right);
+        parent.remove(leftIndex + 1, leftIndex + 2);
+        store(parent, leftIndex, left, 0);
+        return true;
+    }
+
+    private void rebalanceRoot(int edge) {
+        if (root.size() == 0) {
+            root = new Page(0);
+        }
+        while (root.length() > rootBytesMax(root) && (root.isLeaf() || root.size() > 1)) {
+            Page child = root;
+            root = new Page(child.level() + 1);
+            root.insert(0, Page.EMPTY, Page.EMPTY);
+            store(root, 0, child, edge);
+        }
+        while (!root.isLeaf() && root.size() == 1) {
+            Page child = pages.load(root.childId(0));
+            if (child.length() > rootBytesMax(child) / 2) {
+                return;
+            }
+            pages.free(child);
+            root = child;
+        }
+    }
+
+    /** An inner root is kept small, because every change rewrites it. */
+    private long rootBytesMax(Page page) {
+        return page.isLeaf() ? (long) rootLeafPages * pages.pageBytes() : pages.pageBytes() / 2;
+    }
+
+    /** Gives the tree its own copy of every page, and leaves the original pages as they are. */
+    void copyPages() {
+        isChanged = true;
+        copyChildren(root);
+    }
+
+    private void copyChildren(Page page) {
+        long rank = 0;
+        for (int i = 0; !page.isLeaf() && i < page.size(); i++) {
+            Page original = page.level() == 1
+                    ? TreePath.toRank(pages, page, rank, Long.MAX_VALUE).leaf()
+                    : pages.load(page.childId(i));
+            Page copy = new Page(original.encode());
+            pages.reserve(copy.length());
+            copyChildren(copy);
+            rank += page.childCount(i);
+            page.link(i, pages.markChanged(copy), page.childCount(i));
+        }
+    }
+}

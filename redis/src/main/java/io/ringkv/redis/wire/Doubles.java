@@ -1,0 +1,55 @@
+package io.ringkv.redis.wire;
+
+import io.ringkv.protocol.value.WholeNumber;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** Parses and prints floating-point numbers, such as scores, as Redis does. */
+public final class Doubles {
+    private static final int TEXT_MAX = 5_000;
+    private static final Pattern DECIMAL = Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d++)?+");
+    private static final Pattern INFINITE = Pattern.compile("[-+]?(?i:inf|infinity)");
+    private static final Pattern ZERO = Pattern.compile("[-+0.]++(?:[eE].*)?");
+
+    private Doubles() {}
+
+    /** Returns NaN if the text is not a number, or if it overflows or underflows. */
+    public static double parse(byte[] text) {
+        if (WholeNumber.isNumber(text)) {
+            return (double) WholeNumber.parse(text);
+        }
+        String number = text.length > TEXT_MAX ? "" : new String(text, StandardCharsets.ISO_8859_1);
+        if (DECIMAL.matcher(number).matches()) {
+            double value = Double.parseDouble(number);
+            return Double.isInfinite(value) || value == 0 && !ZERO.matcher(number).matches() ? Double.NaN : value;
+        }
+        if (!INFINITE.matcher(number).matches()) {
+            return Double.NaN;
+        }
+        return text[0] == '-' ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
+    }
+
+    /** Returns digits from which {@link #parse} gets the same number again. */
+    public static byte[] text(double value) {
+        return format(value).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static String format(double value) {
+        if (Double.isInfinite(value)) {
+            return value > 0 ? "inf" : "-inf";
+        }
+        if (value == Math.rint(value) && Math.abs(value) <= 0x1p62) {
+            return Long.toString((long) value);
+        }
+        BigDecimal number = BigDecimal.valueOf(value).stripTrailingZeros();
+        int exponent = number.precision() - number.scale() - 1;
+        boolean isPlain = number.scale() <= 0 ? number.scale() > -8 : number.scale() < 7 || Math.abs(exponent) < 4;
+        return isPlain
+                ? number.toPlainString()
+                : number.movePointLeft(exponent).stripTrailingZeros().toPlainString()
+                        + (exponent < 0 ? "e" : "e+")
+                        + exponent;
+    }
+}

@@ -1,0 +1,133 @@
+package io.ringkv.redis;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.command.KeyStore;
+import io.ringkv.redis.tree.PageId;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** The rows of database 1 in maps, with a clock that stands still. Freed subtrees stay. */
+final class MapKeyStore implements KeyStore {
+    static final long NOW_MS = 1_700_000_000_000L;
+
+    private final Map<ByteBuffer, Row> rows = new HashMap<>();
+    private final Map<PageId, byte[]> pages = new HashMap<>();
+    private final RandomGenerator random = new SplittableRandom(1);
+    private long allocated;
+    private int changes;
+    private int pagesRead;
+
+    static List<byte[]> words(String command) {
+        return Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
+    }
+
+    /** Returns how often a key or a page was written or deleted. */
+    int changes() {
+        return changes;
+    }
+
+    int pagesRead() {
+        return pagesRead;
+    }
+
+    void loseAllPages() {
+        pages.clear();
+    }
+
+    @Override
+    public int slot() {
+        return Slots.ofDatabase(1);
+    }
+
+    @Override
+    public long nowMs() {
+        return NOW_MS;
+    }
+
+    @Override
+    public int valueBytesMax() {
+        return Limits.DEFAULT.valueBytesMax();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public Row find(byte[] key) {
+        return rows.get(ByteBuffer.wrap(key));
+    }
+
+    @Override
+    public void put(byte[] key, StoredValue value, long expiryMs) {
+        changes++;
+        Row row = Row.withValue(slot(), key, new Version(1, changes), null, expiryMs, value);
+        rows.compute(ByteBuffer.wrap(key), (any, old) -> row.hasExpiredAt(NOW_MS) ? null : row);
+    }
+
+    @Override
+    public void update(byte[] key, StoredValue value, long expiryMs) {
+        put(key, value, expiryMs);
+    }
+
+    @Override
+    public void delete(byte[] key, boolean freesPages) {
+        changes++;
+        rows.remove(ByteBuffer.wrap(key));
+    }
+
+    @Override
+    public byte[] read(PageId id) {
+        pagesRead++;
+        return pages.get(id);
+    }
+
+    @Override
+    public int pageBytes() {
+        return 1_024;
+    }
+
+    @Override
+    public PageId allocate() {
+        return new PageId(1, ++allocated, 1);
+    }
+
+    @Override
+    public boolean mayOverwrite(PageId id) {
+        return true;
+    }
+
+    @Override
+    public void write(PageId id, byte[] content) {
+        changes++;
+        pages.put(id, content);
+    }
+
+    @Override
+    public void free(PageId id) {
+        changes++;
+        pages.remove(id);
+    }
+
+    @Override
+    public void freeSubtree(PageId id) {
+        changes++;
+    }
+
+    @Override
+    public void requireMemory(long bytes) {
+        // The tests stay small.
+    }
+}

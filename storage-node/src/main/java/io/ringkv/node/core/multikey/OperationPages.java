@@ -1,0 +1,154 @@
+package io.ringkv.node.core.multikey;
+
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.tree.PageId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The pages that one operation writes, and the garbage that it leaves.
+ *
+ * <p>An operation on the event loop changes pages in place. One in the background uses copy-on-write: it changes no
+ * existing page, so its new pages are invisible until the heads are written, and can be appended a few at a time.
+ */
+public final class OperationPages {
+    private static final int PAGE_OVERHEAD_BYTES = 150;
+    private static final int GARBAGE_ITEM_BYTES = 32;
+
+    private final NewestRows rows;
+    private final int slot;
+    private final PageId base;
+    private final boolean copiesOnWrite;
+
+    /** The rows that were read, if they may be replaced. The time slice bounds their number. */
+    private final Map<PageId, Row> read = new LinkedHashMap<>();
+
+    /** A null content deletes the page. */
+    private final Map<PageId, byte @Nullable []> written = new LinkedHashMap<>();
+
+    private final List<GarbageList.Item> garbage = new ArrayList<>();
+    private long allocated;
+    private long bytes;
+
+    OperationPages(NewestRows rows, SlotLogPosition position, boolean copiesOnWrite) {
+        this.rows = rows;
+        this.slot = position.slot();
+        this.base = position.pageId();
+        this.copiesOnWrite = copiesOnWrite;
+    }
+
+    /** Returns the memory that the changes take. */
+    public long bytes() {
+        return bytes + (long) PAGE_OVERHEAD_BYTES * written.size() + garbageBytes();
+    }
+
+    /** Returns an upper bound for the size of the garbage lists. */
+    public long garbageBytes() {
+        return (long) GARBAGE_ITEM_BYTES * garbage.size();
+    }
+
+    /** Returns the number of garbage lists. */
+    public int garbageLists() {
+        return (garbage.size() + GarbageList.ITEMS_MAX - 1) / GarbageList.ITEMS_MAX;
+    }
+
+    /** Returns the number of pages that are written or deleted. */
+    public int count() {
+        return written.size();
+    }
+
+    byte @Nullable [] read(PageId id) {
+        byte[] own = written.get(id);
+        if (own != null) {
+            return own;
+        }
+        Row row = rows.find(key(id));
+        if (row == null || !row.isPage()) {
+            return null;
+        }
+        if (!copiesOnWrite) {
+            read.put(id, row.withoutValue());
+        }
+        return row.value();
+    }
+
+    List<byte[]> readAhead(List<PageId> ids) {
+        if (!copiesOnWrite || isOwn(ids.get(0))) {
+            byte[] first = read(ids.get(0));
+            return first == null ? List.of() : List.of(first);
+        }
+        List<Key> keys = ids.stream().takeWhile(id -> !isOwn(id)).map(this::key).toList();
+        return rows.findFirst(keys).stream().takeWhile(Row::isPage).map(Row::value).toList();
+    }
+
+    PageId allocate() {
+        return base.withNumber(++allocated);
+    }
+
+    boolean mayOverwrite(PageId id) {
+        return !copiesOnWrite || isOwn(id);
+    }
+
+    void write(PageId id, byte @Nullable [] content) {
+        byte[] old = content == null && isOwn(id) ? written.remove(id) : written.put(id, content);
+        bytes += (content == null ? 0 : content.length) - (old == null ? 0 : old.length);
+    }
+
+    void free(PageId id) {
+        if (mayOverwrite(id)) {
+            write(id, null);
+        } else {
+            garbage.add(new GarbageList.Item(GarbageList.Kind.PAGE, id));
+        }
+    }
+
+    void addGarbage(List<GarbageList.Item> items) {
+        garbage.addAll(items);
+    }
+
+    /** Returns the item that frees all pages of this operation, should it fail after appending some of them. */
+    public GarbageList.Item allPages() {
+        return new GarbageList.Item(GarbageList.Kind.RANGE, base.withNumber(allocated));
+    }
+
+    /** Removes and returns page writes, until they have one of these sizes. */
+    public List<PageWrite> take(int countMax, long bytesMax) {
+        List<PageWrite> writes = new ArrayList<>(Math.min(countMax, written.size()));
+        long taken = 0;
+        Iterator<Map.Entry<PageId, byte @Nullable []>> all = written.entrySet().iterator();
+        while (all.hasNext() && writes.size() < countMax && taken < bytesMax) {
+            Map.Entry<PageId, byte @Nullable []> next = all.next();
+            PageWrite write = new PageWrite(key(next.getKey()), read.get(next.getKey()), next.getValue());
+            writes.add(write);
+            taken += write.bytes();
+            all.remove();
+        }
+        return writes;
+    }
+
+    /** Removes and returns all remaining writes, with the garbage lists. */
+    public List<PageWrite> takeAll() {
+        List<PageWrite> writes = take(Integer.MAX_VALUE, Long.MAX_VALUE);
+        for (int from = 0; from < garbage.size(); from += GarbageList.ITEMS_MAX) {
+            int to = Math.min(garbage.size(), from + GarbageList.ITEMS_MAX);
+            writes.add(PageWrite.ofGarbage(slot, allocate(), garbage.subList(from, to)));
+        }
+        garbage.clear();
+        return writes;
+    }
+
+    private boolean isOwn(PageId id) {
+        return id.sequence() == base.sequence() && id.term() == base.term();
+    }
+
+    private Key key(PageId id) {
+        return new Key(slot, id.rowKey(slot));
+    }
+}

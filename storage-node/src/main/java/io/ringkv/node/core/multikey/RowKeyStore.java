@@ -1,0 +1,151 @@
+package io.ringkv.node.core.multikey;
+
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.command.KeyStore;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/** Shows the rows of one operation to Redis commands, and stops a command that exceeds the operation's budget. */
+public final class RowKeyStore implements KeyStore {
+    /** The budget is checked after this many steps. */
+    private static final int STEPS_PER_CHECK = 2_500;
+
+    /** No budget that counts its checks survives this many. */
+    private static final int CHECKS_MAX = 100;
+
+    private static final int BYTES_PER_STEP = 1_024;
+
+    private final OperationRows rows;
+    private final OperationLimits limits;
+    private final BooleanSupplier isExhausted;
+    private final long seed;
+    private @Nullable RandomGenerator random;
+    private long steps;
+    private boolean isOutOfMemory;
+
+    /** @param isExhausted whether the operation has to stop */
+    public RowKeyStore(OperationRows rows, BooleanSupplier isExhausted, long seed) {
+        this.rows = rows;
+        this.limits = rows.limits();
+        this.isExhausted = isExhausted;
+        this.seed = seed;
+    }
+
+    public OperationRows rows() {
+        return rows;
+    }
+
+    /** Whether the operation was stopped because it needs more than {@link OperationLimits#memoryBytes}. */
+    public boolean isOutOfMemory() {
+        return isOutOfMemory;
+    }
+
+    @Override
+    public int slot() {
+        return rows.position().slot();
+    }
+
+    @Override
+    public long nowMs() {
+        return rows.nowMs();
+    }
+
+    @Override
+    public int valueBytesMax() {
+        return limits.valueBytesMax();
+    }
+
+    @Override
+    public int pageBytes() {
+        return limits.pageBytes();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        random = random == null ? new SplittableRandom(seed) : random;
+        return random;
+    }
+
+    @Override
+    public @Nullable Row find(byte[] key) {
+        return rows.find(key);
+    }
+
+    @Override
+    public void put(byte[] key, StoredValue value, long expiryMs) {
+        rows.put(key, value, expiryMs);
+    }
+
+    @Override
+    public void update(byte[] key, StoredValue value, long expiryMs) {
+        rows.update(key, value, expiryMs);
+    }
+
+    @Override
+    public void delete(byte[] key, boolean freesPages) {
+        rows.delete(key, freesPages);
+    }
+
+    @Override
+    public byte @Nullable [] read(PageId id) {
+        return rows.pages().read(id);
+    }
+
+    @Override
+    public List<byte[]> readAhead(List<PageId> ids) {
+        return rows.pages().readAhead(ids);
+    }
+
+    @Override
+    public PageId allocate() {
+        return rows.pages().allocate();
+    }
+
+    @Override
+    public boolean mayOverwrite(PageId id) {
+        return rows.pages().mayOverwrite(id);
+    }
+
+    @Override
+    public void write(PageId id, byte[] content) {
+        spend(content.length / BYTES_PER_STEP);
+        rows.pages().write(id, content);
+    }
+
+    @Override
+    public void free(PageId id) {
+        rows.pages().free(id);
+    }
+
+    @Override
+    public void freeSubtree(PageId id) {
+        rows.pages().addGarbage(List.of(new GarbageList.Item(GarbageList.Kind.SUBTREE, id)));
+    }
+
+    @Override
+    public void spend(long more) {
+        steps = Math.min(steps + more, (long) CHECKS_MAX * STEPS_PER_CHECK);
+        while (steps >= STEPS_PER_CHECK) {
+            steps -= STEPS_PER_CHECK;
+            if (isExhausted.getAsBoolean()) {
+                throw new StoppedException();
+            }
+        }
+    }
+
+    @Override
+    public void requireMemory(long bytes) {
+        if (bytes + rows.pages().bytes() > limits.memoryBytes()) {
+            isOutOfMemory = true;
+            throw new StoppedException();
+        }
+    }
+}
