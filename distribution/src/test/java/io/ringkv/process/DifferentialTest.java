@@ -33,6 +33,9 @@ class DifferentialTest {
             "HKEYS", "HVALS", "HGETALL", "HRANDFIELD", "SMEMBERS", "SRANDMEMBER", "SPOP", "SINTER", "SUNION", "SDIFF",
             "ZRANDMEMBER", "HSCAN", "SSCAN", "ZSCAN");
 
+    private static final Pattern LONG_FRACTION = Pattern.compile("(?:\\$\\d+\r\n|(,))(-?(?=[\\d.]{15})\\d+\\.\\d+(?:e[-+]\\d+)?)\r\n");
+    private static final Pattern ANY_FRACTION = Pattern.compile("(\\$)\\d+\r\n(-?\\d[-+.e\\d]*)\r\n");
+
     private static RealRedis redis;
     private static RealServer server;
 
@@ -64,9 +67,9 @@ class DifferentialTest {
                 mismatches.addAll(mismatches(Stream.generate(commands::next).limit(PIPELINE_DEPTH).toList(), ringKv, reference));
             }
             assertThat(mismatches).isEmpty();
-            assertThat(pages()).isGreaterThan(100);
+            assertThat(server.counter("pages")).isGreaterThan(100);
             ringKv.call("FLUSHDB");
-            Await.until("all pages are freed", Tool.TIMEOUT, () -> pages() == 0);
+            Await.until("all pages are freed", Tool.TIMEOUT, () -> server.counter("pages") == 0);
         }
     }
 
@@ -93,9 +96,10 @@ class DifferentialTest {
     /** Removes what may differ: the order of unordered replies, times, and the last digits of scores. */
     private static String normalized(List<String> command, String reply) {
         String name = command.get(0);
-        String text = Pattern.compile("(?:\\$\\d+\r\n|(,))(-?\\d+\\.\\d{13,}(?:e[-+]\\d+)?|\\d\\.?\\d*e[-+]\\d+)\r\n")
+        // ZSCAN prints scores in another way than the other commands, depending on the encoding.
+        String text = (name.equals("ZSCAN") ? ANY_FRACTION : LONG_FRACTION)
                 .matcher(reply)
-                .replaceAll(number -> String.format(Locale.ROOT, "%s%.11g\r\n", number.group(1), Double.valueOf(number.group(2))))
+                .replaceAll(number -> String.format(Locale.ROOT, "%s%.11g\r\n", ",".equals(number.group(1)) ? "," : "", Double.valueOf(number.group(2))))
                 .replace("$2\r\n-0\r\n", "$1\r\n0\r\n")
                 .replace(",-0\r\n", ",0\r\n");
         if (name.equals("XINFO") || name.equals("XPENDING")) {
@@ -107,12 +111,4 @@ class DifferentialTest {
         return (UNORDERED.contains(name) ? lines.sorted() : lines).collect(Collectors.joining(" "));
     }
 
-    private static long pages() throws IOException {
-        try (Wire wire = server.wire()) {
-            return wire.call("STATS").items().stream()
-                    .filter(item -> item.word(0).equals("pages"))
-                    .mapToLong(item -> Long.parseLong(item.word(1)))
-                    .sum();
-        }
-    }
 }

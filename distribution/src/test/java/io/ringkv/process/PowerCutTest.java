@@ -40,11 +40,16 @@ class PowerCutTest {
             power.restore(one);
             cluster.awaitHealthy();
             writers.awaitMore(200);
-            power.cut(cluster.all());
+            LargeCommandWriter large = new LargeCommandWriter(cluster.nodes());
+            try (large) {
+                large.awaitMore();
+                power.cut(cluster.all());
+            }
             writers.close();
             power.restore(cluster.all());
             cluster.awaitHealthy();
             assertThat(writers.check()).isEqualTo(KEYS);
+            large.check(one.get(0));
             assertThat(one.get(0).logText()).doesNotContain("may have lost");
         }
     }

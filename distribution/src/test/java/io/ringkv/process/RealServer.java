@@ -92,6 +92,17 @@ public final class RealServer {
         return httpPort;
     }
 
+    /** Returns a counter of {@code STATS}. */
+    long counter(String counterName) throws IOException {
+        try (Wire wire = wire()) {
+            return wire.call("STATS").items().stream()
+                    .filter(item -> item.word(0).equals(counterName))
+                    .map(item -> Long.parseLong(item.word(1)))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
     public Path log() {
         return dir.resolve(name + ".log");
     }

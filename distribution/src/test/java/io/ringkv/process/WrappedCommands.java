@@ -100,7 +100,7 @@ final class WrappedCommands {
             throws IOException {
         // In RESP3 a nil ends a Lua table, so the script uses RESP3 only for the types that need
         // it.
-        int scriptRespVersion = version == 3 && expected.matches("(?s)[%~=].*") ? 3 : 2;
+        int scriptRespVersion = version == 3 && expected.matches("(?s)[%~=].*|(.*\r\n)?,.*") ? 3 : 2;
         List<String> eval = new ArrayList<>(List.of(
                 "EVAL",
                 "redis.setresp(" + scriptRespVersion + ") return redis.pcall(unpack(ARGV))",
@@ -114,6 +114,10 @@ final class WrappedCommands {
             return wire.call(words);
         }
         count++;
+        if (expected.equals("*-1\r\n") && reply.equals("$-1\r\n")) {
+            // Lua has one value for both kinds of nil.
+            return expected;
+        }
         // Lua's numbers are doubles, so a script rounds a large integer.
         boolean isLarge = expected.matches(":-?[0-9]{16,}\r\n") && reply.startsWith(":");
         return isLarge && Math.abs(number(reply)) == Math.abs(number(expected)) ? expected : reply;

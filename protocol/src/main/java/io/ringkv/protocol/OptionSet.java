@@ -96,7 +96,7 @@ final class OptionSet {
             REQUEST_ID,
             SETTLED);
     static final OptionSet CALL =
-            of(Option.RESP, DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, REQUEST_ID, SETTLED);
+            of(Option.RESP, Option.CURSOR, DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, REQUEST_ID, SETTLED);
 
     static final OptionSet WATCH = of(DB, Option.SINCE, TIMEOUT, EPOCH, FORWARDED, TRACE);
     static final OptionSet KEY_COUNT =

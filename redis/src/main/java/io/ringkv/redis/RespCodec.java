@@ -53,8 +53,10 @@ public final class RespCodec implements ClientCodec {
 
     /** Returns a codec for a program that translates commands itself, and leaves permissions and memory to the servers. */
     public static RespCodec forClient(Limits limits, WallClock clock) {
-        return new RespCodec(
+        RespCodec codec = new RespCodec(
                 new ClientState(1, "", false), Login.ofServer(), limits, any -> true, clock);
+        codec.session.disableChunks();
+        return codec;
     }
 
     private long sessionBytes() {
@@ -118,6 +120,11 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
+    public boolean isInReply() {
+        return session.awaitsChunk();
+    }
+
+    @Override
     public boolean isBetweenCommands() {
         return !session.hasRequests();
     }
@@ -129,6 +136,7 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public @Nullable Refusal onEndOfInput(ByteBuf in) {
+        session.disableChunks();
         // Redis does not reply to a truncated command, and its clients expect nothing.
         return null;
     }

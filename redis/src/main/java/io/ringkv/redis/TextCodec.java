@@ -188,6 +188,7 @@ public final class TextCodec implements ClientCodec {
                     limits,
                     bytes -> mayHold.test(bytes + decoder.heldBytes()),
                     clock);
+            session.disableChunks();
         }
         int selected = client.database();
         boolean selectedResp3 = client.resp3();

@@ -27,6 +27,7 @@ final class MapKeyStore implements KeyStore {
     private long allocated;
     private int changes;
     private int pagesRead;
+    private int pagesWritten;
 
     static List<byte[]> words(String command) {
         return Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
@@ -39,6 +40,14 @@ final class MapKeyStore implements KeyStore {
 
     int pagesRead() {
         return pagesRead;
+    }
+
+    int pagesWritten() {
+        return pagesWritten;
+    }
+
+    int pages() {
+        return pages.size();
     }
 
     void loseAllPages() {
@@ -112,6 +121,7 @@ final class MapKeyStore implements KeyStore {
     @Override
     public void write(PageId id, byte[] content) {
         changes++;
+        pagesWritten++;
         pages.put(id, content);
     }
 

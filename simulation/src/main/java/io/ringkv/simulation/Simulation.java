@@ -8,6 +8,8 @@ import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;
 import io.ringkv.simulation.client.IncrOrAppend;
 import io.ringkv.simulation.client.SimClient;
+import io.ringkv.simulation.client.SimCollectionClient;
+import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.fault.FaultInjector;
 import io.ringkv.simulation.history.GaveUpException;
@@ -205,6 +207,23 @@ public final class Simulation {
                 convergence.boundNanos(),
                 workload.subscriber()::matchesCluster);
         requireUsersEverywhere();
+        requireCollectionsIntact();
+    }
+
+    private void requireCollectionsIntact() {
+        SimCollectionClient client = workload.collections();
+        if (client == null) {
+            return;
+        }
+        client.move(0);
+        waitFor("the last check of the collections", 20 * SECOND, client::idle);
+        long until = world.now() + convergence.boundNanos();
+        while (!PageAudit.problems(cluster).isEmpty() && world.now() < until) {
+            world.runUntil(world.now() + SECOND);
+        }
+        List<String> pageProblems = PageAudit.problems(cluster);
+        safetyViolated |= !pageProblems.isEmpty();
+        problems.addAll(pageProblems);
     }
 
     /** Requires that a change of the user list reaches every node. */

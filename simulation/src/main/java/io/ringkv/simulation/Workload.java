@@ -11,6 +11,7 @@ import io.ringkv.simulation.client.RequestSender;
 import io.ringkv.simulation.client.RespRequestSender;
 import io.ringkv.simulation.client.SimBackup;
 import io.ringkv.simulation.client.SimClient;
+import io.ringkv.simulation.client.SimCollectionClient;
 import io.ringkv.simulation.client.SimCounterPair;
 import io.ringkv.simulation.client.SimExpirer;
 import io.ringkv.simulation.client.SimLocker;
@@ -47,6 +48,7 @@ final class Workload {
     private final List<SimTransferClient> transferClients = new ArrayList<>();
     private final SimLocker locker;
     private final @Nullable SimCounterPair counterPair;
+    private final @Nullable SimCollectionClient collections;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
 
@@ -107,6 +109,7 @@ final class Workload {
                 : new SimCounterPair(
                         world, counterSender, cluster.coordinators().slots());
         counterHost.boot(counterSender);
+        collections = evicts || !settings.usesCollections() ? null : collectionClient(network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
@@ -142,6 +145,18 @@ final class Workload {
         }
     }
 
+    private SimCollectionClient collectionClient(SimNetwork network, SimCluster cluster) {
+        SimHost host = new SimHost(world, "collector", 1, settings.cluster().driftPpm());
+        RequestSender sender = new RandomNodeSender(host, network, cluster, 0, world.stream("collector"));
+        host.boot(sender);
+        return new SimCollectionClient(world, sender);
+    }
+
+    @Nullable
+    SimCollectionClient collections() {
+        return collections;
+    }
+
     List<SimClient> clients() {
         return clients;
     }
@@ -163,6 +178,9 @@ final class Workload {
         locker.lockUntil(end);
         if (counterPair != null) {
             counterPair.countUntil(end);
+        }
+        if (collections != null) {
+            collections.runUntil(end);
         }
         backup.backUpUntil(end);
     }
@@ -191,6 +209,7 @@ final class Workload {
                 && scanner.idle()
                 && expirer.idle()
                 && locker.idle()
+                && (collections == null || collections.idle())
                 && (counterPair == null || counterPair.idle())
                 && transferClients.stream().allMatch(SimTransferClient::idle);
     }

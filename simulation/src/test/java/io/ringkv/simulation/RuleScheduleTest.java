@@ -81,6 +81,8 @@ class RuleScheduleTest {
             case G4 -> MultiKeySchedules.aKeyIsReadTogetherWithAnUncommittedOne(fixture);
             case G5 -> MultiKeySchedules.anOperationIsRetried(fixture);
             case G6 -> MultiKeySchedules.anExpiredLockIsAcquiredByAnotherClient(fixture);
+            case C1 -> CollectionSchedules.aSetIsOverwritten(fixture);
+            case C2 -> CollectionSchedules.thePrimaryDiesWhileItStagesPages(fixture);
             case G7 -> MultiKeySchedules.aWatchedKeyChanges(fixture);
         }
         int differing = fixture.cluster().replicas().differingSlot();

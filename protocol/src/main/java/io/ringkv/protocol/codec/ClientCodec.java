@@ -29,6 +29,11 @@ public interface ClientCodec {
         return true;
     }
 
+    /** Whether a reply is written in chunks, each of which needs a request from {@link #next} even without input. */
+    default boolean isInReply() {
+        return false;
+    }
+
     /** Writes the reply to the oldest request or refusal that has no reply yet. */
     void write(Reply reply, ByteBuf out);
 

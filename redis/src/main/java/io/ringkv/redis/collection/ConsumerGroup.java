@@ -102,14 +102,17 @@ public final class ConsumerGroup {
 
     /** Moves the group's position to the stream's next entry. */
     public void advanceTo(StreamId id) {
-        boolean isCounted = entriesRead != StreamValue.UNKNOWN && !stream.hasGapFrom(id);
+        boolean isCounted = entriesRead != StreamValue.UNKNOWN && !stream.firstId().isAfter(lastDelivered) && !stream.hasGapFrom(lastDelivered);
         setPosition(id, isCounted ? entriesRead + 1 : stream.entriesAddedThrough(id));
     }
 
     /** Returns the number of entries that the group has yet to read; null if deletions have made that unknown. */
     public @Nullable Long lag() {
-        boolean isCounted =
-                stream.entriesAdded() > 0 && entriesRead != StreamValue.UNKNOWN && !stream.hasGapFrom(lastDelivered);
+        StreamId first = stream.firstId();
+        if (stream.size() == 0 || first.isAfter(lastDelivered) && first.isAfter(stream.maxDeletedId())) {
+            return stream.size();
+        }
+        boolean isCounted = entriesRead != StreamValue.UNKNOWN && !stream.hasGapFrom(lastDelivered);
         long read = isCounted ? entriesRead : stream.entriesAddedThrough(lastDelivered);
         return read == StreamValue.UNKNOWN ? null : stream.entriesAdded() - read;
     }

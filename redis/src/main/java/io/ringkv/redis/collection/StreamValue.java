@@ -157,7 +157,6 @@ public final class StreamValue {
     boolean hasGapFrom(StreamId id) {
         return size() > 0
                 && !maxDeletedId.equals(StreamId.MIN)
-                && !firstId().isAfter(maxDeletedId)
                 && !id.isAfter(maxDeletedId);
     }
 
@@ -165,6 +164,9 @@ public final class StreamValue {
     long entriesAddedThrough(StreamId id) {
         if (entriesAdded == 0 || id.equals(lastId) || size() == 0 && !id.isAfter(lastId)) {
             return entriesAdded;
+        }
+        if (!id.equals(StreamId.MIN) && maxDeletedId.isAfter(id)) {
+            return UNKNOWN;
         }
         StreamId first = firstId();
         if (id.isAfter(first) || !first.isAfter(maxDeletedId) && !maxDeletedId.equals(StreamId.MIN)) {

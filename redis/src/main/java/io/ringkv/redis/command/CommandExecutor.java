@@ -10,10 +10,16 @@ import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** Executes commands, whether they come alone, in a transaction or from a script. It reuses a buffer, so each thread needs its own. */
 public final class CommandExecutor {
     /** A buffer that has grown beyond this size is dropped after its reply. */
     private static final int BUFFER_BYTES_RETAINED = 64 << 10;
+
+    /** Below half a region of the garbage collector, so that a chunk is an ordinary object. */
+    private static final int CHUNK_BYTES = 448 << 10;
 
     private final RespWriter writer = new RespWriter();
     private final Limits limits;
@@ -32,8 +38,24 @@ public final class CommandExecutor {
     /** Executes a command with a {@link Handler.Data} or {@link Handler.Local} function, and returns its reply in RESP. */
     public byte[] execute(Args args, KeyStore store, boolean resp3) {
         // A command that was stopped has left a part of its reply.
-        run(args, new Keyspace(store), store.nowMs(), writer.to(buffer.clear(), resp3), limits);
+        run(args, new Keyspace(store), store.nowMs(), writer.to(buffer.clear(), resp3), limits, limits.operationBytesMax());
         return takeReply();
+    }
+
+    /** Executes a command whose reply is limited only by the memory of its operation, and returns that in pieces. */
+    public List<byte[]> executeInChunks(Args args, KeyStore store, boolean resp3) {
+        List<byte[]> chunks = new ArrayList<>();
+        Keyspace keys = new Keyspace(store);
+        writer.to(buffer.clear(), resp3).whenFull(() -> {
+            keys.reserve(buffer.readableBytes());
+            chunks.add(ByteBufUtil.getBytes(buffer));
+            buffer.clear();
+        });
+        if (!run(args, keys, store.nowMs(), writer, limits, CHUNK_BYTES)) {
+            chunks.clear();
+        }
+        chunks.add(takeReply());
+        return chunks;
     }
 
     /** Returns an error reply in RESP. */
@@ -51,13 +73,15 @@ public final class CommandExecutor {
 
     /** Executes a command with a {@link Handler.Local} function, and writes its reply. */
     public static void executeLocal(Args args, long nowMs, RespWriter out, Limits limits) {
-        run(args, null, nowMs, out, limits);
+        run(args, null, nowMs, out, limits, limits.operationBytesMax());
     }
 
-    private static void run(
-            Args args, @Nullable Keyspace keys, long nowMs, RespWriter out, Limits limits) {
+    /** Returns false if the reply is an error. */
+    private static boolean run(
+            Args args, @Nullable Keyspace keys, long nowMs, RespWriter out, Limits limits, long bytesMax) {
         int start = out.position();
-        out.limit(start + limits.operationBytesMax());
+        out.limit(start + bytesMax);
+        String error = null;
         try {
             Handler handler = args.command().handler();
             if (handler instanceof Handler.Data function && keys != null) {
@@ -70,15 +94,17 @@ public final class CommandExecutor {
                 throw new IllegalArgumentException(args.command() + " cannot run here");
             }
         } catch (RespException e) {
-            out.truncate(start);
-            out.error(e.error());
+            error = e.error();
         } catch (DamagedCollectionException e) {
-            out.truncate(start);
-            out.error("ERR " + e.getMessage());
+            error = "ERR " + e.getMessage();
         } catch (RespWriter.ReplyTooLargeException e) {
+            error = replyTooLarge(limits);
+        }
+        if (error != null) {
             out.truncate(start);
-            out.error(replyTooLarge(limits));
+            out.error(error);
         }
         out.limit(Long.MAX_VALUE);
+        return error == null;
     }
 }

@@ -56,6 +56,12 @@ public final class Session {
     private final PendingReplies pending;
     private final Transaction transaction = new Transaction();
 
+    /** The replies to later commands that arrive while a reply is sent in chunks. */
+    private final Deque<Reply> deferred = new ArrayDeque<>(0);
+
+    private boolean awaitsChunk;
+    private boolean canFetchChunks = true;
+
     /** Collects what the queued commands would send while {@code EXEC} prepares them; null otherwise. */
     private @Nullable List<Exec.Part> execParts;
 
@@ -249,6 +255,7 @@ public final class Session {
             execParts.add(new Exec.Part(List.of(), handler));
         } else {
             pending.add(handler);
+            canFetchChunks &= !closesConnection;
             outbox.add(Refusal.of(Reply.ok(), closesConnection));
         }
     }
@@ -272,6 +279,33 @@ public final class Session {
         return true;
     }
 
+    /** From now on, a reply that needs chunks is an error, because the caller will not send the requests for them. */
+    public void disableChunks() {
+        canFetchChunks = false;
+    }
+
+    boolean canFetchChunks() {
+        return canFetchChunks;
+    }
+
+    void fetchChunk(Request request) {
+        awaitsChunk = true;
+        enqueue(request);
+    }
+
+    /** Closes the connection in the middle of a reply. */
+    void abort() {
+        awaitsChunk = true;
+        deferred.clear();
+        outbox.clear();
+        outbox.add(Refusal.raw(new byte[0], true));
+    }
+
+    /** Whether a reply is being sent in chunks. */
+    public boolean awaitsChunk() {
+        return awaitsChunk;
+    }
+
     /** Returns the next request or placeholder, or null. Each one must get its reply through {@link #write}, in order. */
     public @Nullable Inbound poll() {
         return outbox.poll();
@@ -286,13 +320,29 @@ public final class Session {
      */
     public boolean mustWait() {
         return outbox.isEmpty()
-                && (transaction.blocksNextCommand()
+                && (awaitsChunk || transaction.blocksNextCommand()
                         || login.waitsForUsers()
                         || pending.heldBytes() > PENDING_BYTES_MAX);
     }
 
     /** Takes the reply to the oldest request. Returns true if that has completed a command, whose reply is now in the buffer. */
     public boolean write(Reply reply, ByteBuf out) {
+        if (!awaitsChunk) {
+            return accept(reply, out);
+        }
+        if (!ChunkedReply.TAG.equals(reply.tag())) {
+            deferred.add(reply);
+            return false;
+        }
+        awaitsChunk = false;
+        boolean complete = accept(reply, out);
+        while (!awaitsChunk && !deferred.isEmpty()) {
+            accept(deferred.remove(), out);
+        }
+        return complete;
+    }
+
+    private boolean accept(Reply reply, ByteBuf out) {
         client.recordAcks(reply);
         long heldBefore = pending.heldBytes();
         boolean complete = pending.accept(reply, out);

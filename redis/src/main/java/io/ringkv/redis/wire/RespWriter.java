@@ -28,12 +28,14 @@ public final class RespWriter {
     private ByteBuf out = Unpooled.EMPTY_BUFFER;
     private boolean resp3;
     private long positionMax = Long.MAX_VALUE;
+    private @Nullable Runnable onFull;
 
     /** Directs the following replies to a buffer. */
     public RespWriter to(ByteBuf buffer, boolean useResp3) {
         out = buffer;
         resp3 = useResp3;
         positionMax = Long.MAX_VALUE;
+        onFull = null;
         return this;
     }
 
@@ -50,6 +52,12 @@ public final class RespWriter {
     /** Makes a bulk string fail if it would end after this position. */
     public void limit(long position) {
         positionMax = position;
+    }
+
+    /** Sets an action that empties the buffer when it reaches the {@link #limit}, so that the reply can go on. */
+    public RespWriter whenFull(Runnable action) {
+        onFull = action;
+        return this;
     }
 
     public void ok() {
@@ -133,7 +141,10 @@ public final class RespWriter {
 
     private void requireSpace(int bytes) {
         if ((long) out.writerIndex() + bytes > positionMax) {
-            throw new ReplyTooLargeException();
+            if (onFull == null) {
+                throw new ReplyTooLargeException();
+            }
+            onFull.run();
         }
     }
 

@@ -207,7 +207,7 @@ public final class SimTransferClient implements RequestSender.Outcome {
 
     /** Whether the key is one of the accounts. */
     static boolean isAccount(String key, int database) {
-        return database > 0 || key.contains("}account");
+        return database == 1 || key.contains("}account");
     }
 
     static long amount(@Nullable String value) {

@@ -39,7 +39,8 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
                     G3,
                     G4,
                     G5,
-                    G7 -> drawn.faults(drawn.faults().withTripledRates());
+                    G7,
+ C1, C2 -> drawn.faults(drawn.faults().withTripledRates());
             // This lease lasts longer than the cluster needs to detect a failed node.
             case E6 ->
                 drawn.cluster(drawn.cluster().withLeases(LONG_LEASE))

@@ -160,6 +160,11 @@ public record SimSettings(
         return rules.allEnabled() || !rules.isEnabled(Rule.B2);
     }
 
+    /** Whether a client uses collections: in one run of three, because their pages cost simulation time. */
+    public boolean usesCollections() {
+        return rules.allEnabled() ? seed % 3 == 1 : !rules.isEnabled(Rule.C1) || !rules.isEnabled(Rule.C2);
+    }
+
     /** Returns the time of one sync of a disk. */
     public long syncNanos(SplittableRandom random) {
         return 200_000 + random.nextLong(cluster.syncNanosMax());

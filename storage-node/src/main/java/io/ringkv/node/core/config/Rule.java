@@ -33,8 +33,8 @@ public enum Rule {
     G5("the request id of a multi-key operation is stored with its rows"),
     G6("values that have expired when a multi-key operation happens are deleted with it"),
     G7("a watched key is compared with the log position that its client has seen"),
-    C2("a head is deleted or replaced together with a garbage list for its pages"),
-    C3("pages that are appended before their head have a garbage list until the head is written"),
+    C1("a head is deleted or replaced together with a garbage list for its pages"),
+    C2("pages that are appended before their head have a garbage list until the head is written"),
     DOUBT("a store that may lack its newest writes is excluded from quorums until it is in sync");
 
     private final String meaning;

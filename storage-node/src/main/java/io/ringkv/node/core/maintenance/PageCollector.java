@@ -114,7 +114,7 @@ public final class PageCollector implements StatsSource {
         pagesWrittenBefore = writes.pagesWritten();
     }
 
-    /** A locked slot may have staged pages, whose garbage list must not be collected yet (rule C3). */
+    /** A locked slot may have staged pages, whose garbage list must not be collected yet (rule C2). */
     private boolean mayWrite(PrimaryRole role) {
         return role.active() && !role.switchingTerm() && !writes.isLocked(role) && role.followersKeepUp(backlogBytesMax);
     }

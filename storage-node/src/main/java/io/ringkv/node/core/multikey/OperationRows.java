@@ -238,7 +238,7 @@ public final class OperationRows {
     }
 
     private void freePages(@Nullable Row replaced) {
-        if (replaced != null && replaced.hasPages() && position.rules().isEnabled(Rule.C2)) {
+        if (replaced != null && replaced.hasPages() && position.rules().isEnabled(Rule.C1)) {
             pages.addGarbage(GarbageList.ofHead(replaced));
         }
     }

@@ -85,9 +85,17 @@ public final class Scripts {
 
     /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
     public Reply call(Request request, KeyStore store) {
-        boolean resp3 = request.longOption(Option.RESP, 2) == 3;
         return Reply.ok()
-                .withBlock(executor.execute(Args.of(request), store, resp3));
+                .withBlock(executor.execute(Args.of(request), store, isResp3(request)));
+    }
+
+    /** Like {@link #call}, for a reply of any length. */
+    public List<byte[]> callInChunks(Request request, KeyStore store) {
+        return executor.executeInChunks(Args.of(request), store, isResp3(request));
+    }
+
+    private static boolean isResp3(Request request) {
+        return request.longOption(Option.RESP, 2) == 3;
     }
 
     private ScriptEngine engine() {
@@ -126,8 +134,7 @@ public final class Scripts {
                             call.keys(),
                             call.arguments(),
                             bridge,
-                            budget::isExhausted,
-                            request.longOption(Option.RESP, 2) == 3);
+                            budget::isExhausted, isResp3(request));
             return Reply.ok().withBlock(reply);
         } catch (ScriptException e) {
             return Reply.ok().withBlock(error(String.valueOf(e.getMessage())));

@@ -235,13 +235,18 @@ public final class DataRequests implements StatsSource {
             return;
         }
 
-        if (operation.level() == Operation.Level.ONE
+        boolean isPrimaryHere = assignment.primary().equals(config.id());
+        boolean readsChunk = operation.verb() == Verb.CALL && operation.request().has(Option.CURSOR);
+        if (readsChunk && isPrimaryHere) {
+            localReads.readChunk(now, operation);
+            return;
+        }
+        if (operation.level() == Operation.Level.ONE && !readsChunk
                 && !operation.isWrite()
                 && hasLiveReplica(slots.get(operation.slot()), assignment)
                 && localReads.readAsReplica(now, operation)) {
             return;
         }
-        boolean isPrimaryHere = assignment.primary().equals(config.id());
         if (operation.forwarded() && !isPrimaryHere) {
             handleMisdirected(now, operation, assignment);
         } else if (forwarding.mustWait(operation.slot(), assignment.primary())) {
@@ -357,6 +362,7 @@ public final class DataRequests implements StatsSource {
     /** Fails the reads and waiting requests that have timed out. */
     public void expire(long now) {
         reads.expire(now);
+        writes.multiKey().largeReplies().tick(now);
         longOperations.checkPending(now);
         retryWaiting(now);
     }

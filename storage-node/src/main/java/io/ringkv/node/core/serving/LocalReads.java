@@ -68,6 +68,11 @@ final class LocalReads {
         return reply != null;
     }
 
+    /** Replies at once, because the read that computed the chunks has been confirmed. */
+    void readChunk(long now, Operation operation) {
+        replies.complete(operation, writes.multiKey().largeReplies().next(now, operation));
+    }
+
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
     void readAsPrimary(long now, Operation operation, PrimaryRole role) {
         if (reads.heldBytes() > config.bounds().heldValuesBytes()) {

@@ -15,9 +15,11 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,8 +52,13 @@ public final class MultiKeyEvaluator {
      * The result of evaluating an operation.
      *
      * @param rows the operation's writes; they are discarded if the reply is not OK
+     * @param chunks the reply to a read that is too long for one message; otherwise empty
      */
-    public record Decision(OperationRows rows, Reply reply) {
+    public record Decision(OperationRows rows, Reply reply, List<byte[]> chunks) {
+        Decision(OperationRows rows, Reply reply) {
+            this(rows, reply, List.of());
+        }
+
         boolean isRefused() {
             return !reply.isOk();
         }
@@ -80,6 +87,9 @@ public final class MultiKeyEvaluator {
         MultiKeyEvaluator evaluator =
                 new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(operationRows, budget));
         try {
+            if (operationRows.limits().inBackground() && mayReplyInChunks(request)) {
+                return joinedIfShort(operationRows, scripts.callInChunks(request, store));
+            }
             Reply reply = request.verb() == Verb.BATCH
                     ? evaluator.batch(request)
                     : evaluator.run(request);
@@ -95,6 +105,21 @@ public final class MultiKeyEvaluator {
             }
             throw e;
         }
+    }
+
+    /** The replies of a command that is split by slot are merged, so they cannot be passed on in chunks. */
+    private static boolean mayReplyInChunks(Request request) {
+        return request.verb() == Verb.CALL && !request.writes() && Args.of(request).command().merge() == null;
+    }
+
+    private static Decision joinedIfShort(OperationRows operationRows, List<byte[]> chunks) {
+        long bytes = chunks.stream().mapToLong(chunk -> chunk.length).sum();
+        if (bytes > Limits.OPERATION_BYTES_MAX) {
+            return new Decision(operationRows, Reply.ok(), chunks);
+        }
+        ByteBuffer joined = ByteBuffer.allocate((int) bytes);
+        chunks.forEach(joined::put);
+        return new Decision(operationRows, Reply.ok().withBlock(joined.array()));
     }
 
     /** Staged pages take the log positions that the reply of a verb would have promised. */

@@ -60,6 +60,7 @@ public final class MultiKeyWrites {
     private final ClusterClock clock;
     private final NodeBounds bounds;
     private final OperationLimits limits;
+    private final LargeReplies largeReplies;
     private final Scripts scripts;
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
@@ -85,6 +86,7 @@ public final class MultiKeyWrites {
         this.replies = replies;
         this.clock = clock;
         this.bounds = bounds;
+        this.largeReplies = new LargeReplies(bounds.commandBytes());
         this.limits = OperationLimits.onEventLoop(bounds);
         this.scripts = scripts;
         this.longOperations = longOperations;
@@ -104,6 +106,10 @@ public final class MultiKeyWrites {
                             + " End scripts with SCRIPT KILL, or try again later",
                     "1s");
         }
+    }
+
+    public LargeReplies largeReplies() {
+        return largeReplies;
     }
 
     /** Returns null if the operation exceeds its time slice. */
@@ -134,7 +140,8 @@ public final class MultiKeyWrites {
         if (operation.isWrite()) {
             write(operation, role, decision, alsoWritten);
         } else {
-            reads.add(operation, role, deleteExpired(role, decision.rows()), decision.reply());
+            Reply reply = decision.chunks().isEmpty() ? decision.reply() : largeReplies.store(now, operation, decision.chunks());
+            reads.add(operation, role, deleteExpired(role, decision.rows()), reply);
         }
     }
 

@@ -15,11 +15,10 @@ import java.util.List;
 
 /**
  * Appends the new pages of a large operation to the slot's log, a few per event loop turn, before the operation's heads
- * make them visible (rule C3). The first entry has a garbage list for all of them, which the heads' entry deletes. So if
+ * make them visible (rule C2). The first entry has a garbage list for all of them, which the heads' entry deletes. So if
  * the operation fails, the slot's primary frees them, whichever node that is by then.
  */
 final class PageStaging {
-    private static final int PAGES_PER_TURN = 256;
     private static final int BYTES_PER_TURN = 512 << 10;
 
     private final MultiKeyEvaluator.Decision decision;
@@ -35,7 +34,7 @@ final class PageStaging {
     static boolean isNeeded(OperationRows rows) {
         return rows.limits().inBackground()
                 && rows.pages().count() > 0
-                && rows.pages().bytes() > (long) rows.limits().pageBytes() * PAGES_PER_TURN;
+                && rows.pages().bytes() > (long) rows.limits().pageBytes() * pagesPerTurn(rows);
     }
 
     /** Returns the size of the pages and garbage lists that are written together with the heads. */
@@ -43,13 +42,18 @@ final class PageStaging {
         return isNeeded(rows) ? rows.pages().garbageBytes() : rows.pages().bytes();
     }
 
+    /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */
+    private static int pagesPerTurn(OperationRows rows) {
+        return rows.limits().pageBytes() / 4;
+    }
+
     boolean isDone() {
         return pages.count() == 0;
     }
 
     void appendNext(SlotLog log, PrimaryRole role) {
-        List<PageWrite> writes = pages.take(PAGES_PER_TURN, BYTES_PER_TURN);
-        if (completion == null && role.rules().isEnabled(Rule.C3)) {
+        List<PageWrite> writes = pages.take(pagesPerTurn(decision.rows()), BYTES_PER_TURN);
+        if (completion == null && role.rules().isEnabled(Rule.C2)) {
             GarbageList.Item all = pages.allPages();
             PageWrite garbage = PageWrite.ofGarbage(role.slotNumber(), all.id().withNumber(0), List.of(all));
             Row row = garbage.toRow(role.slotNumber(), new Version(role.term(), role.lastSequence() + 1));

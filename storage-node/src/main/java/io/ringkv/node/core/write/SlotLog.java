@@ -146,10 +146,10 @@ final class SlotLog {
 
     /**
      * Appends a record that deletes or replaces a value. If that has pages, their garbage list follows in the same
-     * entry (rule C2).
+     * entry (rule C1).
      */
     void appendReplacing(PrimaryRole role, Key key, ReplicatedRecord record, @Nullable Row replaced) {
-        if (replaced == null || !replaced.hasPages() || !role.rules().isEnabled(Rule.C2)) {
+        if (replaced == null || !replaced.hasPages() || !role.rules().isEnabled(Rule.C1)) {
             append(role, key, record);
             return;
         }

@@ -1,0 +1,66 @@
+package io.ringkv.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Commands and replies that are too large for one message, on a cluster of processes. */
+@Tag("process")
+class LargeCollectionsTest extends SharedClusterTestBase {
+    private static final int ELEMENTS = 2_000;
+
+    @BeforeEach
+    void restoreCluster() {
+        cluster.startAll();
+        cluster.awaitHealthy();
+    }
+
+    private static String element(int index) {
+        return index + "-".repeat(10_000);
+    }
+
+    @Test
+    void aReplyAbove16MiBArrivesWholeFromOneSnapshotAndKeepsItsPlaceInThePipeline() throws IOException {
+        RealServer primary = cluster.primaryOf("long");
+        try (RespWire wire = new RespWire(cluster.others(primary).get(0).port(), Tool.TIMEOUT)) {
+            StringBuilder expected = new StringBuilder("*" + ELEMENTS + "\r\n");
+            for (int first = 0; first < ELEMENTS; first += 20) {
+                List<String> elements = IntStream.range(first, first + 20).mapToObj(LargeCollectionsTest::element).toList();
+                assertThat(wire.call(Stream.concat(Stream.of("RPUSH", "long"), elements.stream()).toList())).startsWith(":");
+                expected.append(RespWire.command(elements).substring("*20\r\n".length()));
+            }
+            try (Wire typed = primary.wire()) {
+                assertThat(typed.call("LRANGE long 0 -1").text()).contains("too many for one message");
+            }
+            // The reply that nobody has read must not be in the way.
+            wire.send(RespWire.command(List.of("LRANGE", "long", "0", "-1"))
+                    + RespWire.command(List.of("DEL", "long"))
+                    + RespWire.command(List.of("PING")));
+            assertThat(wire.readReply().contentEquals(expected)).as("the reply has all elements").isTrue();
+            assertThat(wire.readReply() + wire.readReply()).isEqualTo(":1\r\n+PONG\r\n");
+            assertThat(wire.call("LLEN", "long")).isEqualTo(":0\r\n");
+        }
+    }
+
+    @Test
+    void aLargeCommandIsAtomicAndLeaksNoPageWhenItsPrimaryIsKilled() throws IOException {
+        LargeCommandWriter writer = new LargeCommandWriter(cluster.nodes());
+        try (writer) {
+            writer.awaitMore();
+            RealServer primary = cluster.primaryOf(LargeCommandWriter.KEY);
+            primary.kill9();
+            writer.awaitMore();
+            primary.start();
+            writer.awaitMore();
+        }
+        cluster.awaitHealthy();
+        writer.check(node);
+    }
+}

@@ -1,0 +1,137 @@
+package io.ringkv.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.User;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespValue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What the comparison with Redis cannot show: the cost of commands, random choices, cursors, and lost pages. */
+class CollectionsTest {
+    private static final int SIZE = 60_000;
+
+    private final MapKeyStore store = new MapKeyStore();
+    private final CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
+
+    private RespValue run(String command) throws RespException {
+        return RespValue.parse(executor.execute(RedisCommands.TABLE.parse(MapKeyStore.words(command)), store, false));
+    }
+
+    /** Runs a command with this many elements, in which # stands for their numbers. */
+    private void fill(String command, String element, int count) throws RespException {
+        run(command + IntStream.range(0, count)
+                .mapToObj(i -> " " + element.replace("#", Integer.toString(i)))
+                .collect(Collectors.joining()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HSET k, field:# value, 3, HSET k new v; HSET k field:7 v; HGET k field:9; HDEL k field:9; HRANDFIELD k",
+        "SADD k, member:#, 3, SADD k new; SISMEMBER k member:5; SPOP k",
+        "RPUSH k, element:#, 4, LPUSH k new; RPOP k; LINDEX k 30000; LRANGE k 30000 30009; LSET k 500 x",
+        "RPUSH k, element:#, 14, LTRIM k 20000 40000",
+        "ZADD k, # member:#, 9, ZADD k 5.5 new; ZADD k 9 member:50000; ZRANK k member:40000; ZRANGE k 30000 30009; ZCOUNT k 9 50000",
+        "ZADD k, # member:#, 0, RENAME k other; EXPIRE other 100; DEL other"
+    })
+    void a_command_on_a_large_collection_touches_a_few_pages(String command, String element, int pagesMax, String commands) throws RespException {
+        fill(command, element, SIZE);
+        for (String each : commands.split("; ")) {
+            int read = store.pagesRead();
+            int written = store.pagesWritten();
+            assertThat(run(each).firstError()).isNull();
+            assertThat(store.pagesRead() - read).as(each).isLessThanOrEqualTo(pagesMax);
+            assertThat(store.pagesWritten() - written).as(each).isLessThanOrEqualTo(pagesMax);
+        }
+    }
+
+    @Test
+    void a_queue_does_not_grow() throws RespException {
+        fill("LPUSH queue", "job:#", 2_000);
+        int pages = store.pages();
+        for (int i = 0; i < 10_000; i++) {
+            run("LPUSH queue job:" + i % 2_000);
+            assertThat(run("RPOP queue").text()).isEqualTo("job:" + i % 2_000);
+        }
+        assertThat(store.pages()).isLessThanOrEqualTo(pages + 2);
+        while (run("RPOP queue").type() != RespValue.Type.NIL) {
+            assertThat(store.pages()).isLessThanOrEqualTo(pages + 2);
+        }
+        assertThat(store.pages()).isZero();
+    }
+
+    @Test
+    void a_scan_returns_every_member_that_stays_exactly_once() throws RespException {
+        fill("SADD k", "stays:#", 1_000);
+        fill("SADD k", "goes:#", 1_000);
+        List<String> found = new ArrayList<>();
+        String cursor = "0";
+        int calls = 0;
+        do {
+            List<RespValue> page = run("SSCAN k " + cursor + " MATCH stays:* COUNT 20").elements();
+            cursor = page.get(0).text();
+            page.get(1).elements().forEach(member -> found.add(member.text()));
+            fill("SREM k", "goes:" + calls + "#", 10);
+            fill("SADD k", "comes:" + calls++ + ":#", 10);
+        } while (!cursor.equals("0"));
+        assertThat(calls).isGreaterThan(50);
+        assertThat(Set.copyOf(found)).hasSize(1_000).hasSameSizeAs(found);
+    }
+
+    @Test
+    void random_members_are_chosen_evenly() throws RespException {
+        fill("SADD k", "a-longer-member:#", 400);
+        Map<String, Long> counts = run("SRANDMEMBER k -40000").elements().stream()
+                .collect(Collectors.groupingBy(RespValue::text, Collectors.counting()));
+        assertThat(counts.values()).hasSize(400).allMatch(count -> count > 55 && count < 150);
+        assertThat(run("SPOP k 150").elements()).extracting(RespValue::text).hasSize(150).doesNotHaveDuplicates();
+        assertThat(run("SCARD k").text()).isEqualTo("250");
+    }
+
+    @Test
+    void a_lost_page_fails_the_command_and_the_key_can_still_be_deleted() throws RespException {
+        fill("RPUSH k", "element:#", 1_000);
+        store.loseAllPages();
+        assertThat(run("RPOP k").text()).startsWith("ERR a part of the collection is lost");
+        assertThat(run("LLEN k").text()).isEqualTo("1000");
+        assertThat(run("DEL k").text()).isEqualTo("1");
+    }
+
+    @Test
+    void the_keys_of_pages_cannot_be_named() throws RespException {
+        Args args = RedisCommands.TABLE.parse(List.of(MapKeyStore.words("DEL").get(0), new PageId(1, 1, 1).rowKey(store.slot())));
+        assertThat(executor.execute(args, store, false)).asString().contains("are reserved");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SORT own STORE own, true",
+        "SORT own STORE own STORE other, false",
+        "SORT own BY other*, false",
+        "SORT_RO own GET *, false",
+        "GEORADIUS own 0 0 1 m STOREDIST other, false",
+        "ZUNIONSTORE own 2 own other, false",
+        "BITOP OR own own other, false",
+        "XREAD COUNT 1 STREAMS own other 0 0, false",
+        "XINFO STREAM other, false"
+    })
+    void every_key_that_a_command_reaches_needs_permission(String command, boolean isAllowed) throws RespException, BadRuleException {
+        Args args = RedisCommands.TABLE.parse(MapKeyStore.words(command));
+        assertThat(args.denial(User.forScript("~own +@all")) == null).isEqualTo(isAllowed);
+    }
+}

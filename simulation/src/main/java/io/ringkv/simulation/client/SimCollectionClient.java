@@ -1,0 +1,163 @@
+package io.ringkv.simulation.client;
+
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.simulation.world.World;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a window of consecutive numbers in a hash, a list, a set, a sorted set and a stream with a consumer group. A
+ * script moves the window in all five, and checks before that they agree. Large moves run in the background and stage
+ * their pages. Between moves, copies of the collections are made, renamed, overwritten, deleted and left to expire.
+ */
+public final class SimCollectionClient implements RequestSender.Outcome {
+    private static final int DATABASE = 2;
+    private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
+    private static final List<String> KEYS = List.of("hash", "list", "set", "zset", "stream");
+
+    /** Adds ARGV[1] numbers and keeps the last ARGV[2]. Returns the last number before the move, or -1. */
+    private static final String MOVE = """
+            local last = tonumber(redis.call('GET', 'last') or 0)
+            local size = redis.call('LLEN', 'list')
+            local list, zset = redis.call('LRANGE', 'list', 0, -1), redis.call('ZRANGE', 'zset', 0, -1)
+            local stream = redis.call('XRANGE', 'stream', '-', '+')
+            if #zset ~= size or #stream ~= size or redis.call('HLEN', 'hash') ~= size
+                    or redis.call('SCARD', 'set') ~= size then return -1 end
+            if size == 0 then redis.pcall('XGROUP', 'CREATE', 'stream', 'group', 0, 'MKSTREAM') end
+            if redis.call('XPENDING', 'stream', 'group')[1] ~= size then return -1 end
+            local fields = size > 0 and redis.call('HMGET', 'hash', unpack(list))
+            local members = size > 0 and redis.call('SMISMEMBER', 'set', unpack(list))
+            for i = 1, size do
+                local n = tostring(last - size + i)
+                if list[i] ~= n or zset[i] ~= n or stream[i][1] ~= n .. '-0' or fields[i] ~= n
+                        or members[i] ~= 1 then return -1 end
+            end
+            local added, kept = tonumber(ARGV[1]), tonumber(ARGV[2])
+            for n = last + 1, last + added do
+                redis.call('HSET', 'hash', n, n)
+                redis.call('RPUSH', 'list', n)
+                redis.call('SADD', 'set', n)
+                redis.call('ZADD', 'zset', n, n)
+                redis.call('XADD', 'stream', n, 'n', n)
+            end
+            redis.call('XREADGROUP', 'GROUP', 'group', 'consumer', 'STREAMS', 'stream', '>')
+            for n = last - size + 1, last + added - kept do
+                redis.call('HDEL', 'hash', n)
+                redis.call('SREM', 'set', n)
+                redis.call('XACK', 'stream', 'group', n)
+            end
+            redis.call('LTRIM', 'list', -kept, -1)
+            redis.call('ZREMRANGEBYRANK', 'zset', 0, -kept - 1)
+            redis.call('XTRIM', 'stream', 'MAXLEN', kept)
+            redis.call('SET', 'last', last + added)
+            return last
+            """;
+
+    private final World world;
+    private final RequestSender sender;
+    private final SplittableRandom random;
+
+    /** The bounds of the last number. The upper one includes moves with an unknown outcome. */
+    private long lastAtLeast;
+
+    private long lastAtMost;
+
+    /** How many numbers the request in flight adds; -1 if it is not a move. */
+    private int adding;
+
+    private boolean inFlight;
+
+    public SimCollectionClient(World world, RequestSender sender) {
+        this.world = world;
+        this.sender = sender;
+        this.random = world.stream("collections");
+    }
+
+    /** Keeps sending requests until the given time. */
+    public void runUntil(long end) {
+        if (world.now() >= end) {
+            return;
+        }
+        if (!inFlight && random.nextBoolean()) {
+            move(random.nextInt(8) == 0 ? 80 : random.nextInt(6));
+        } else if (!inFlight) {
+            changeCopies();
+        }
+        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
+    }
+
+    /** With a count of 0, this checks the collections. */
+    public void move(int count) {
+        adding = count;
+        lastAtMost += count;
+        ScriptCall call = new ScriptCall(false, bytes(MOVE), words("last"), words(count + " " + random.nextInt(1, 100)));
+        send(Request.builder(Verb.EVAL).argument("last").value(call.encode()));
+    }
+
+    private void changeCopies() {
+        adding = -1;
+        String source = KEYS.get(random.nextInt(KEYS.size()));
+        String copy = "copy" + random.nextInt(2);
+        Request.Builder call = Request.builder(Verb.CALL);
+        send(switch (random.nextInt(8)) {
+            case 0 -> Request.builder(Verb.PUT).argument(copy).value(bytes("text"));
+            case 1 -> Request.builder(Verb.DELETE).argument(copy);
+            case 2 -> call.value(RespArray.encode(words("PEXPIRE " + copy + " 500")));
+            case 3 -> call.value(RespArray.encode(words("RENAME copy0 copy1")));
+            case 4 -> call.value(RespArray.encode(words("ZUNIONSTORE " + copy + " 2 zset set")));
+            default -> call.value(RespArray.encode(words("COPY " + source + " " + copy + " REPLACE")));
+        });
+    }
+
+    private void send(Request.Builder request) {
+        inFlight = true;
+        sender.submit(request.option(Option.DB, DATABASE).build(), random.nextBoolean(), this);
+    }
+
+    private static List<byte[]> words(String text) {
+        return Stream.of(text.split(" ")).map(SimCollectionClient::bytes).toList();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    public boolean idle() {
+        return !inFlight;
+    }
+
+    @Override
+    public void replied(Reply reply) {
+        inFlight = false;
+        if (adding < 0) {
+            return;
+        }
+        RespValue before = RespValue.parse(Objects.requireNonNull(reply.block()));
+        long last = before.type() == RespValue.Type.INTEGER ? Long.parseLong(before.text()) : -1;
+        if (last < lastAtLeast || last + adding > lastAtMost) {
+            throw new IllegalStateException("the collections are damaged: a move found " + before.text() + " instead of " + lastAtLeast + " to " + (lastAtMost - adding));
+        }
+        lastAtLeast = last + adding;
+    }
+
+    @Override
+    public void failed() {
+        inFlight = false;
+        lastAtMost -= Math.max(0, adding);
+    }
+
+    @Override
+    public void unknown() {
+        inFlight = false;
+    }
+}

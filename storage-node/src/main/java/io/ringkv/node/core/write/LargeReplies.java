@@ -1,0 +1,97 @@
+package io.ringkv.node.core.write;
+
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.redis.command.Args;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The replies to reads that are too long for one message. Such a reply is computed at once, so it is a snapshot. The
+ * request gets an error with a cursor, and is repeated with that cursor for each chunk.
+ */
+public final class LargeReplies {
+    private static final long IDLE_NANOS_MAX = 10_000_000_000L;
+
+    /** A client that reads chunks asks for the first one at once. Other replies give way to new ones after this time. */
+    private static final long UNREAD_NANOS_MAX = 1_000_000_000L;
+
+    private static final Reply NO_SPACE = Reply.error(
+                    ErrorCode.OVERLOADED, "other large replies are being read on this node; nothing was applied. Try again")
+            .with("retry-after", "1s");
+    private static final Reply GONE = Reply.error(
+            ErrorCode.BAD_ARGUMENT, "this node has no such chunk, or no longer; repeat the command without --cursor");
+
+    private static final class Stored {
+        final Args command;
+        final Deque<byte[]> chunks;
+        long usedAt;
+        boolean isStarted;
+
+        Stored(Args command, List<byte[]> chunks, long now) {
+            this.command = command;
+            this.chunks = new ArrayDeque<>(chunks);
+            this.usedAt = now;
+        }
+
+        long bytes() {
+            return chunks.stream().mapToLong(chunk -> chunk.length).sum();
+        }
+    }
+
+    private final long bytesMax;
+
+    /** By the cursor of their next chunk. */
+    private final Map<String, Stored> replies = new LinkedHashMap<>();
+
+    LargeReplies(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** Keeps the chunks, and returns the reply for the request. */
+    Reply store(long now, Operation operation, List<byte[]> chunks) {
+        Stored reply = new Stored(Args.of(operation.request()), chunks, now);
+        replies.values().removeIf(other -> !other.isStarted && now - other.usedAt > UNREAD_NANOS_MAX);
+        if (!replies.isEmpty() && reply.bytes() + replies.values().stream().mapToLong(Stored::bytes).sum() > bytesMax) {
+            return NO_SPACE;
+        }
+        return withCursor(
+                Reply.error(
+                        ErrorCode.TOO_LARGE,
+                        "the reply has " + reply.bytes() + " bytes, too many for one message. Ask for fewer elements, or use"
+                                + " a Redis client, which gets it in chunks"),
+                operation,
+                reply);
+    }
+
+    /** Returns the chunk that the request's cursor names. The command must be the same, which permissions rely on. */
+    public Reply next(long now, Operation operation) {
+        String cursor = operation.request().option(Option.CURSOR);
+        Stored reply = replies.get(cursor);
+        if (reply == null || !reply.command.equals(operation.request().invocation())) {
+            return GONE;
+        }
+        replies.remove(cursor);
+        reply.usedAt = now;
+        reply.isStarted = true;
+        Reply chunk = Reply.ok().withBlock(reply.chunks.remove());
+        return reply.chunks.isEmpty() ? chunk : withCursor(chunk, operation, reply);
+    }
+
+    private Reply withCursor(Reply reply, Operation operation, Stored rest) {
+        String cursor = Long.toHexString(operation.seed());
+        replies.put(cursor, rest);
+        return reply.with("cursor", cursor);
+    }
+
+    /** Drops the replies that are no longer being read. */
+    public void tick(long now) {
+        replies.values().removeIf(reply -> now - reply.usedAt > IDLE_NANOS_MAX);
+    }
+}
