@@ -145,12 +145,12 @@ final class NodeParts {
                 clock,
                 readRepairQueue);
         scriptKill = data.scriptKill(network);
-        TransferWriter writer = new TransferWriter(rows, config.rules());
+        TransferWriter writer = new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
         stagedTransfers = new StagedTransfers(slots, rows);
         transferInstaller =
-                new TransferInstaller(slots, rows, writer, config.bounds().transferChunkBytes());
+                new TransferInstaller(slots, rows, writer, stagedTransfers, config.bounds().transferChunkBytes());
         moveThrottle = new MoveThrottle(ports.random());
-        catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle);
+        catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle, views);
         primaryRoles = new PrimaryRoles(
                 config,
                 slots,

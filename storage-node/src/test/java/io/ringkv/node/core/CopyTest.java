@@ -56,7 +56,7 @@ class CopyTest {
     private final Replica source = new Replica();
     private final Replica target = new Replica();
     private final TransferReader reader = new TransferReader(source.rows, 1 << 16, 1 << 16);
-    private final TransferWriter writer = new TransferWriter(target.rows, Rules.ALL);
+    private final TransferWriter writer = new TransferWriter(target.rows, Rules.ALL, 1 << 16);
 
     /** One node's replica of the slot. */
     private static final class Replica {
@@ -375,7 +375,7 @@ class CopyTest {
 
         List<RowSpace> scanned = new ArrayList<>();
         Rows rows = new Rows(recordingScans(target.store, scanned), 1 << 20);
-        assertThat(new TransferWriter(rows, Rules.ALL).apply(target.slot, 7, readChunk(held)))
+        assertThat(new TransferWriter(rows, Rules.ALL, 1 << 16).apply(target.slot, 7, readChunk(held)))
                 .isTrue();
         rows.flush();
         assertThat(scanned).containsOnly(RowSpace.REQUEST);

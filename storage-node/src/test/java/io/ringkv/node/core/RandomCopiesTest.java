@@ -116,7 +116,7 @@ class RandomCopiesTest {
         private final String name;
         private final SplittableRandom random;
         private final Replica target = new Replica();
-        private final TransferWriter writer = new TransferWriter(target.rows, Rules.ALL);
+        private final TransferWriter writer = new TransferWriter(target.rows, Rules.ALL, 1 << 16);
         private final Set<RequestId> requests = new HashSet<>();
         private final Set<RequestId> acknowledged = new HashSet<>();
         private final Map<Key, KeyState> before =

@@ -220,7 +220,7 @@ class SlotContentTest {
         apply(requestIdRecord(2, 3000));
         SlotScan scan = new SlotScan(rows, slot);
         long before = slot.digest();
-        assertThat(scan.read(1)).isEqualTo(1);
+        assertThat(scan.read(1)).as("a key is read with its request id").isEqualTo(2);
         apply(record(5, 3, "b"));
         rows.flush();
         assertThat(scan.done()).isFalse();

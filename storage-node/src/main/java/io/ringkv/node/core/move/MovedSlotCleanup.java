@@ -1,5 +1,6 @@
 package io.ringkv.node.core.move;
 
+import io.ringkv.node.core.rows.RowDeleter;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeConfig;
@@ -47,6 +48,9 @@ public final class MovedSlotCleanup {
     private final MoveThrottle throttle;
     private final CoordinatorLink coordinator;
     private final Deque<ReleasedSlot> released = new ArrayDeque<>();
+    /** Belongs to the first released slot. */
+    private @Nullable RowDeleter deleter;
+
     private long nextCheckAt;
     private long cleanEpoch = -1;
 
@@ -134,6 +138,7 @@ public final class MovedSlotCleanup {
             remaining -= isReleased ? drop(next.slot, remaining) : 0;
             if (!isReleased || next.slot.isEmpty()) {
                 released.remove();
+                deleter = null;
             }
         }
     }
@@ -149,8 +154,12 @@ public final class MovedSlotCleanup {
             slot.reset();
             slot.startTransfer(0);
             rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
+            deleter = null;
         }
-        int deleted = rows.drop(slot.number(), rowsMax);
+        if (deleter == null) {
+            deleter = RowDeleter.ofContent(rows, slot.number());
+        }
+        int deleted = deleter.delete(rowsMax);
         if (deleted < rowsMax) {
             slot.reset();
             rows.dropSlotMetadata(slot.number());

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.primary;
 
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.StatsSource;
@@ -33,19 +34,26 @@ import java.util.Map;
 public final class CatchUp implements StatsSource {
     private static final long RETRY_NANOS = 100_000_000L;
 
+    private static final int CONTINUED_TRANSFERS_FORMAT = 3;
+
     private final SlotTable slots;
+    private final DurableView views;
     private final TransferReader reader;
     private final TransferQueues transfers;
     private final Map<Peer, List<Follower>> termBumps = new LinkedHashMap<>();
     private final FollowersOutOfSync followersOutOfSync = new FollowersOutOfSync();
     private final List<Peer> peersBeingQueried = new ArrayList<>();
+    /** A term bump ends an installation: the replica accepts it only with the primary's digest. */
+    private final InstallingFollowers installing = new InstallingFollowers(this::bumpTerm);
+
     private long nextCheckAt;
 
-    public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MoveThrottle throttle) {
+    public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MoveThrottle throttle, DurableView views) {
+        this.views = views;
         this.slots = slots;
         this.reader =
                 new TransferReader(rows, bounds.transferChunkBytes(), bounds.singleChunkBytes());
-        this.transfers = new TransferQueues(bounds, throttle);
+        this.transfers = new TransferQueues(bounds, throttle, installing);
     }
 
     public TransferReader reader() {
@@ -78,17 +86,22 @@ public final class CatchUp implements StatsSource {
             follower.inSyncFrom(follower.peer().nextPosition());
             follower.recordMatch(report.position());
         } else if (!report.transferring() && report.digest() == slot.digest()) {
-            termBumps.computeIfAbsent(follower.peer(), p -> new ArrayList<>()).add(follower);
+            bumpTerm(follower);
             follower.markQueried();
         } else {
             startTransfer(follower, report, syncedRange(follower, report));
         }
     }
 
+    private void bumpTerm(Follower follower) {
+        termBumps.computeIfAbsent(follower.peer(), p -> new ArrayList<>()).add(follower);
+    }
+
     private void startTransfer(Follower follower, SlotReport report, @Nullable SyncedRange synced) {
         follower.syncedRange(synced);
         follower.markQueried();
-        transfers.add(new SlotTransfer(follower, report.syncedTerm(), reader, synced));
+        boolean mayContinue = views.view().format() >= CONTINUED_TRANSFERS_FORMAT;
+        transfers.add(new SlotTransfer(follower, report.syncedTerm(), reader, synced, mayContinue));
     }
 
     private static @Nullable SyncedRange syncedRange(Follower follower, SlotReport report) {
@@ -144,7 +157,8 @@ public final class CatchUp implements StatsSource {
         List<Follower> notified = new ArrayList<>(followers.size());
         for (Follower follower : followers) {
             PrimaryRole role = follower.role();
-            if (follower.state() == Follower.State.REPORT_REQUESTED && !role.hasEnded()) {
+            boolean isWaiting = follower.state() == Follower.State.REPORT_REQUESTED || follower.isInstalling();
+            if (isWaiting && !role.hasEnded()) {
                 Slot slot = role.slot();
                 bumped.add(new SlotReport(
                         slot.number(),
@@ -191,6 +205,7 @@ public final class CatchUp implements StatsSource {
             return;
         }
         nextCheckAt = now + RETRY_NANOS;
+        installing.query();
         for (Peer peer : followersOutOfSync.peers()) {
             peer.syncs().requestIfNeeded();
             boolean canQuery = peer.ready() && !peersBeingQueried.contains(peer);

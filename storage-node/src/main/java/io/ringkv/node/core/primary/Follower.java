@@ -132,6 +132,11 @@ public final class Follower {
         return transfer;
     }
 
+    /** Whether the replica has been sent a whole transfer, and stages new records until it has installed that. */
+    boolean isInstalling() {
+        return transfer != null && transfer.isSent();
+    }
+
     /** Remembers the key range that the replica already has, so that an interrupted transfer can resume after it. */
     void syncedRange(@Nullable SyncedRange range) {
         syncedRange = range;
@@ -174,8 +179,7 @@ public final class Follower {
      */
     public boolean keepsRefusingSync(long streamPosition) {
         return Integer.bitCount(refusals) == 1
-                && state == State.IN_SYNC
-                && streamPosition == validFrom;
+                && (isInstalling() || state == State.IN_SYNC && streamPosition == validFrom);
     }
 
     /** Stops sending to the replica, and queries it again at the given time. */

@@ -19,13 +19,15 @@ import java.util.Objects;
 
 /**
  * One transfer of a slot from its primary to one follower, sent in chunks on the replication stream. New records of the
- * slot follow on the same stream, so the follower is in sync once it has applied the last chunk.
+ * slot follow on the same stream, so the follower is in sync once it has applied the last chunk. If
+ * it stages the chunks, it is in sync only once it has installed them.
  */
 final class SlotTransfer {
     private final Follower follower;
     private final TransferReader reader;
     private final long syncedTerm;
     private final @Nullable SyncedRange synced;
+    private final boolean mayContinue;
     private byte @Nullable [] after;
     private @Nullable ChunkReader chunkReader;
     private boolean isStaged;
@@ -35,12 +37,15 @@ final class SlotTransfer {
     /**
      * @param syncedTerm the last term in which the follower was in sync
      * @param synced the range that the follower already has; null to send everything
+     * @param mayContinue whether the follower knows {@link StagedTransfers#CONTINUED_MODE}
      */
     SlotTransfer(
             Follower follower,
             long syncedTerm,
             TransferReader reader,
-            @Nullable SyncedRange synced) {
+            @Nullable SyncedRange synced,
+            boolean mayContinue) {
+        this.mayContinue = mayContinue;
         this.syncedTerm = syncedTerm;
         this.follower = follower;
         this.reader = reader;
@@ -67,14 +72,14 @@ final class SlotTransfer {
         return sent;
     }
 
-    /** Reads up to {@code keysMax} keys of the next chunk. Returns the number read. */
-    int read(int keysMax) {
+    /** Continues to read the next chunk, as {@link ChunkReader#read} does. */
+    int read(int stepsMax) {
         ChunkReader current = chunkReader;
         if (current == null) {
             current = begin();
             chunkReader = current;
         }
-        return current.read(keysMax);
+        return current.read(stepsMax);
     }
 
     private ChunkReader begin() {
@@ -86,9 +91,12 @@ final class SlotTransfer {
             return reader.begin(slot, after, synced);
         }
         SyncedRange tail = synced == null || synced.through() == null ? synced : null;
-        return after == null
+        if (after != null) {
+            return reader.begin(slot, after, tail);
+        }
+        return mayContinue
                 ? reader.beginSingleChunk(slot, tail)
-                : reader.begin(slot, after, tail);
+                : reader.beginSingleChunkForFormat2(slot, tail);
     }
 
     boolean isChunkReady() {
@@ -119,14 +127,17 @@ final class SlotTransfer {
                 .option(Option.SLOT, role.slot().number())
                 .option(Option.TERM, role.term())
                 .value(block);
-        if (isStaged && !(chunk.first() && chunk.last())) {
-            request.option(Option.MODE, StagedTransfers.MODE);
+        isStaged = isStaged && !(chunk.first() && chunk.last());
+        if (isStaged) {
+            request.option(
+                    Option.MODE,
+                    mayContinue ? StagedTransfers.CONTINUED_MODE : StagedTransfers.MODE);
         }
         peer.streamMessage(
                 request, block.length, new SentChunk(this, role.lastSequence(), chunk.through()));
-        if (chunk.last()) {
+        sent = chunk.last();
+        if (sent && !(isStaged && mayContinue)) {
             follower.inSyncFrom(peer.nextPosition() - 1);
-            sent = true;
         }
         after = chunk.through();
         return block.length;
@@ -154,7 +165,7 @@ final class SlotTransfer {
      * there.
      */
     private void acknowledged(byte[] through, long sequence) {
-        if (!isObsolete() && (synced == null || !synced.continuesAfter(through))) {
+        if (!isObsolete() && !isStaged && (synced == null || !synced.continuesAfter(through))) {
             follower.syncedRange(
                     new SyncedRange(through, new Version(follower.role().term(), sequence)));
         }

@@ -27,12 +27,14 @@ final class TransferQueues {
 
     private final NodeBounds bounds;
     private final MoveThrottle throttle;
+    private final InstallingFollowers installing;
     private final Map<Peer, Queue> queues = new LinkedHashMap<>();
     private int keysLeft = KEYS_PER_TURN;
     private long finished;
     private long bytes;
 
-    TransferQueues(NodeBounds bounds, MoveThrottle throttle) {
+    TransferQueues(NodeBounds bounds, MoveThrottle throttle, InstallingFollowers installing) {
+        this.installing = installing;
         this.bounds = bounds;
         this.throttle = throttle;
     }
@@ -55,7 +57,7 @@ final class TransferQueues {
 
     /** Whether a chunk is partly read. */
     boolean hasPendingWork() {
-        return keysLeft == 0;
+        return keysLeft <= 0;
     }
 
     /** Sends as much as the limits of the peers and of this turn allow. */
@@ -100,6 +102,7 @@ final class TransferQueues {
                 if (transfer.isSent()) {
                     waiting.remove();
                     finished++;
+                    installing.addIfInstalling(transfer.follower());
                 }
             }
         }

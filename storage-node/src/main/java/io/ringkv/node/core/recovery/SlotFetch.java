@@ -144,7 +144,7 @@ final class SlotFetch {
                 return;
             }
             TransferChunk chunk = TransferChunk.decode(block);
-            if (atomic && !isMerge() && !(chunk.first() && chunk.last())) {
+            if (atomic && !isMerge() && !isSingleTurn(chunk)) {
                 stage(chunk);
                 return;
             }
@@ -152,12 +152,23 @@ final class SlotFetch {
                     role.slot(),
                     role.term(),
                     isMerge() ? writer.withNewestRows(role.slot(), chunk) : chunk);
-            if (!digestMatches || chunk.last()) {
-                finish(true, digestMatches ? done : onFailure);
+            if (digestMatches && !chunk.last()) {
+                after = chunk.through();
+                next();
                 return;
             }
-            after = chunk.through();
-            next();
+            Slot slot = role.slot();
+            boolean isRecounting = writer.recounts().isRunning(slot);
+            writer.recounts().afterwards(slot, () -> {
+                boolean matches = isRecounting
+                        ? chunk.last() && slot.digest() == chunk.digest()
+                        : digestMatches;
+                finish(!isObsolete(), matches ? done : onFailure);
+            });
+        }
+
+        private boolean isSingleTurn(TransferChunk chunk) {
+            return chunk.first() && chunk.last() && writer.fitsInTurn(role.slot(), chunk);
         }
 
         /**
@@ -167,7 +178,7 @@ final class SlotFetch {
         private void stage(TransferChunk chunk) {
             Slot slot = role.slot();
             long term = Objects.requireNonNull(role.recovered()).syncedTerm();
-            if (!staged.add(slot, term, chunk)) {
+            if (!staged.add(slot, term, chunk, false)) {
                 finish(true, onFailure);
             } else if (chunk.last()) {
                 installer.begin(

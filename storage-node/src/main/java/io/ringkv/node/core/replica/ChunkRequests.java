@@ -68,10 +68,12 @@ public final class ChunkRequests {
                 newerThanVersion == null ? null : new SyncedRange(null, newerThanVersion);
         boolean isSingleChunk =
                 after == null && TransferReader.SINGLE_CHUNK.equals(request.option(Option.MODE));
-        ChunkReader chunkReader = isSingleChunk
-                ? reader.beginSingleChunk(slot, synced)
-                : reader.begin(slot, after, synced);
-        pending.add(new PendingFetch(from, sequence, slot, term, chunkReader));
+        writer.recounts().afterwards(slot, () -> {
+            ChunkReader chunkReader = isSingleChunk
+                    ? reader.beginSingleChunk(slot, synced)
+                    : reader.begin(slot, after, synced);
+            pending.add(new PendingFetch(from, sequence, slot, term, chunkReader));
+        });
     }
 
     private boolean isValid(InboundPeer from, Slot slot, long term) {
@@ -87,7 +89,7 @@ public final class ChunkRequests {
     private void recountIfRetried(Slot slot, long term) {
         Long before = fullFetchTerms.put(slot.number(), term);
         if (before != null && before == term) {
-            writer.recount(slot);
+            writer.recounts().start(slot);
         }
     }
 

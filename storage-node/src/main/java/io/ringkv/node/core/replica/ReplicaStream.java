@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replica;
 
+import org.jspecify.annotations.Nullable;
 import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -178,7 +179,7 @@ public final class ReplicaStream implements StatsSource {
     }
 
     private void apply(Slot slot, ReplicatedRecord record) {
-        boolean isStaged = slot.transferTerm() != 0 && staged.add(slot, record);
+        boolean isStaged = (slot.transferTerm() != 0 || slot.isInstalling()) && staged.add(slot, record);
         if (!isStaged && !slot.awaitsTransfer(record.key())) {
             AppliedRecord.apply(rows, slot, new Key(record.slot(), record.key()), record, false);
         }
@@ -204,7 +205,7 @@ public final class ReplicaStream implements StatsSource {
         }
         Slot slot = slots.get(record.slot());
         if (slot.isInstalling()) {
-            return false;
+            return staged.isContinuedBy(record);
         }
         if (!rules.isEnabled(Rule.W0)
                 || !rules.isEnabled(Rule.E4) && record.term() < slot.syncedTerm()) {
@@ -241,7 +242,7 @@ public final class ReplicaStream implements StatsSource {
                             slots.get(slot),
                             term,
                             TransferChunk.decode(block),
-                            StagedTransfers.MODE.equals(request.option(Option.MODE)))) {
+                            request.option(Option.MODE))) {
                 refusals.add(refuse(slot, term, position));
             }
         }
@@ -262,18 +263,27 @@ public final class ReplicaStream implements StatsSource {
     }
 
     private boolean applyChunk(
-            InboundPeer from, Slot slot, long term, TransferChunk chunk, boolean isStaged) {
+            InboundPeer from, Slot slot, long term, TransferChunk chunk, @Nullable String mode) {
         if (!fence.isCurrent(from, slot.number(), term)
                 || slot.syncedTerm() > term
-                || slot.isInstalling()) {
+                || slot.isInstalling()
+                || writer.recounts().isRunning(slot)) {
             return false;
         }
-        if (isStaged) {
-            return stage(slot, term, chunk);
+        boolean isContinued = StagedTransfers.CONTINUED_MODE.equals(mode);
+        if (isContinued
+                || StagedTransfers.MODE.equals(mode)
+                || !chunk.first() && staged.awaitsChunks(slot)) {
+            return stage(slot, term, chunk, isContinued);
         }
-        if (!chunk.first()
-                && (slot.transferTerm() != term || !slot.isTransferredThrough(chunk.after()))) {
+        if (chunk.first()) {
+            staged.discard(slot);
+        } else if (slot.transferTerm() != term || !slot.isTransferredThrough(chunk.after())) {
             return false;
+        }
+        if (!writer.fitsInTurn(slot, chunk)) {
+            // The stream cannot wait for many turns, so the rest of the transfer is staged.
+            return staged.begin(slot, term, chunk.after()) && stage(slot, term, chunk, false);
         }
         if (!writer.apply(slot, term, chunk)) {
             return false;
@@ -285,15 +295,15 @@ public final class ReplicaStream implements StatsSource {
     }
 
     /**
-     * Returns false for the last chunk. The primary then queries the slot again, and gets no report until the transfer
-     * has replaced the slot's content.
+     * Refuses the last chunk unless the transfer is continued, because the primary would otherwise count this replica.
+     * In both cases the primary queries the slot, and gets no report until the transfer has replaced its content.
      */
-    private boolean stage(Slot slot, long term, TransferChunk chunk) {
-        boolean accepted = staged.add(slot, term, chunk);
+    private boolean stage(Slot slot, long term, TransferChunk chunk, boolean isContinued) {
+        boolean accepted = staged.add(slot, term, chunk, isContinued);
         if (accepted && chunk.last()) {
             installer.begin(slot, digestMatches -> {});
         }
-        return accepted && !chunk.last();
+        return accepted && (isContinued || !chunk.last());
     }
 
     private void markSynced(Slot slot, long term, long position) {

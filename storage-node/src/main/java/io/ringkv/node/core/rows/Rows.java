@@ -19,7 +19,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,10 +31,6 @@ import java.util.function.Consumer;
 public final class Rows {
     /** The key of a slot's metadata (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
     private static final byte[] METADATA_KEY = {'l'};
-
-    /** Everything of a slot but its metadata. */
-    private static final List<RowSpace> CONTENT =
-            List.of(RowSpace.DATA, RowSpace.REQUEST, RowSpace.TOMBSTONE, RowSpace.COPY);
 
     private final KeyValueStore store;
     private final StoreBatch batch;
@@ -236,27 +231,6 @@ public final class Rows {
         writtenThisTurn.remove(key);
         cache.remove(key);
         onlyInBatch.add(key);
-    }
-
-    /**
-     * Deletes rows of a slot one by one, up to a maximum. Deleting a range of the store would be faster, but would slow
-     * down every later scan. Returns the number of deleted rows.
-     */
-    public int drop(int slot, int rowsMax) {
-        int deleted = 0;
-        for (RowSpace space : CONTENT) {
-            try (RowCursor cursor = scan(space, slot, null)) {
-                while (deleted < rowsMax && cursor.next()) {
-                    batch.delete(space, slot, cursor.key());
-                    if (space == RowSpace.DATA) {
-                        batch.removeFromKeyList(slot, cursor.key());
-                        invalidate(new Key(slot, cursor.key()));
-                    }
-                    deleted++;
-                }
-            }
-        }
-        return deleted;
     }
 
     public void dropSlotMetadata(int slot) {

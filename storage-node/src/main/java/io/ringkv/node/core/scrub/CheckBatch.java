@@ -101,7 +101,7 @@ final class CheckBatch {
         return reports.get(follower);
     }
 
-    /** Abandons the batch and closes its cursors. */
+    /** Abandons the batch and closes its scans. */
     void abandon() {
         abandoned = true;
         for (SlotCheck check : checks()) {

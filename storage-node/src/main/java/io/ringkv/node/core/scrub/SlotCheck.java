@@ -128,6 +128,7 @@ final class SlotCheck {
         return report.syncedTerm() == other.syncedTerm()
                 && report.position() == other.position()
                 && !report.transferring()
+                && !other.transferring()
                 && !report.suspect();
     }
 

@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The state of one slot on this disk, whatever the node's role: its metadata, digest and watermarks. The metadata is the last
@@ -46,7 +44,7 @@ public final class Slot {
     /** Null until a request id is stored, so that writes by Redis clients, which send none, touch less memory. */
     private @Nullable StoredSessions sessions;
 
-    private List<Set<Key>> changeCollectors = List.of();
+    private List<SlotWatcher> watchers = List.of();
 
     /**
      * @param changes collects the slots that have changed
@@ -84,24 +82,22 @@ public final class Slot {
         changes.metadataChanged(number);
     }
 
-    /** Returns a set that collects each key that a record changes from now on, until {@link #endCollecting}. */
-    public Set<Key> collectChanges() {
-        Set<Key> changed = new LinkedHashSet<>();
-        List<Set<Key>> more = new ArrayList<>(changeCollectors);
-        more.add(changed);
-        changeCollectors = more;
-        return changed;
+    public void watch(SlotWatcher watcher) {
+        List<SlotWatcher> more = new ArrayList<>(watchers);
+        more.add(watcher);
+        watchers = more;
     }
 
-    public void endCollecting(Set<Key> changed) {
-        List<Set<Key>> fewer = new ArrayList<>(changeCollectors);
-        fewer.removeIf(collector -> collector == changed);
-        changeCollectors = fewer.isEmpty() ? List.of() : fewer;
+    public void unwatch(SlotWatcher watcher) {
+        List<SlotWatcher> fewer = new ArrayList<>(watchers);
+        fewer.remove(watcher);
+        watchers = fewer.isEmpty() ? List.of() : fewer;
     }
 
+    /** Call this before the change, so that watchers can attribute it to the key. */
     void changed(Key key) {
-        if (!changeCollectors.isEmpty()) {
-            changeCollectors.forEach(changed -> changed.add(key));
+        if (!watchers.isEmpty()) {
+            watchers.forEach(watcher -> watcher.changing(key));
         }
     }
 
@@ -117,6 +113,7 @@ public final class Slot {
 
     /** Resets the slot after it has moved away and its rows are gone. */
     public void reset() {
+        watchers.forEach(SlotWatcher::replaced);
         syncedTerm = 0;
         position = 0;
         transferring = false;
@@ -145,6 +142,7 @@ public final class Slot {
 
     /** @param key the last transferred key; null for the end of the slot */
     public void transferredThrough(byte @Nullable [] key) {
+        watchers.forEach(SlotWatcher::replaced);
         transferredThrough = key;
     }
 
@@ -225,6 +223,7 @@ public final class Slot {
     }
 
     public void digest(long newDigest) {
+        watchers.forEach(SlotWatcher::replaced);
         digest = newDigest;
         changes.changed(number);
     }

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.slot;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.RowCursor;
@@ -8,62 +10,123 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
 
 /**
- * Recomputes the digest of one slot from the rows on disk. It reads a snapshot taken at its creation, so it can run
- * incrementally between later writes. The result belongs to the log position of that snapshot. A corrupt row is left
- * out, which makes the digest differ. A disk error aborts the scan without a digest. At its end the scan corrects the
- * slot's byte count.
+ * Recomputes the digest of one slot from the rows on disk, in steps between later writes. The result belongs to the log
+ * position at which the scan was created: a change of a key that is still unread is subtracted again. So the scan holds
+ * no cursor between its steps, and needs no memory for changes. A corrupt row is left out, which makes the digest
+ * differ. A disk error aborts the scan without a digest. At its end the scan corrects the slot's byte count.
  */
-public final class SlotScan {
+public final class SlotScan implements SlotWatcher {
     /** Reading this many bytes costs as much as finding one row. */
-    private static final int BYTES_PER_STEP = 4_096;
+    public static final int BYTES_PER_STEP = 4_096;
 
+    private final Rows source;
     private final Slot scannedSlot;
     private final int slot;
     private final SlotReport expected;
-    private final RowCursor data;
-    private final RowCursor ids;
     private final SlotWatermarks marks;
     private final SlotCounts counts = new SlotCounts();
-    private final SlotCounts countsBefore;
     private final long bytesBefore;
+    /** The last key that was read; null before the first. */
+    private byte @Nullable [] passed;
+
+    private boolean isUnreadKeyChanging;
+    private long digestBeforeChange;
+    private long bytesBeforeChange;
     private long bytes;
     private long digest;
     private long rows;
-    private boolean dataRead;
+    private boolean sawChanges;
+    private boolean interrupted;
     private boolean done;
 
     public SlotScan(Rows rows, Slot slot) {
+        this.source = rows;
         this.scannedSlot = slot;
         this.slot = slot.number();
-        this.countsBefore = slot.counts();
         this.bytesBefore = slot.bytes();
         this.expected = slot.report();
         this.marks = slot.watermarks();
         this.digest = SlotDigest.of(marks);
-        this.data = rows.scan(RowSpace.DATA, slot.number(), null);
-        this.ids = rows.scan(RowSpace.REQUEST, slot.number(), null);
+        slot.watch(this);
+    }
+
+    @Override
+    public void changing(Key key) {
+        subtractChange();
+        sawChanges = true;
+        isUnreadKeyChanging = passed == null || Arrays.compareUnsigned(key.bytes(), passed) > 0;
+        digestBeforeChange = digestOfKeys();
+        bytesBeforeChange = scannedSlot.bytes();
+    }
+
+    /** Takes back the last change, if the scan will read its result. */
+    private void subtractChange() {
+        if (isUnreadKeyChanging) {
+            digest -= digestOfKeys() - digestBeforeChange;
+            bytes -= scannedSlot.bytes() - bytesBeforeChange;
+            isUnreadKeyChanging = false;
+        }
+    }
+
+    private long digestOfKeys() {
+        return scannedSlot.digest() - SlotDigest.of(scannedSlot.watermarks());
+    }
+
+    @Override
+    public void replaced() {
+        interrupted = true;
+        close();
     }
 
     /**
      * Continues the scan for a number of steps. A row takes one step, and a large row takes more. Returns the steps
-     * taken: at least one until the scan is done, and more than the maximum after a large row.
+     * taken: at least one until the scan is done, and more than the maximum after a large key.
      */
     public int read(int stepsMax) {
+        if (done || stepsMax <= 0) {
+            return 0;
+        }
+        subtractChange();
+        byte[] passedIds = passed == null ? null : StoredRequestId.upperBoundOf(passed);
+        try (RowCursor data = source.scan(RowSpace.DATA, slot, passed);
+                RowCursor ids = source.scan(RowSpace.REQUEST, slot, passedIds)) {
+            return read(data, ids, stepsMax);
+        }
+    }
+
+    /** Reads each key together with its request ids, so that a key is either read or unread. */
+    private int read(RowCursor data, RowCursor ids, int stepsMax) {
+        byte[] keyOfRow = data.next() ? data.key() : null;
+        byte[] keyOfId = nextKeyOf(ids);
         int steps = 0;
-        while (!done && steps < stepsMax) {
-            steps++;
-            if (!dataRead && data.next()) {
-                steps += addRow() / BYTES_PER_STEP;
-            } else {
-                dataRead = true;
-                addIdOrEnd();
+        while (steps < stepsMax) {
+            boolean isRowNext = keyOfId == null
+                    || keyOfRow != null && Arrays.compareUnsigned(keyOfRow, keyOfId) <= 0;
+            byte[] key = isRowNext ? keyOfRow : keyOfId;
+            if (key == null) {
+                close();
+                scannedSlot.changeBytes(bytes - bytesBefore);
+                return steps + 1;
             }
+            if (isRowNext) {
+                steps += 1 + addRow(data) / BYTES_PER_STEP;
+                keyOfRow = data.next() ? data.key() : null;
+            }
+            for (; Arrays.equals(key, keyOfId); keyOfId = nextKeyOf(ids)) {
+                steps++;
+                addId(key, ids);
+            }
+            passed = key;
         }
         return steps;
     }
 
+    private static byte @Nullable [] nextKeyOf(RowCursor ids) {
+        return ids.next() ? StoredRequestId.userKey(ids.key()) : null;
+    }
+
     /** Returns the size of the row. */
-    private int addRow() {
+    private int addRow(RowCursor data) {
         rows++;
         Row row = Row.of(data.row());
         bytes += data.key().length + row.bytes().length;
@@ -74,26 +137,11 @@ public final class SlotScan {
         return row.bytes().length;
     }
 
-    private void addIdOrEnd() {
-        if (!ids.next()) {
-            close();
-            correctBytes();
-            return;
-        }
+    private void addId(byte[] key, RowCursor ids) {
         rows++;
-        if (StoredRequestId.isRow(ids.key(), ids.row())) {
-            Key key = new Key(slot, StoredRequestId.userKey(ids.key()));
-            digest += SlotDigest.of(key, StoredRequestId.decode(ids.row()));
-        }
-    }
-
-    /**
-     * Corrects the drift that the byte count had at the snapshot, unless the slot has been reset or recounted since
-     * then.
-     */
-    private void correctBytes() {
-        if (scannedSlot.counts() == countsBefore) {
-            scannedSlot.changeBytes(bytes - bytesBefore);
+        byte[] row = ids.row();
+        if (StoredRequestId.isRow(ids.key(), row)) {
+            digest += SlotDigest.of(new Key(slot, key), StoredRequestId.decode(row));
         }
     }
 
@@ -109,13 +157,10 @@ public final class SlotScan {
         return done;
     }
 
-    /** Frees the cursors, also those of an incomplete scan. */
+    /** Stops following the slot's changes, also if the scan is incomplete. */
     public void close() {
-        if (!done) {
-            done = true;
-            data.close();
-            ids.close();
-        }
+        done = true;
+        scannedSlot.unwatch(this);
     }
 
     /** Returns the number of rows read. */
@@ -123,29 +168,42 @@ public final class SlotScan {
         return rows;
     }
 
-    /** Returns the counts; valid only when the scan is done. */
+    /** Returns the counts; valid only when the scan is done, and if the slot has not changed meanwhile. */
     public SlotCounts counts() {
         return counts;
     }
 
-    /** Returns the slot's in-memory report at the time of the snapshot. */
+    /** Corrects the slot's digest and counts by what the scan has found. Call it in the turn in which the scan ends. */
+    public void correctSlot() {
+        if (!interrupted) {
+            scannedSlot.digest(scannedSlot.digest() + digest - expected.digest());
+            if (!sawChanges) {
+                scannedSlot.counts(counts);
+            }
+        }
+    }
+
+    /** Returns the slot's in-memory report at the start of the scan. */
     public SlotReport expected() {
         return expected;
     }
 
-    /** Returns the same report with the digest of the rows; valid only when the scan is done. */
+    /**
+     * Returns the same report with the digest of the rows; valid only when the scan is done. If the slot was replaced
+     * meanwhile, it is reported as transferring, so that nothing is compared with it.
+     */
     public SlotReport report() {
         return new SlotReport(
                 expected.slot(),
                 expected.syncedTerm(),
                 expected.position(),
-                expected.transferring(),
+                expected.transferring() || interrupted,
                 expected.suspect(),
                 digest);
     }
 
-    /** Whether the rows match the digest in memory; valid only when the scan is done. */
+    /** Returns false if the rows are known to differ from the digest in memory; valid only when the scan is done. */
     public boolean matchesExpected() {
-        return digest == expected.digest();
+        return interrupted || digest == expected.digest();
     }
 }

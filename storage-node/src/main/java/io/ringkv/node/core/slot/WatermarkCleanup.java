@@ -67,6 +67,7 @@ public final class WatermarkCleanup {
             StoredRequestId storedId = StoredRequestId.decode(ids.row());
             if (storedId.id().sessionCreatedMs() < slot.watermarks().floorMs()) {
                 Key key = new Key(slot.number(), StoredRequestId.userKey(ids.key()));
+                slot.changed(key);
                 slot.changeDigest(SlotDigest.of(key, storedId), 0);
                 rows.batch().delete(RowSpace.REQUEST, slot.number(), ids.key());
             } else {
@@ -99,6 +100,7 @@ public final class WatermarkCleanup {
     }
 
     private static void drop(Rows rows, Slot slot, Key key, Row tombstone) {
+        slot.changed(key);
         slot.changeDigest(SlotDigest.of(key, tombstone.version()), 0);
         slot.changeBytes(-(key.bytes().length + tombstone.bytes().length));
         rows.batch().delete(RowSpace.DATA, slot.number(), key.bytes());

@@ -1,11 +1,12 @@
 package io.ringkv.node.core.transfer;
 
+import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotWatermarks;
+import io.ringkv.node.core.slot.SlotWatcher;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -24,20 +24,22 @@ import java.util.TreeSet;
  * requests. Keys that are written meanwhile are read again at the end, so the chunk is a point-in-time image of its key
  * range.
  */
-public final class ChunkReader implements AutoCloseable {
+public final class ChunkReader implements SlotWatcher, AutoCloseable {
     private final Rows rows;
     private final Slot slot;
     private final byte @Nullable [] after;
     private final @Nullable Version newerThan;
     private final byte @Nullable [] last;
-    private final int bytesMax;
-    private final SlotWatermarks watermarksAtStart;
-    private final StoredKeys keys;
-    private final Set<Key> changed;
+    private final ChunkLimits limits;
+    /** The keys that were written after they had been passed. */
+    private final TreeSet<byte[]> changed = new TreeSet<>(Arrays::compareUnsigned);
+
     private final List<StoredKey> read = new ArrayList<>();
-    private @Nullable StoredKey next;
+    /** The last key that was passed. Null before the first one, and at the end of the slot. */
     private byte @Nullable [] through;
+
     private int bytes;
+    private int seen;
     private boolean done;
 
     /**
@@ -50,45 +52,71 @@ public final class ChunkReader implements AutoCloseable {
             Slot slot,
             byte @Nullable [] after,
             @Nullable SyncedRange within,
-            int bytesMax) {
+            ChunkLimits limits) {
         this.rows = rows;
         this.slot = slot;
         this.after = after;
         this.newerThan = within == null ? null : within.version();
         this.last = within == null ? null : within.through();
-        this.bytesMax = bytesMax;
-        this.watermarksAtStart = slot.watermarks();
-        this.keys = new StoredKeys(rows, slot.number(), after);
-        this.changed = slot.collectChanges();
-        this.next = keys.next();
+        this.limits = limits;
+        slot.watch(this);
     }
 
-    /** Reads up to {@code keysMax} keys. Returns the number read, which is smaller only at the end of the chunk. */
-    public int read(int keysMax) {
-        int count = 0;
-        while (!done && count < keysMax) {
-            StoredKey stored = next;
-            if (stored == null || isAfter(last, stored.key())) {
-                through = last;
-                end();
-            } else if (bytes >= bytesMax) {
-                end();
-            } else {
-                count++;
-                if (newerThan == null || isNewer(stored, newerThan)) {
-                    read.add(stored);
-                    bytes += TransferChunk.bytes(stored);
+    /**
+     * Continues for a number of steps. A key takes one step, and a large one takes more. Returns the steps taken, which
+     * are fewer only at the end of the chunk.
+     */
+    public int read(int stepsMax) {
+        if (done || stepsMax <= 0) {
+            return 0;
+        }
+        int steps = 0;
+        // No cursor stays open between turns: the store would have to keep what is overwritten.
+        try (StoredKeys keys =
+                new StoredKeys(rows, slot.number(), through == null ? after : through)) {
+            while (!done && steps < stepsMax) {
+                StoredKey stored = keys.next();
+                if (stored == null || isAfter(last, stored.key())) {
+                    through = last;
+                    done = true;
+                } else if (isFull()) {
+                    done = true;
+                } else {
+                    steps += 1 + add(stored) / SlotScan.BYTES_PER_STEP;
                 }
-                through = stored.key();
-                next = keys.next();
             }
         }
-        return count;
+        return steps;
     }
 
-    private void end() {
-        done = true;
-        keys.close();
+    private boolean isFull() {
+        return bytes >= limits.bytes() || read.size() >= limits.keys() || seen >= limits.keysSeen();
+    }
+
+    /** Returns the size of the key. */
+    private int add(StoredKey stored) {
+        int size = TransferChunk.bytes(stored);
+        if (newerThan == null || isNewer(stored, newerThan)) {
+            read.add(stored);
+            bytes += size;
+        }
+        seen++;
+        through = stored.key();
+        return size;
+    }
+
+    /** A chunk may wait long for its peer. If too many of its keys are written meanwhile, it ends earlier. */
+    @Override
+    public void changing(Key key) {
+        boolean isPassed = through == null ? done : !isAfter(through, key.bytes());
+        if (isPassed && (after == null || isAfter(after, key.bytes()))) {
+            changed.add(key.bytes());
+            if (changed.size() > limits.keys()) {
+                changed.pollLast();
+                through = changed.last();
+                done = true;
+            }
+        }
     }
 
     public boolean done() {
@@ -97,9 +125,7 @@ public final class ChunkReader implements AutoCloseable {
 
     /** Returns the chunk with the current state of its keys. Call only once {@link #done} is true. */
     public TransferChunk chunk() {
-        List<StoredKey> current = changed.isEmpty() && watermarksAtStart.equals(slot.watermarks())
-                ? read
-                : rereadChanged();
+        List<StoredKey> current = changed.isEmpty() ? read : rereadChanged();
         // Fail here, because the receiver would reject a corrupt row on every retry.
         current.forEach(stored -> Rows.requireIntact(slot.number(), stored));
         return new TransferChunk(
@@ -114,21 +140,12 @@ public final class ChunkReader implements AutoCloseable {
 
     private List<StoredKey> rereadChanged() {
         TreeMap<byte[], StoredKey> current = new TreeMap<>(Arrays::compareUnsigned);
-        TreeSet<byte[]> keysToReread = new TreeSet<>(Arrays::compareUnsigned);
-        boolean areWatermarksRaised = !watermarksAtStart.equals(slot.watermarks());
         for (StoredKey stored : read) {
-            current.put(stored.key(), stored);
-            if (areWatermarksRaised && mayBePurged(stored)) {
-                keysToReread.add(stored.key());
+            if (!isAfter(through, stored.key())) {
+                current.put(stored.key(), stored);
             }
         }
-        for (Key key : changed) {
-            boolean isBefore = after != null && !isAfter(after, key.bytes());
-            if (!isBefore && !isAfter(through, key.bytes())) {
-                keysToReread.add(key.bytes());
-            }
-        }
-        for (StoredKey stored : StoredKeys.of(rows, slot.number(), after, keysToReread)) {
+        for (StoredKey stored : StoredKeys.of(rows, slot.number(), after, changed)) {
             if (stored.row() == null && stored.ids().isEmpty()) {
                 current.remove(stored.key());
             } else {
@@ -136,13 +153,6 @@ public final class ChunkReader implements AutoCloseable {
             }
         }
         return List.copyOf(current.values());
-    }
-
-    /** Whether raising a watermark may have removed the key's tombstone or request ids. */
-    private static boolean mayBePurged(StoredKey stored) {
-        return stored.row() == null
-                || !stored.ids().isEmpty()
-                || Row.of(stored.row()).isTombstone();
     }
 
     /** @param end null for the end of the slot */
@@ -161,9 +171,6 @@ public final class ChunkReader implements AutoCloseable {
 
     @Override
     public void close() {
-        slot.endCollecting(changed);
-        if (!done) {
-            end();
-        }
+        slot.unwatch(this);
     }
 }

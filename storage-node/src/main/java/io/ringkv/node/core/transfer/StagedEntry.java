@@ -1,5 +1,6 @@
 package io.ringkv.node.core.transfer;
 
+import java.util.Objects;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.ReplicatedRecord;
 
@@ -9,18 +10,20 @@ import java.util.Arrays;
 
 /**
  * One row of {@code RowSpace.COPY}: a staged chunk of a slot transfer, or a replicated record that arrived between two
- * chunks.
+ * chunks or after the last one.
  *
  * @param term the term with which the slot is in sync once the transfer is applied
  * @param chunk null for a record
  * @param record null for a chunk
+ * @param isComplete whether the slot has a state of the sender's log after this entry
  */
 record StagedEntry(
-        long term, @Nullable TransferChunk chunk, @Nullable ReplicatedRecord record) {
+        long term, @Nullable TransferChunk chunk, @Nullable ReplicatedRecord record, boolean isComplete) {
     private static final int KIND_AT = 8;
     private static final int CONTENT_AT = 9;
     private static final byte CHUNK = 0;
     private static final byte RECORD = 1;
+    private static final byte RECORD_AFTER_LAST_CHUNK = 2;
 
     static byte[] encode(long term, TransferChunk chunk) {
         byte[] content = chunk.encode();
@@ -29,8 +32,8 @@ record StagedEntry(
         return row;
     }
 
-    static byte[] encode(long term, ReplicatedRecord record) {
-        byte[] row = newRow(term, RECORD, record.wireBytes());
+    static byte[] encode(long term, ReplicatedRecord record, boolean isAfterLastChunk) {
+        byte[] row = newRow(term, isAfterLastChunk ? RECORD_AFTER_LAST_CHUNK : RECORD, record.wireBytes());
         record.encode(row, CONTENT_AT);
         return row;
     }
@@ -45,9 +48,17 @@ record StagedEntry(
     static StagedEntry decode(byte[] row) {
         long term = Bytes.getLong(row, 0);
         byte[] content = Arrays.copyOfRange(row, CONTENT_AT, row.length);
-        return row[KIND_AT] == CHUNK
-                ? new StagedEntry(term, TransferChunk.decode(content), null)
-                : new StagedEntry(term, null, new ReplicatedRecord.Reader(content).next());
+        if (row[KIND_AT] == CHUNK) {
+            TransferChunk chunk = TransferChunk.decode(content);
+            return new StagedEntry(term, chunk, null, chunk.last());
+        }
+        ReplicatedRecord record = new ReplicatedRecord.Reader(content).next();
+        return new StagedEntry(term, null, record, row[KIND_AT] == RECORD_AFTER_LAST_CHUNK);
+    }
+
+    /** Returns the slot's log position after this entry, if that {@link #isComplete}. */
+    long position() {
+        return chunk != null ? chunk.position() : Objects.requireNonNull(record).row().sequence();
     }
 
     /** Returns the key of an entry; entries are applied in the order of their numbers. */

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.transfer;
 
+import java.util.Arrays;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.protocol.record.Bytes;
@@ -35,6 +36,15 @@ public record TransferChunk(
 
     TransferChunk with(List<StoredKey> newKeys) {
         return new TransferChunk(incremental, position, digest, marks, after, through, newKeys);
+    }
+
+    /** Returns the part of the chunk after one key and through another. */
+    TransferChunk part(byte @Nullable [] from, byte @Nullable [] to) {
+        List<StoredKey> within = keys.stream()
+                .filter(stored -> from == null || Arrays.compareUnsigned(stored.key(), from) > 0)
+                .filter(stored -> to == null || Arrays.compareUnsigned(stored.key(), to) <= 0)
+                .toList();
+        return new TransferChunk(incremental, position, digest, marks, from, to, within);
     }
 
     public boolean first() {

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.transfer;
 
+import io.ringkv.node.core.rows.TombstoneIndex;
+import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -8,7 +10,6 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.TransferAccounting;
 import io.ringkv.node.core.slot.WatermarkCleanup;
@@ -32,16 +33,25 @@ import java.util.List;
  * state (rule I1).
  */
 public final class TransferWriter {
-    /** A point lookup takes about as long as scanning this many keys. */
-    private static final long LOOKUP_COST_IN_ROWS = 4;
+    /** Small chunks, as in the simulator, must not turn every transfer into many steps. */
+    private static final int ROWS_PER_TURN_MIN = 8;
 
     private final Rows rows;
     private final boolean replaces;
+    private final int rowsPerTurn;
+    private final Recounts recounts;
     private long orphanRowsDropped;
 
-    public TransferWriter(Rows rows, Rules rules) {
+    /** @param chunkBytes the size of a chunk, from which follows how many other rows one event loop turn may touch */
+    public TransferWriter(Rows rows, Rules rules, int chunkBytes) {
         this.rows = rows;
         this.replaces = rules.isEnabled(Rule.T8);
+        this.rowsPerTurn = Math.max(ROWS_PER_TURN_MIN, ChunkLimits.of(chunkBytes).keys());
+        this.recounts = new Recounts(rows, 2 * rowsPerTurn);
+    }
+
+    public Recounts recounts() {
+        return recounts;
     }
 
     /** Returns the number of dropped rows that the primary of a newer term did not have. */
@@ -51,7 +61,8 @@ public final class TransferWriter {
 
     /**
      * Applies a chunk. Returns false if the transfer has failed: either the chunk has a corrupt row, and nothing of it
-     * is applied, or the slot did not reach the digest of the last chunk.
+     * is applied, or the slot did not reach the digest of the last chunk. A large slot may still reach it when its
+     * {@linkplain #recounts recount} ends.
      */
     public boolean apply(Slot slot, long term, TransferChunk chunk) {
         if (!isIntact(slot, chunk)) {
@@ -73,7 +84,7 @@ public final class TransferWriter {
         adoptWatermarks(slot, chunk.marks());
         if (slot.digest() != chunk.digest()) {
             // The incrementally maintained digest may not match the rows on disk, so recompute it.
-            recount(slot);
+            recounts.start(slot);
         }
         return slot.digest() == chunk.digest() || !replaces;
     }
@@ -84,19 +95,56 @@ public final class TransferWriter {
      */
     public TransferChunk withNewestRows(Slot slot, TransferChunk chunk) {
         List<StoredKey> newestKeys = new ArrayList<>(chunk.keys().size());
-        try (StoredKeys stored = new StoredKeys(rows, slot.number(), chunk.after())) {
-            StoredKey local = stored.next();
-            for (StoredKey remote : chunk.keys()) {
-                while (local != null && Arrays.compareUnsigned(local.key(), remote.key()) < 0) {
-                    local = stored.next();
-                }
-                newestKeys.add(
-                        local != null && Arrays.equals(local.key(), remote.key())
-                                ? remote.newestWith(slot.number(), local)
-                                : remote);
-            }
+        List<StoredKey> local = localStates(slot, chunk);
+        for (int i = 0; i < local.size(); i++) {
+            newestKeys.add(chunk.keys().get(i).newestWith(slot.number(), local.get(i)));
         }
         return chunk.with(newestKeys);
+    }
+
+    private List<StoredKey> localStates(Slot slot, TransferChunk chunk) {
+        List<byte[]> keys = chunk.keys().stream().map(StoredKey::key).toList();
+        return keys.isEmpty() ? List.of() : StoredKeys.of(rows, slot.number(), chunk.after(), keys);
+    }
+
+    /** Whether one event loop turn can apply the chunk. If not, it must be staged, and is installed in steps. */
+    public boolean fitsInTurn(Slot slot, TransferChunk chunk) {
+        return splitKey(slot, chunk) == null && purgeStep(slot, chunk) == null;
+    }
+
+    /**
+     * Returns null unless the chunk's range has far more keys here than at the sender. Otherwise returns the key through
+     * which one event loop turn can replace them.
+     */
+    byte @Nullable [] splitKey(Slot slot, TransferChunk chunk) {
+        if (chunk.incremental() || !replaces) {
+            return null;
+        }
+        try (RowCursor local = rows.scan(RowSpace.DATA, slot.number(), chunk.after())) {
+            byte[] previous = null;
+            for (int seen = 0; local.next() && isWithin(chunk, local.key()); seen++) {
+                if (seen == chunk.keys().size() + rowsPerTurn) {
+                    return previous;
+                }
+                previous = local.key();
+            }
+            return null;
+        }
+    }
+
+    /**
+     * Returns null if one event loop turn can raise the purge watermark to that of the last chunk. Otherwise returns a
+     * watermark that it can reach.
+     */
+    @Nullable Version purgeStep(Slot slot, TransferChunk chunk) {
+        Version purged = slot.watermarks().purged();
+        Version wanted = chunk.marks().purged();
+        if (!chunk.last() || purged.compareTo(wanted) >= 0) {
+            return null;
+        }
+        Version step =
+                TombstoneIndex.purgeWatermark(rows, slot.number(), purged, wanted, rowsPerTurn);
+        return step.equals(wanted) ? null : step;
     }
 
     static boolean isIntact(Slot slot, TransferChunk chunk) {
@@ -127,8 +175,8 @@ public final class TransferWriter {
                 && marks.purged().compareTo(slot.watermarks().purged()) >= 0) {
             WatermarkCleanup.raise(rows, slot, marks);
         } else {
+            // The digest now differs, which causes a recount.
             slot.watermarks(marks);
-            recount(slot);
         }
     }
 
@@ -137,10 +185,8 @@ public final class TransferWriter {
      * They are written atomically with the new rows.
      */
     private void dropOldContent(Slot slot, TransferChunk chunk) {
-        if (chunk.incremental()
-                && chunk.keys().size() * LOOKUP_COST_IN_ROWS < slot.counts().keys()) {
-            List<byte[]> keys = chunk.keys().stream().map(StoredKey::key).toList();
-            List<StoredKey> stored = StoredKeys.of(rows, slot.number(), chunk.after(), keys);
+        if (chunk.incremental()) {
+            List<StoredKey> stored = localStates(slot, chunk);
             for (int i = 0; i < stored.size(); i++) {
                 drop(slot, stored.get(i), chunk.keys().get(i));
             }
@@ -161,9 +207,7 @@ public final class TransferWriter {
                 }
                 boolean isInChunk =
                         incomingKey != null && Arrays.equals(incomingKey.key(), local.key());
-                if (isInChunk || !chunk.incremental()) {
-                    drop(slot, local, isInChunk ? incomingKey : null);
-                }
+                drop(slot, local, isInChunk ? incomingKey : null);
                 local = stored.next();
             }
         }
@@ -221,13 +265,5 @@ public final class TransferWriter {
             rows.putRequestId(slot.number(), key, StoredRequestId.decode(row));
         }
         TransferAccounting.added(slot, key, incomingKey);
-    }
-
-    /** Drops everything below the watermarks, and then recomputes digest and counts from the rows. */
-    public void recount(Slot slot) {
-        WatermarkCleanup.dropBelow(rows, slot, Version.NONE);
-        SlotScan scan = new SlotScan(rows, slot).readAll();
-        slot.digest(scan.report().digest());
-        slot.counts(scan.counts());
     }
 }
