@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends puts at a fixed rate (open loop), and prints one line per second. Its arguments are {@code host:port rate
- * seconds keys}. Latency counts from a put's scheduled time, so it includes queueing. With a rate of 0, each key is put
+ * seconds keys [database]}. Latency counts from a put's scheduled time, so it includes queueing. With a rate of 0, each key is put
  * once, as fast as possible. With a negative rate, keys are put as fast as possible until the time is over.
  */
 public final class SteadyLoad {
@@ -39,8 +39,8 @@ public final class SteadyLoad {
     }
 
     public static void main(String[] args) throws InterruptedException {
-        if (args.length != 4) {
-            System.err.println("usage: host:port rate seconds keys");
+        if (args.length != 4 && args.length != 5) {
+            System.err.println("usage: host:port rate seconds keys [database]");
             System.exit(2);
         }
         int colon = args[0].lastIndexOf(':');
@@ -49,9 +49,10 @@ public final class SteadyLoad {
         int rate = Integer.parseInt(args[1]);
         int seconds = Integer.parseInt(args[2]);
         int keys = Integer.parseInt(args[3]);
+        int database = args.length == 5 ? Integer.parseInt(args[4]) : 0;
         try (RingKvClient client = RingKvClient.connect("steady-load", List.of(server))) {
             SteadyLoad load = new SteadyLoad(
-                    client, keys, rate > 0 ? IN_FLIGHT_MAX : UNTHROTTLED_IN_FLIGHT_MAX);
+                    client.database(database), keys, rate > 0 ? IN_FLIGHT_MAX : UNTHROTTLED_IN_FLIGHT_MAX);
             if (rate == 0) {
                 load.fill();
             } else {

@@ -38,7 +38,7 @@ class RetainedReplicaScenarioTest {
     private final RuleFixture fixture = new RuleFixture(withSmallChunks());
     private final Script script = fixture.script;
 
-    private static SimSettings withSmallChunks() {
+    static SimSettings withSmallChunks() {
         SimSettings quiet = Script.fewSlots(Rules.ALL);
         ClusterSettings defaults = quiet.cluster();
         return quiet.cluster(new ClusterSettings(
