@@ -58,10 +58,11 @@ phase() {
 replicas() { bin/kv explain --database 1 key --output json | grep -o '"n[0-9]"' | tr -d '"' | awk '!seen[$0]++'; }
 
 # The replica is paused, not restarted: a cold JVM has long turns whatever it does.
-replica_returns() {
+node_returns() {
     kill -CONT "${node_pid[$1]}"
     await_healthy
 }
+await_all_replicas() { until bin/kv put --database 1 --level all key value; do all_run; sleep 1; done; }
 
 bin/kv coordinator --port "$base_port" --data-dir "$work/c" --manual-moves >"$work/c.log" 2>&1 &
 pids+=($!)
@@ -77,7 +78,8 @@ phase "load alone" sleep 10
 mapfile -t nodes < <(replicas)
 kill -STOP "${node_pid[${nodes[2]}]}"
 sleep 15
-phase "returning replica" replica_returns "${nodes[2]}"
+phase "a node returns" node_returns "${nodes[2]}"
+phase "it catches up" await_all_replicas
 phase scrub bin/kv verify
 phase backup bin/kv backup create "$work/backup"
 start_node n4

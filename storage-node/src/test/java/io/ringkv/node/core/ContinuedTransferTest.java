@@ -23,7 +23,7 @@ import java.util.List;
 class ContinuedTransferTest {
     private final ScriptedNode node = new ScriptedNode(TestConfigs.of(
             List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY,
-            new NodeBounds(0, 1 << 20, 1 << 10, 1 << 20, 1 << 20, 100, 100)));
+            new NodeBounds(0, 1 << 20, 1 << 11, 1 << 20, 1 << 20, 100, 100)));
 
     private List<Request> transferIn(int format) {
         node.joined(view(5, 5, "n1", "n1").withFormat(format));

@@ -1,5 +1,9 @@
 package io.ringkv.node.core;
 
+import io.ringkv.protocol.view.Disk;
+import io.ringkv.protocol.view.View;
+import io.ringkv.node.core.slot.LaggingSlots;
+import static io.ringkv.node.core.TestViews.view;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,12 +44,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** No event loop turn reads more than a few chunks' worth of rows, however large the slot is, or leaves a cursor open. */
+/** No event loop turn reads more than a few chunks' worth of rows, however large the slot is, or keeps a cursor open over writes. */
 class LargeSlotTest {
     private static final int TERM = 5;
     private static final int KEYS = 3_000;
     /** A chunk has up to 32 keys, out of 256. */
-    private static final int CHUNK_BYTES = 4_096;
+    private static final int CHUNK_BYTES = 8_192;
 
     private static final int ROWS_PER_TURN = 300;
     private static final Key NO_KEY = new Key(SLOT, new byte[0]);
@@ -59,6 +63,7 @@ class LargeSlotTest {
     private static final class Replica {
         final MemoryStore store;
         final Rows rows;
+        final SlotTable slots;
         final Slot slot;
         final TransferWriter writer;
         final StagedTransfers staged;
@@ -78,7 +83,7 @@ class LargeSlotTest {
                 }
                 return result;
             }), 0);
-            SlotTable slots = SlotTable.load(store, StoreHealth.INTACT);
+            slots = SlotTable.load(store, StoreHealth.INTACT);
             slot = slots.get(SLOT);
             writer = new TransferWriter(rows, Rules.ALL, CHUNK_BYTES);
             staged = new StagedTransfers(slots, rows);
@@ -107,7 +112,9 @@ class LargeSlotTest {
             work.run();
             rows.flush();
             assertThat(rowsRead).as("rows read in one turn").isLessThanOrEqualTo(rowsMax);
-            assertThat(openCursors).as("open cursors").isZero();
+            assertThat(openCursors == 0 || writer.recounts().isRunning(slot))
+                    .as("only a slot that is not written keeps cursors")
+                    .isTrue();
         }
 
         void finishWork() {
@@ -304,6 +311,18 @@ class LargeSlotTest {
     }
 
     @Test
+    void a_slot_with_a_staged_transfer_is_reported_as_lagging() {
+        LaggingSlots lagging = new LaggingSlots(new Disk("n1", "d1"), target.slots);
+        View view = view(TERM, TERM, "n2", "n2");
+        target.slot.markSynced(TERM, 0);
+        assertThat(lagging.in(view).contains(SLOT)).isFalse();
+
+        target.staged.begin(target.slot, TERM, null);
+
+        assertThat(lagging.in(view).contains(SLOT)).isTrue();
+    }
+
+    @Test
     void a_scan_has_the_digest_of_its_start_whatever_changes_between_its_steps() {
         fillBoth();
         long digest = source.slot.digest();
@@ -321,7 +340,12 @@ class LargeSlotTest {
                 purgeAll();
                 write(NO_KEY, Row.floor(SLOT, NO_KEY.bytes(), nextVersion(), turn - 3), null);
             }
-            source.turn(ROWS_PER_TURN, () -> scan.read(50));
+            int next = random.nextInt(KEYS);
+            source.turn(ROWS_PER_TURN, () -> {
+                scan.read(25);
+                scan.read(25);
+                put(next);
+            });
         }
 
         assertThat(scan.report().digest()).isEqualTo(digest);

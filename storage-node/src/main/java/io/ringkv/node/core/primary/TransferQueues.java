@@ -23,7 +23,7 @@ final class TransferQueues {
     private static final int CHUNKS_IN_FLIGHT = 4;
 
     /** The budget of one event loop turn: other requests wait while keys are read. */
-    private static final int KEYS_PER_TURN = 4_000;
+    private static final int KEYS_PER_TURN = 1_000;
 
     private final NodeBounds bounds;
     private final MoveThrottle throttle;

@@ -24,7 +24,7 @@ import java.util.Map;
  * the request names a version, only newer keys are sent. All requests share a budget of keys in each event loop turn.
  */
 public final class ChunkRequests {
-    private static final int KEYS_PER_TURN = 4_000;
+    private static final int KEYS_PER_TURN = 1_000;
 
     private record PendingFetch(
             InboundPeer from, long sequence, Slot slot, long term, ChunkReader chunkReader) {}

@@ -46,6 +46,6 @@ public final class LaggingSlots {
     }
 
     private static boolean isLagging(Slot slot, long term) {
-        return slot.syncedTerm() < term || slot.transferring() || slot.suspect();
+        return slot.syncedTerm() < term || slot.transferring() || slot.transferTerm() == term || slot.suspect();
     }
 }

@@ -167,6 +167,7 @@ public final class Slot {
      */
     public void abortTransfer() {
         transferTerm = 0;
+        changes.metadataChanged(number);
     }
 
     public void startTransfer(long term) {
@@ -178,6 +179,7 @@ public final class Slot {
     /** Expects a transfer from this term's primary that is staged apart from the slot until it is complete. */
     public void awaitStagedTransfer(long term) {
         transferTerm = term;
+        changes.metadataChanged(number);
     }
 
     /**

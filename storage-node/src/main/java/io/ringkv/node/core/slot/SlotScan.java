@@ -11,13 +11,16 @@ import io.ringkv.protocol.record.StoredRequestId;
 
 /**
  * Recomputes the digest of one slot from the rows on disk, in steps between later writes. The result belongs to the log
- * position at which the scan was created: a change of a key that is still unread is subtracted again. So the scan holds
- * no cursor between its steps, and needs no memory for changes. A corrupt row is left out, which makes the digest
+ * position at which the scan was created: a change of a key that is still unread is subtracted again. So the scan closes
+ * its cursors at each change, and needs no memory for changes. A corrupt row is left out, which makes the digest
  * differ. A disk error aborts the scan without a digest. At its end the scan corrects the slot's byte count.
  */
 public final class SlotScan implements SlotWatcher {
     /** Reading this many bytes costs as much as finding one row. */
     public static final int BYTES_PER_STEP = 4_096;
+
+    /** Opening a cursor may sort a slot of this size. Keeping it open for longer keeps the store from freeing space. */
+    private static final int ROWS_PER_CURSOR = 10_000;
 
     private final Rows source;
     private final Slot scannedSlot;
@@ -29,6 +32,7 @@ public final class SlotScan implements SlotWatcher {
     /** The last key that was read; null before the first. */
     private byte @Nullable [] passed;
 
+    private @Nullable Cursors cursors;
     private boolean isUnreadKeyChanging;
     private long digestBeforeChange;
     private long bytesBeforeChange;
@@ -38,6 +42,36 @@ public final class SlotScan implements SlotWatcher {
     private boolean sawChanges;
     private boolean interrupted;
     private boolean done;
+
+    /** The unread rows and request ids, with the key of the next of each. */
+    private final class Cursors {
+        final RowCursor data = source.scan(RowSpace.DATA, slot, passed);
+        final RowCursor ids = source.scan(
+                RowSpace.REQUEST, slot, passed == null ? null : StoredRequestId.upperBoundOf(passed));
+        final long rowsBefore = rows;
+        byte @Nullable [] keyOfRow;
+        byte @Nullable [] keyOfId;
+
+        Cursors() {
+            nextRow();
+            nextId();
+        }
+
+        void nextRow() {
+            keyOfRow = data.next() ? data.key() : null;
+        }
+
+        void nextId() {
+            keyOfId = ids.next() ? StoredRequestId.userKey(ids.key()) : null;
+        }
+
+        /** Returns null at the end of the slot. */
+        byte @Nullable [] key() {
+            boolean isRowNext = keyOfId == null
+                    || keyOfRow != null && Arrays.compareUnsigned(keyOfRow, keyOfId) <= 0;
+            return isRowNext ? keyOfRow : keyOfId;
+        }
+    }
 
     public SlotScan(Rows rows, Slot slot) {
         this.source = rows;
@@ -53,6 +87,7 @@ public final class SlotScan implements SlotWatcher {
     @Override
     public void changing(Key key) {
         subtractChange();
+        closeCursors();
         sawChanges = true;
         isUnreadKeyChanging = passed == null || Arrays.compareUnsigned(key.bytes(), passed) > 0;
         digestBeforeChange = digestOfKeys();
@@ -87,42 +122,40 @@ public final class SlotScan implements SlotWatcher {
             return 0;
         }
         subtractChange();
-        byte[] passedIds = passed == null ? null : StoredRequestId.upperBoundOf(passed);
-        try (RowCursor data = source.scan(RowSpace.DATA, slot, passed);
-                RowCursor ids = source.scan(RowSpace.REQUEST, slot, passedIds)) {
-            return read(data, ids, stepsMax);
-        }
-    }
-
-    /** Reads each key together with its request ids, so that a key is either read or unread. */
-    private int read(RowCursor data, RowCursor ids, int stepsMax) {
-        byte[] keyOfRow = data.next() ? data.key() : null;
-        byte[] keyOfId = nextKeyOf(ids);
+        Cursors unread = cursors == null ? new Cursors() : cursors;
+        cursors = unread;
         int steps = 0;
         while (steps < stepsMax) {
-            boolean isRowNext = keyOfId == null
-                    || keyOfRow != null && Arrays.compareUnsigned(keyOfRow, keyOfId) <= 0;
-            byte[] key = isRowNext ? keyOfRow : keyOfId;
+            byte[] key = unread.key();
             if (key == null) {
                 close();
                 scannedSlot.changeBytes(bytes - bytesBefore);
                 return steps + 1;
             }
-            if (isRowNext) {
-                steps += 1 + addRow(data) / BYTES_PER_STEP;
-                keyOfRow = data.next() ? data.key() : null;
+            // A key is read together with its request ids, so that it is either read or unread.
+            if (Arrays.equals(key, unread.keyOfRow)) {
+                steps += 1 + addRow(unread.data) / BYTES_PER_STEP;
+                unread.nextRow();
             }
-            for (; Arrays.equals(key, keyOfId); keyOfId = nextKeyOf(ids)) {
+            for (; Arrays.equals(key, unread.keyOfId); unread.nextId()) {
                 steps++;
-                addId(key, ids);
+                addId(key, unread.ids);
             }
             passed = key;
+        }
+        if (rows - unread.rowsBefore >= ROWS_PER_CURSOR) {
+            closeCursors();
         }
         return steps;
     }
 
-    private static byte @Nullable [] nextKeyOf(RowCursor ids) {
-        return ids.next() ? StoredRequestId.userKey(ids.key()) : null;
+    private void closeCursors() {
+        Cursors open = cursors;
+        if (open != null) {
+            cursors = null;
+            open.data.close();
+            open.ids.close();
+        }
     }
 
     /** Returns the size of the row. */
@@ -160,6 +193,7 @@ public final class SlotScan implements SlotWatcher {
     /** Stops following the slot's changes, also if the scan is incomplete. */
     public void close() {
         done = true;
+        closeCursors();
         scannedSlot.unwatch(this);
     }
 

@@ -8,11 +8,11 @@ package io.ringkv.node.core.transfer;
  */
 record ChunkLimits(int bytes, int keys, int keysSeen) {
     /** Applying a key costs at least as much as this many bytes. */
-    static final int BYTES_PER_KEY = 128;
+    static final int BYTES_PER_KEY = 256;
 
     private static final int SEEN_PER_KEY = 8;
 
-    /** The default chunk of 256 KiB has up to 2,048 keys, out of 16,384. */
+    /** The default chunk of 256 KiB has up to 1,024 keys, out of 8,192. */
     static ChunkLimits of(int chunkBytes) {
         int keys = Math.max(1, chunkBytes / BYTES_PER_KEY);
         return new ChunkLimits(chunkBytes, keys, SEEN_PER_KEY * keys);

@@ -133,7 +133,7 @@ public final class StagedTransfers {
             byte[] entry = StagedEntry.encode(transfer.term, record, true);
             put(slot, transfer, entry);
             transfer.nextSequence++;
-            continuedBytes += entry.length;
+            continuedBytes += Math.max(entry.length, ChunkLimits.BYTES_PER_KEY);
         } else if (through != null && Arrays.compareUnsigned(record.key(), through) <= 0) {
             // For a key after the staged range, a later chunk brings the newest state.
             put(slot, transfer, StagedEntry.encode(transfer.term, record, false));

@@ -162,7 +162,7 @@ public final class TransferInstaller {
                 hasMore = cursor.next();
                 entries.add(new Entry(key, content, !hasMore));
                 TransferChunk chunk = content.chunk();
-                bytes += chunk == null ? row.length : Math.max(row.length, cost(chunk));
+                bytes += Math.max(row.length, chunk == null ? ChunkLimits.BYTES_PER_KEY : cost(chunk));
             }
         }
         return entries;
