@@ -52,7 +52,9 @@ public final class SteadyLoad {
         int database = args.length == 5 ? Integer.parseInt(args[4]) : 0;
         try (RingKvClient client = RingKvClient.connect("steady-load", List.of(server))) {
             SteadyLoad load = new SteadyLoad(
-                    client.database(database), keys, rate > 0 ? IN_FLIGHT_MAX : UNTHROTTLED_IN_FLIGHT_MAX);
+                    client.database(database),
+                    keys,
+                    rate > 0 ? IN_FLIGHT_MAX : UNTHROTTLED_IN_FLIGHT_MAX);
             if (rate == 0) {
                 load.fill();
             } else {

@@ -29,9 +29,10 @@ public final class TurnProbe {
             System.exit(2);
         }
         Path schedstat = eventLoopOf(args[1]).resolve("schedstat");
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(args[0]));
-                BufferedReader replies = new BufferedReader(
-                        new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))) {
+        try (Socket socket =
+                        new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(args[0]));
+                BufferedReader replies = new BufferedReader(new InputStreamReader(
+                        socket.getInputStream(), StandardCharsets.US_ASCII))) {
             while (true) {
                 long second = System.currentTimeMillis() / 1_000;
                 long waitMax = 0;
@@ -48,7 +49,11 @@ public final class TurnProbe {
                     Thread.sleep(PAUSE_MILLIS);
                 }
                 System.out.printf(
-                        Locale.ROOT, "at=%d wait=%.1f cpu=%.1f%n", second, waitMax / 1e6, cpuMax / 1e6);
+                        Locale.ROOT,
+                        "at=%d wait=%.1f cpu=%.1f%n",
+                        second,
+                        waitMax / 1e6,
+                        cpuMax / 1e6);
             }
         }
     }

@@ -36,7 +36,8 @@ class LargeSlotScenarioTest extends Scenario {
 
     @BeforeEach
     void manyKeysInOneSlot() {
-        script.waitFor("the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
+        script.waitFor(
+                "the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
         writeUntil("all keys", () -> writes == KEYS);
         script.seconds(0.1);
     }
@@ -44,7 +45,8 @@ class LargeSlotScenarioTest extends Scenario {
     private void writeUntil(String what, BooleanSupplier condition) {
         for (int i = 0; !condition.getAsBoolean(); i++) {
             assertThat(i).as(what).isLessThan(3_000);
-            client.send(Request.of(Verb.PUT, key(writes++).getBytes(StandardCharsets.UTF_8), new byte[] {1}));
+            client.send(Request.of(
+                    Verb.PUT, key(writes++).getBytes(StandardCharsets.UTF_8), new byte[] {1}));
             script.seconds(0.001);
         }
     }

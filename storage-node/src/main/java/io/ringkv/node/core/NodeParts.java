@@ -145,10 +145,11 @@ final class NodeParts {
                 clock,
                 readRepairQueue);
         scriptKill = data.scriptKill(network);
-        TransferWriter writer = new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
+        TransferWriter writer =
+                new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
         stagedTransfers = new StagedTransfers(slots, rows);
-        transferInstaller =
-                new TransferInstaller(slots, rows, writer, stagedTransfers, config.bounds().transferChunkBytes());
+        transferInstaller = new TransferInstaller(
+                slots, rows, writer, stagedTransfers, config.bounds().transferChunkBytes());
         moveThrottle = new MoveThrottle(ports.random());
         catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle, views);
         primaryRoles = new PrimaryRoles(

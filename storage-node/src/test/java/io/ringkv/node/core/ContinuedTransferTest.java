@@ -1,14 +1,14 @@
 package io.ringkv.node.core;
 
-import static io.ringkv.node.core.TestViews.view;
 import static io.ringkv.node.core.ScriptedNode.KEY;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
+import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.slot.SlotReport;
-import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -22,7 +22,10 @@ import java.util.List;
 /** n1 transfers twelve keys to n3, which must stage them. A chunk has eight keys. */
 class ContinuedTransferTest {
     private final ScriptedNode node = new ScriptedNode(TestConfigs.of(
-            List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY,
+            List.of("coordinator"),
+            "",
+            Durability.OS,
+            StoreHealth.EMPTY,
             new NodeBounds(0, 1 << 20, 1 << 11, 1 << 20, 1 << 20, 100, 100)));
 
     private List<Request> transferIn(int format) {
@@ -38,7 +41,10 @@ class ContinuedTransferTest {
 
     private void reports(SlotReport... reports) {
         node.seconds(0.2);
-        node.replies("n3", node.newestTo("n3", Verb.DIGEST), Reply.ok().withBlock(SlotReport.encode(List.of(reports))));
+        node.replies(
+                "n3",
+                node.newestTo("n3", Verb.DIGEST),
+                Reply.ok().withBlock(SlotReport.encode(List.of(reports))));
     }
 
     @Test
@@ -48,7 +54,9 @@ class ContinuedTransferTest {
 
     @Test
     void an_installing_replica_gets_records_but_counts_only_after_its_term_bump() {
-        assertThat(transferIn(3)).extracting(chunk -> chunk.option(Option.MODE)).containsExactly("continued", "continued");
+        assertThat(transferIn(3))
+                .extracting(chunk -> chunk.option(Option.MODE))
+                .containsExactly("continued", "continued");
         node.client(Messages.put("during the installation"));
         assertThat(node.sentTo("n3", Verb.REPLICATE)).hasSize(1);
 

@@ -375,7 +375,8 @@ class CopyTest {
 
         List<RowSpace> scanned = new ArrayList<>();
         Rows rows = new Rows(recordingScans(target.store, scanned), 1 << 20);
-        assertThat(new TransferWriter(rows, Rules.ALL, 1 << 16).apply(target.slot, 7, readChunk(held)))
+        assertThat(new TransferWriter(rows, Rules.ALL, 1 << 16)
+                        .apply(target.slot, 7, readChunk(held)))
                 .isTrue();
         rows.flush();
         assertThat(scanned).containsOnly(RowSpace.REQUEST);

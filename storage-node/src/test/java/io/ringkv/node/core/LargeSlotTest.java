@@ -1,10 +1,7 @@
 package io.ringkv.node.core;
 
-import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.View;
-import io.ringkv.node.core.slot.LaggingSlots;
-import static io.ringkv.node.core.TestViews.view;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
+import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +10,7 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.RowDeleter;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
+import io.ringkv.node.core.slot.LaggingSlots;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.SlotTable;
@@ -34,6 +32,8 @@ import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.Disk;
+import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -74,15 +74,17 @@ class LargeSlotTest {
 
         Replica(MemoryStore store) {
             this.store = store;
-            rows = new Rows(proxy(KeyValueStore.class, (self, method, arguments) -> {
-                Object result = method.invoke(store, arguments);
-                rowsRead += method.getName().equals("get") ? 1 : 0;
-                if (method.getName().equals("scan")) {
-                    scannedAfter.add((byte[]) arguments[2]);
-                    return counting((RowCursor) result);
-                }
-                return result;
-            }), 0);
+            rows = new Rows(
+                    proxy(KeyValueStore.class, (self, method, arguments) -> {
+                        Object result = method.invoke(store, arguments);
+                        rowsRead += method.getName().equals("get") ? 1 : 0;
+                        if (method.getName().equals("scan")) {
+                            scannedAfter.add((byte[]) arguments[2]);
+                            return counting((RowCursor) result);
+                        }
+                        return result;
+                    }),
+                    0);
             slots = SlotTable.load(store, StoreHealth.INTACT);
             slot = slots.get(SLOT);
             writer = new TransferWriter(rows, Rules.ALL, CHUNK_BYTES);
@@ -100,7 +102,8 @@ class LargeSlotTest {
         }
 
         private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-            return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+            return type.cast(
+                    Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
         }
 
         void apply(ReplicatedRecord record) {
@@ -138,7 +141,13 @@ class LargeSlotTest {
     private ReplicatedRecord write(Key key, Row row, @Nullable StoredRequestId id) {
         Row old = source.rows.find(SLOT, key);
         ReplicatedRecord record = new ReplicatedRecord(
-                SLOT, TERM, old == null ? Version.NONE : old.version(), old != null && old.isPut(), key.bytes(), row, id);
+                SLOT,
+                TERM,
+                old == null ? Version.NONE : old.version(),
+                old != null && old.isPut(),
+                key.bytes(),
+                row,
+                id);
         source.apply(record);
         return record;
     }
@@ -183,7 +192,8 @@ class LargeSlotTest {
                 after = chunk.through();
             }
             if (after != null) {
-                assertThat(target.staged.add(target.slot, put((int) (sequence * 31 % KEYS)))).isTrue();
+                assertThat(target.staged.add(target.slot, put((int) (sequence * 31 % KEYS))))
+                        .isTrue();
             }
         } while (after != null);
         target.installer.begin(target.slot, matches -> assertThat(matches).isTrue());
@@ -194,7 +204,8 @@ class LargeSlotTest {
         assertThat(target.slot.position()).isEqualTo(sequence);
         assertThat(target.slot.digest()).isEqualTo(source.slot.digest());
         assertThat(target.slot.counts()).usingRecursiveComparison().isEqualTo(source.slot.counts());
-        assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected()).isTrue();
+        assertThat(new SlotScan(target.rows, target.slot).readAll().matchesExpected())
+                .isTrue();
         assertThat(target.hasRows(RowSpace.COPY)).isFalse();
     }
 
@@ -243,7 +254,8 @@ class LargeSlotTest {
             delete(i);
         }
         purgeAll();
-        assertThat(target.writer.fitsInTurn(target.slot, TestChunks.read(reader, source.slot, null, null)))
+        assertThat(target.writer.fitsInTurn(
+                        target.slot, TestChunks.read(reader, source.slot, null, null)))
                 .isFalse();
 
         stage(null);
@@ -302,7 +314,10 @@ class LargeSlotTest {
             target.staged.add(target.slot, put(0));
         }
 
-        target.turn(2_000, () -> assertThat(target.staged.add(target.slot, TERM, first, true)).isFalse());
+        target.turn(
+                2_000,
+                () -> assertThat(target.staged.add(target.slot, TERM, first, true))
+                        .isFalse());
         while (target.installer.hasPendingWork()) {
             target.turn(2_000, target.staged::endTurn);
         }
@@ -334,8 +349,11 @@ class LargeSlotTest {
             delete(random.nextInt(2 * KEYS));
             Key key = key(random.nextInt(KEYS));
             Version version = nextVersion();
-            write(key, Row.note(SLOT, key.bytes(), version),
-                    new StoredRequestId(new RequestId(turn, 1, 1), version, RequestResult.CONFLICT));
+            write(
+                    key,
+                    Row.note(SLOT, key.bytes(), version),
+                    new StoredRequestId(
+                            new RequestId(turn, 1, 1), version, RequestResult.CONFLICT));
             if (turn % 10 == 0) {
                 purgeAll();
                 write(NO_KEY, Row.floor(SLOT, NO_KEY.bytes(), nextVersion(), turn - 3), null);

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.move;
 
-import io.ringkv.node.core.rows.RowDeleter;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.rows.RowDeleter;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;

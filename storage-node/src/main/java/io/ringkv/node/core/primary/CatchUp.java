@@ -48,7 +48,12 @@ public final class CatchUp implements StatsSource {
 
     private long nextCheckAt;
 
-    public CatchUp(SlotTable slots, Rows rows, NodeBounds bounds, MoveThrottle throttle, DurableView views) {
+    public CatchUp(
+            SlotTable slots,
+            Rows rows,
+            NodeBounds bounds,
+            MoveThrottle throttle,
+            DurableView views) {
         this.views = views;
         this.slots = slots;
         this.reader =
@@ -157,7 +162,8 @@ public final class CatchUp implements StatsSource {
         List<Follower> notified = new ArrayList<>(followers.size());
         for (Follower follower : followers) {
             PrimaryRole role = follower.role();
-            boolean isWaiting = follower.state() == Follower.State.REPORT_REQUESTED || follower.isInstalling();
+            boolean isWaiting =
+                    follower.state() == Follower.State.REPORT_REQUESTED || follower.isInstalling();
             if (isWaiting && !role.hasEnded()) {
                 Slot slot = role.slot();
                 bumped.add(new SlotReport(

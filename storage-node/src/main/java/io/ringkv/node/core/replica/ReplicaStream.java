@@ -1,6 +1,5 @@
 package io.ringkv.node.core.replica;
 
-import org.jspecify.annotations.Nullable;
 import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -25,6 +24,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -179,7 +180,8 @@ public final class ReplicaStream implements StatsSource {
     }
 
     private void apply(Slot slot, ReplicatedRecord record) {
-        boolean isStaged = (slot.transferTerm() != 0 || slot.isInstalling()) && staged.add(slot, record);
+        boolean isStaged =
+                (slot.transferTerm() != 0 || slot.isInstalling()) && staged.add(slot, record);
         if (!isStaged && !slot.awaitsTransfer(record.key())) {
             AppliedRecord.apply(rows, slot, new Key(record.slot(), record.key()), record, false);
         }

@@ -46,6 +46,9 @@ public final class LaggingSlots {
     }
 
     private static boolean isLagging(Slot slot, long term) {
-        return slot.syncedTerm() < term || slot.transferring() || slot.transferTerm() == term || slot.suspect();
+        return slot.syncedTerm() < term
+                || slot.transferring()
+                || slot.transferTerm() == term
+                || slot.suspect();
     }
 }

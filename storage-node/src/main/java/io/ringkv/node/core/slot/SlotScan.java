@@ -1,13 +1,15 @@
 package io.ringkv.node.core.slot;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Arrays;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
 
 /**
  * Recomputes the digest of one slot from the rows on disk, in steps between later writes. The result belongs to the log
@@ -47,7 +49,9 @@ public final class SlotScan implements SlotWatcher {
     private final class Cursors {
         final RowCursor data = source.scan(RowSpace.DATA, slot, passed);
         final RowCursor ids = source.scan(
-                RowSpace.REQUEST, slot, passed == null ? null : StoredRequestId.upperBoundOf(passed));
+                RowSpace.REQUEST,
+                slot,
+                passed == null ? null : StoredRequestId.upperBoundOf(passed));
         final long rowsBefore = rows;
         byte @Nullable [] keyOfRow;
         byte @Nullable [] keyOfId;

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.transfer;
 
-import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
 import io.ringkv.node.core.slot.Slot;
+import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.SlotWatcher;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.transfer;
 
-import java.util.Objects;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.ReplicatedRecord;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * One row of {@code RowSpace.COPY}: a staged chunk of a slot transfer, or a replicated record that arrived between two
@@ -18,7 +18,10 @@ import java.util.Arrays;
  * @param isComplete whether the slot has a state of the sender's log after this entry
  */
 record StagedEntry(
-        long term, @Nullable TransferChunk chunk, @Nullable ReplicatedRecord record, boolean isComplete) {
+        long term,
+        @Nullable TransferChunk chunk,
+        @Nullable ReplicatedRecord record,
+        boolean isComplete) {
     private static final int KIND_AT = 8;
     private static final int CONTENT_AT = 9;
     private static final byte CHUNK = 0;
@@ -33,7 +36,8 @@ record StagedEntry(
     }
 
     static byte[] encode(long term, ReplicatedRecord record, boolean isAfterLastChunk) {
-        byte[] row = newRow(term, isAfterLastChunk ? RECORD_AFTER_LAST_CHUNK : RECORD, record.wireBytes());
+        byte[] row = newRow(
+                term, isAfterLastChunk ? RECORD_AFTER_LAST_CHUNK : RECORD, record.wireBytes());
         record.encode(row, CONTENT_AT);
         return row;
     }
@@ -58,7 +62,9 @@ record StagedEntry(
 
     /** Returns the slot's log position after this entry, if that {@link #isComplete}. */
     long position() {
-        return chunk != null ? chunk.position() : Objects.requireNonNull(record).row().sequence();
+        return chunk != null
+                ? chunk.position()
+                : Objects.requireNonNull(record).row().sequence();
     }
 
     /** Returns the key of an entry; entries are applied in the order of their numbers. */

@@ -1,7 +1,6 @@
 package io.ringkv.node.core.transfer;
 
 import io.ringkv.node.core.rows.RowDeleter;
-import java.util.Iterator;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
@@ -12,6 +11,7 @@ import io.ringkv.protocol.record.ReplicatedRecord;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

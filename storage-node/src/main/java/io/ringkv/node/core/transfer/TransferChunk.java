@@ -1,6 +1,5 @@
 package io.ringkv.node.core.transfer;
 
-import java.util.Arrays;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.protocol.record.Bytes;
@@ -9,6 +8,7 @@ import io.ringkv.protocol.record.StoredRequestId;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**

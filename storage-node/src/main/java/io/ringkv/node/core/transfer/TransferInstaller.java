@@ -1,16 +1,15 @@
 package io.ringkv.node.core.transfer;
 
-import io.ringkv.node.core.slot.WatermarkCleanup;
-import io.ringkv.protocol.record.Version;
-import java.util.Objects;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -97,7 +97,9 @@ public final class TransferInstaller {
 
     /** Whether the next turn should start at once. */
     public boolean hasPendingWork() {
-        return !waiting.isEmpty() || staged.hasPendingWork() || writer.recounts().hasPendingWork();
+        return !waiting.isEmpty()
+                || staged.hasPendingWork()
+                || writer.recounts().hasPendingWork();
     }
 
     /** Installations take turns, so that a large slot does not keep small ones out of their quorums. */
@@ -162,7 +164,8 @@ public final class TransferInstaller {
                 hasMore = cursor.next();
                 entries.add(new Entry(key, content, !hasMore));
                 TransferChunk chunk = content.chunk();
-                bytes += Math.max(row.length, chunk == null ? ChunkLimits.BYTES_PER_KEY : cost(chunk));
+                bytes += Math.max(
+                        row.length, chunk == null ? ChunkLimits.BYTES_PER_KEY : cost(chunk));
             }
         }
         return entries;

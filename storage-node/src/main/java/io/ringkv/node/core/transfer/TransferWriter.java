@@ -1,7 +1,5 @@
 package io.ringkv.node.core.transfer;
 
-import io.ringkv.node.core.rows.TombstoneIndex;
-import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -9,10 +7,12 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
+import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.TransferAccounting;
 import io.ringkv.node.core.slot.WatermarkCleanup;
+import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
@@ -46,7 +46,8 @@ public final class TransferWriter {
     public TransferWriter(Rows rows, Rules rules, int chunkBytes) {
         this.rows = rows;
         this.replaces = rules.isEnabled(Rule.T8);
-        this.rowsPerTurn = Math.max(ROWS_PER_TURN_MIN, ChunkLimits.of(chunkBytes).keys());
+        this.rowsPerTurn =
+                Math.max(ROWS_PER_TURN_MIN, ChunkLimits.of(chunkBytes).keys());
         this.recounts = new Recounts(rows, 2 * rowsPerTurn);
     }
 
@@ -136,7 +137,8 @@ public final class TransferWriter {
      * Returns null if one event loop turn can raise the purge watermark to that of the last chunk. Otherwise returns a
      * watermark that it can reach.
      */
-    @Nullable Version purgeStep(Slot slot, TransferChunk chunk) {
+    @Nullable
+    Version purgeStep(Slot slot, TransferChunk chunk) {
         Version purged = slot.watermarks().purged();
         Version wanted = chunk.marks().purged();
         if (!chunk.last() || purged.compareTo(wanted) >= 0) {
