@@ -1,5 +1,6 @@
 package io.ringkv.client;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 
 /**
@@ -7,8 +8,16 @@ import io.ringkv.protocol.record.Version;
  * to a node, the versions of a key never decrease. After a reconnect, some changes are delivered again.
  */
 public interface ChangeListener {
-    /** Called when a key was written. */
+    /** Called when a string was written. */
     void changed(byte[] key, Value value);
+
+    /**
+     * Called when a collection, such as a hash, was written. {@link RingKvClient#call} reads its elements. By default
+     * this calls {@link #deleted}, because the key has no string value.
+     */
+    default void collectionChanged(byte[] key, ValueType type, Version version) {
+        deleted(key, version);
+    }
 
     /** Called when a key was deleted or has expired. */
     void deleted(byte[] key, Version version);

@@ -1,5 +1,6 @@
 package io.ringkv.client;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.protocol.ErrorClass;
@@ -93,6 +94,11 @@ public final class Following implements AutoCloseable {
     private final class ListenerAdapter implements ChangeSubscriber.Listener {
         @Override
         public void pushed(Push push) {
+            ValueType collection = ChangeSubscriber.collectionType(push);
+            if (collection != null) {
+                listener.collectionChanged(ChangeSubscriber.key(push), collection, version(push));
+                return;
+            }
             switch (push.event()) {
                 case "CHANGED" -> listener.changed(ChangeSubscriber.key(push), value(push));
                 case "DELETED" -> listener.deleted(ChangeSubscriber.key(push), version(push));

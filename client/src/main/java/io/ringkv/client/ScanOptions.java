@@ -1,5 +1,7 @@
 package io.ringkv.client;
 
+import io.ringkv.protocol.OptionKind;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -19,6 +21,7 @@ import java.time.Duration;
  * @param values whether to return the values too
  * @param limit the maximum number of keys per page
  * @param cursor where the page starts; {@link KeyPage#next} supplies the cursor of the next page
+ * @param type see {@link #ofType} and {@link #ofAnyType}; null for neither
  */
 public record ScanOptions(
         String prefix,
@@ -27,38 +30,61 @@ public record ScanOptions(
         boolean values,
         int limit,
         String cursor,
-        Duration timeout) {
+        Duration timeout,
+        @Nullable String type) {
     private static final int LIMIT = 1_000;
 
     public static final ScanOptions ALL =
             new ScanOptions("", null, false, false, LIMIT, "", RingKvClient.DEFAULT_TIMEOUT);
+
+    public ScanOptions(
+            String prefix,
+            @Nullable String pattern,
+            boolean backwards,
+            boolean values,
+            int limit,
+            String cursor,
+            Duration timeout) {
+        this(prefix, pattern, backwards, values, limit, cursor, timeout, null);
+    }
 
     public static ScanOptions ofPrefix(String prefix) {
         return new ScanOptions(prefix, null, false, false, LIMIT, "", RingKvClient.DEFAULT_TIMEOUT);
     }
 
     public ScanOptions matching(String newPattern) {
-        return new ScanOptions(prefix, newPattern, backwards, values, limit, cursor, timeout);
+        return new ScanOptions(prefix, newPattern, backwards, values, limit, cursor, timeout, type);
     }
 
     public ScanOptions reversed() {
-        return new ScanOptions(prefix, pattern, true, values, limit, cursor, timeout);
+        return new ScanOptions(prefix, pattern, true, values, limit, cursor, timeout, type);
     }
 
+    /** Selects only the keys of one type. */
+    public ScanOptions ofType(ValueType newType) {
+        return new ScanOptions(prefix, pattern, backwards, values, limit, cursor, timeout, newType.typeName());
+    }
+
+    /** Lets a scan with values return collections too: with their type, and without a value. */
+    public ScanOptions ofAnyType() {
+        return new ScanOptions(prefix, pattern, backwards, values, limit, cursor, timeout, OptionKind.ANY_TYPE);
+    }
+
+    /** Without {@link #ofType} or {@link #ofAnyType}, a page with a collection fails with the code {@code WRONG_TYPE}. */
     public ScanOptions withValues() {
-        return new ScanOptions(prefix, pattern, backwards, true, limit, cursor, timeout);
+        return new ScanOptions(prefix, pattern, backwards, true, limit, cursor, timeout, type);
     }
 
     public ScanOptions withLimit(int newLimit) {
-        return new ScanOptions(prefix, pattern, backwards, values, newLimit, cursor, timeout);
+        return new ScanOptions(prefix, pattern, backwards, values, newLimit, cursor, timeout, type);
     }
 
     public ScanOptions withTimeout(Duration newTimeout) {
-        return new ScanOptions(prefix, pattern, backwards, values, limit, cursor, newTimeout);
+        return new ScanOptions(prefix, pattern, backwards, values, limit, cursor, newTimeout, type);
     }
 
     ScanOptions from(String newCursor) {
-        return new ScanOptions(prefix, pattern, backwards, values, limit, newCursor, timeout);
+        return new ScanOptions(prefix, pattern, backwards, values, limit, newCursor, timeout, type);
     }
 
     Request request() {
@@ -69,6 +95,9 @@ public record ScanOptions(
                 .option(Option.TIMEOUT, Math.max(1, timeout.toMillis()) + "ms");
         if (pattern != null) {
             scan.option(Option.MATCH, KeyText.of(pattern.getBytes(StandardCharsets.UTF_8)));
+        }
+        if (type != null) {
+            scan.option(Option.TYPE, type);
         }
         if (backwards) {
             scan.option(Option.REVERSE);

@@ -1,5 +1,7 @@
 package io.ringkv.grpc;
 
+import io.ringkv.protocol.OptionKind;
+import io.ringkv.protocol.record.ValueType;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
@@ -122,11 +124,23 @@ final class KeyValueService implements BindableService {
                 deleted -> DeleteResponse.newBuilder().setDeleted(deleted).build());
     }
 
+    private static ScanOptions ofType(ScanOptions options, String name) {
+        ValueType type = ValueType.named(name);
+        if (type != null) {
+            return options.ofType(type);
+        }
+        if (!name.isEmpty() && !name.equals(OptionKind.ANY_TYPE)) {
+            throw new IllegalArgumentException("type " + OptionKind.TYPE.expectation());
+        }
+        return name.isEmpty() ? options : options.ofAnyType();
+    }
+
     private void range(RangeRequest request, StreamObserver<Entry> caller) {
         try {
             ScanOptions options = ScanOptions.ofPrefix(request.getPrefix());
             options = request.getBackwards() ? options.reversed() : options;
             options = request.getKeysOnly() ? options : options.withValues();
+            options = ofType(options, request.getType());
             RangeStream.begin(
                     database(request.getDatabase()),
                     (ServerCallStreamObserver<Entry>) caller,

@@ -103,6 +103,9 @@ final class RangeStream {
 
     private static Entry entry(ListedKey found) {
         Entry.Builder entry = Entry.newBuilder().setKey(ByteString.copyFrom(found.key()));
+        if (found.type() != null) {
+            entry.setType(found.type().typeName());
+        }
         byte[] data = found.value();
         if (data != null) {
             Value.Builder value = Value.newBuilder()

@@ -145,6 +145,9 @@ final class ChangeStream implements Subscriber {
                     json.writeFieldName("value");
                     JsonText.writeBytes(json, value);
                 }
+                if (push.field("type") != null) {
+                    json.writeStringField("type", push.field("type"));
+                }
                 json.writeStringField("version", push.field("v"));
                 if (push.field("until-ms") != null) {
                     json.writeNumberField("until-ms", push.longField("until-ms", 0));

@@ -47,13 +47,14 @@ public final class FollowEndpoint implements Endpoint {
     }
 
     private static Request request(HttpCall httpRequest) {
-        Parameters.check(httpRequest, "prefix", "database");
+        Parameters.check(httpRequest, "prefix", "database", "type");
         Request.Builder follow = Request.builder(Verb.FOLLOW).value(cursor(httpRequest));
         String prefix = httpRequest.parameter("prefix");
         if (prefix != null && !prefix.isEmpty()) {
             follow.argument(prefix);
         }
         Parameters.copy(httpRequest, "database", follow, Option.DB);
+        Parameters.copy(httpRequest, "type", follow, Option.TYPE);
         return follow.build();
     }
 

@@ -71,7 +71,7 @@ final class KeyRequests {
     }
 
     private static Request list(HttpCall httpRequest) {
-        Parameters.check(httpRequest, "prefix", "limit", "cursor", "database");
+        Parameters.check(httpRequest, "prefix", "limit", "cursor", "database", "type");
         String limit = httpRequest.parameter("limit");
         if (limit != null && !limit.matches("[1-9][0-9]{0,8}")) {
             throw new IllegalArgumentException("limit must be a positive integer, not " + limit);
@@ -86,6 +86,7 @@ final class KeyRequests {
             request.option(Option.CURSOR, UrlCursor.parse(cursor));
         }
         Parameters.copy(httpRequest, "database", request, Option.DB);
+        Parameters.copy(httpRequest, "type", request, Option.TYPE);
         String prefix = httpRequest.parameter("prefix");
         if (prefix != null && !prefix.isEmpty()) {
             request.argument(prefix);

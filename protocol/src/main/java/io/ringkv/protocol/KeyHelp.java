@@ -122,7 +122,7 @@ final class KeyHelp {
 
     static final VerbHelp SCAN = new VerbHelp(
             "SCAN [--limit=n] [--cursor=c] [--values] [--reverse] [--match=pattern]"
-                    + " [--own] [--packed] [prefix | --range from to]",
+                    + " [--type=type|any] [--own] [--packed] [prefix | --range from to]",
             "Lists keys in sorted order, by prefix or by range. The reply has a cursor if more keys remain.",
             "SCAN --limit=2 user:",
             "* KEY user:alice\n* KEY user:bob\nOK cursor=user:bob");

@@ -44,6 +44,8 @@ public enum Option {
     RANGE(OptionKind.FLAG),
     /** A glob pattern for keys, with * and ?. */
     MATCH(OptionKind.TEXT),
+    /** The data type of the keys, as Redis names it, or {@code any}. */
+    TYPE(OptionKind.TYPE),
     /** Return the keys packed into one block, for programs. */
     PACKED(OptionKind.FLAG),
     /** Return one random key. */

@@ -1,5 +1,6 @@
 package io.ringkv.protocol;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.hashing.Slots;
 
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,11 @@ public enum OptionKind {
     DURATION("needs a number with a unit: 50ms, 30s, 5m or 2h"),
     VERSION("needs a version such as 17.812"),
     CONDITION("needs a version such as 17.812, or absent, or present"),
-    LEVEL("needs one, quorum or all");
+    LEVEL("needs one, quorum or all"),
+    TYPE("needs string, hash, list, set, zset, stream or any");
+
+    /** The value of {@link #TYPE} that selects all types. */
+    public static final String ANY_TYPE = "any";
 
     private static final long[] UNIT_NANOS = {
         1_000_000L, 1_000_000_000L, 60_000_000_000L, 3_600_000_000_000L
@@ -51,6 +56,7 @@ public enum OptionKind {
             case DURATION -> nanos(value) >= 0;
             case VERSION -> isVersion(value);
             case CONDITION -> value.equals("absent") || value.equals("present") || isVersion(value);
+            case TYPE -> value.equals(ANY_TYPE) || ValueType.named(value) != null;
             case LEVEL -> value.equals("one") || value.equals("quorum") || value.equals("all");
         };
     }

@@ -108,10 +108,11 @@ final class OptionSet {
             Option.REVERSE,
             Option.RANGE,
             Option.MATCH,
+            Option.TYPE,
             Option.PACKED);
     static final OptionSet DELETE_ALL = KEY_COUNT.and(Option.CURSOR, Option.PACKED);
-    static final OptionSet BACKUP = of(TIMEOUT, EPOCH, FORWARDED, POS);
-    static final OptionSet FOLLOW = of(DB, EPOCH, FORWARDED);
+    static final OptionSet BACKUP = of(TIMEOUT, EPOCH, FORWARDED, POS, FORMAT);
+    static final OptionSet FOLLOW = of(DB, EPOCH, FORWARDED, Option.TYPE);
     static final OptionSet REGISTER =
             of(ZONE, WEIGHT, INCARNATION, PREVIOUS, DATA_ID, EPOCH, STORE, WRITES, CLUSTER);
     static final OptionSet HEARTBEAT = of(

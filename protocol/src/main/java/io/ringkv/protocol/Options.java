@@ -58,6 +58,14 @@ final class Options {
         return new Options(names, changed);
     }
 
+    Options without(Option option) {
+        Options rest = NONE;
+        for (int i = 0; i < options.length; i++) {
+            rest = options[i] == option ? rest : rest.with(options[i], values[i]);
+        }
+        return rest;
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Options that

@@ -336,6 +336,11 @@ public final class Request implements Inbound {
             return put(option, Long.toString(number));
         }
 
+        public Builder without(Option option) {
+            options = options.without(option);
+            return this;
+        }
+
         public Builder argument(byte[] argument) {
             if (count == arguments.length) {
                 // Nearly every request has one argument, so the initial capacity is one.

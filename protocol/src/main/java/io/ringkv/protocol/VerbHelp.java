@@ -262,14 +262,14 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                                 + " read-match=6 read-repaired=0 read-not-comparable=0");
             case BACKUP ->
                 help(
-                        "BACKUP BEGIN | BACKUP --pos=n READ id | BACKUP SAVED",
+                        "BACKUP BEGIN | BACKUP --pos=n [--format=n] READ id | BACKUP SAVED",
                         "Takes a consistent snapshot on all nodes, for kv backup. READ then fetches the parts of each node that BEGIN lists, starting at 0, until a reply has last=1."
                                 + " SAVED records a completed backup in the metrics.",
                         "BACKUP BEGIN",
                         "* NODE n1 10.0.0.1:5001\nOK backup=5f1c epoch=17 at-ms=1760000000000 held-us=900");
             case FOLLOW ->
                 help(
-                        "FOLLOW [prefix], or FOLLOW --length=n [prefix] and a cursor as block",
+                        "FOLLOW [--type=any] [prefix], or FOLLOW --length=n [prefix] and a cursor as block",
                         "Streams all key changes in the cluster, from now or from a cursor, until the connection closes.",
                         "FOLLOW user:",
                         "OK\n! CURSOR len=24\n! CHANGED user:alice v=17.812 len=11");

@@ -73,6 +73,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "invocation",
                             "cluster",
                             "keys",
+                            "content",
                             "redis",
                             "bulk",
                             "backup",

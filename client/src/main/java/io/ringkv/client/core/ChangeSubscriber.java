@@ -1,5 +1,6 @@
 package io.ringkv.client.core;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -86,6 +87,15 @@ public final class ChangeSubscriber implements ClientActor {
         return bytes == null
                 ? change.line().words().get(1).getBytes(StandardCharsets.UTF_8)
                 : KeyText.parse(bytes);
+    }
+
+    /**
+     * Returns the type of a changed collection; null for any other event. Older nodes would refuse {@code --type=any},
+     * so it is not sent, and such a change arrives as DELETED.
+     */
+    public static @Nullable ValueType collectionType(Push change) {
+        String type = change.field("type");
+        return type == null ? null : ValueType.named(type);
     }
 
     /** Closes the connection. No new one is opened before the next tick. */

@@ -1,23 +1,43 @@
 package io.ringkv.protocol.keys;
 
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key that a scan found, with its value if the scan asked for values.
+ * A key that a scan found. If the scan asked for values, it has its version, expiry and type, and a string also has its
+ * value.
  *
- * @param version {@link Version#NONE} without a value
+ * @param version {@link Version#NONE} in a scan without values
  * @param expiryMs when the key expires, or {@link Row#NEVER}
+ * @param type null in a scan without values
  */
-public record ListedKey(byte[] key, Version version, long expiryMs, byte @Nullable [] value) {
+public record ListedKey(
+        byte[] key,
+        Version version,
+        long expiryMs,
+        byte @Nullable [] value,
+        @Nullable ValueType type) {
+
+    /** A string, or a key without details. */
+    public ListedKey(byte[] key, Version version, long expiryMs, byte @Nullable [] value) {
+        this(key, version, expiryMs, value, value == null ? null : ValueType.STRING);
+    }
+
     public static ListedKey of(byte[] key) {
         return new ListedKey(key, Version.NONE, Row.NEVER, null);
     }
 
     public static ListedKey of(byte[] key, Row row) {
-        return new ListedKey(key, row.version(), row.expiryMs(), row.value());
+        byte[] value = row.type() == ValueType.STRING ? row.value() : null;
+        return new ListedKey(key, row.version(), row.expiryMs(), value, row.type());
+    }
+
+    /** Returns the type of a collection; null for a string, and in a scan without values. */
+    public @Nullable ValueType collectionType() {
+        return type == ValueType.STRING ? null : type;
     }
 
     /** Returns the combined length of the key and its value. */

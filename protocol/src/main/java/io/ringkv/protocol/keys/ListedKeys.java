@@ -1,5 +1,6 @@
 package io.ringkv.protocol.keys;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
@@ -14,11 +15,13 @@ import java.util.List;
  * <pre>
  *   key length 2 | key | KEY_ONLY 1
  *   key length 2 | key | WITH_VALUE 1 | term 8 | sequence 8 | expiry ms 8 | value length 4 | value
+ *   key length 2 | key | COLLECTION 1 | term 8 | sequence 8 | expiry ms 8 | type 4
  * </pre>
  */
 public final class ListedKeys {
     private static final byte KEY_ONLY = 0;
     private static final byte WITH_VALUE = 1;
+    private static final byte COLLECTION = 2;
     private static final int HEADER_BYTES = 2 + 1;
     private static final int VALUE_HEADER_BYTES = 3 * Long.BYTES + Integer.BYTES;
 
@@ -29,18 +32,24 @@ public final class ListedKeys {
         for (ListedKey listed : keys) {
             length += HEADER_BYTES
                     + listed.bytes()
-                    + (listed.value() == null ? 0 : VALUE_HEADER_BYTES);
+                    + (listed.type() == null ? 0 : VALUE_HEADER_BYTES);
         }
         ByteBuffer to = ByteBuffer.allocate(length);
         for (ListedKey listed : keys) {
             byte[] value = listed.value();
             to.putShort((short) listed.key().length).put(listed.key());
-            if (value == null) {
+            ValueType type = listed.type();
+            if (type == null) {
                 to.put(KEY_ONLY);
             } else {
-                to.put(WITH_VALUE);
+                to.put(value == null ? COLLECTION : WITH_VALUE);
                 to.putLong(listed.version().term()).putLong(listed.version().sequence());
-                to.putLong(listed.expiryMs()).putInt(value.length).put(value);
+                to.putLong(listed.expiryMs());
+                if (value == null) {
+                    to.putInt(type.ordinal());
+                } else {
+                    to.putInt(value.length).put(value);
+                }
             }
         }
         return to.array();
@@ -53,14 +62,8 @@ public final class ListedKeys {
         try {
             while (from.hasRemaining()) {
                 byte[] key = take(from, Short.toUnsignedInt(from.getShort()));
-                keys.add(
-                        from.get() == KEY_ONLY
-                                ? new ListedKey(key, Version.NONE, Row.NEVER, null)
-                                : new ListedKey(
-                                        key,
-                                        new Version(from.getLong(), from.getLong()),
-                                        from.getLong(),
-                                        take(from, from.getInt())));
+                byte kind = from.get();
+                keys.add(kind == KEY_ONLY ? ListedKey.of(key) : details(key, kind, from));
             }
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a list of keys is truncated", e);
@@ -68,7 +71,22 @@ public final class ListedKeys {
         return keys;
     }
 
-    private static byte[] take(ByteBuffer from, int length) {
+    private static ListedKey details(byte[] key, byte kind, ByteBuffer from) {
+        Version version = new Version(from.getLong(), from.getLong());
+        long expiryMs = from.getLong();
+        return kind == COLLECTION
+                ? new ListedKey(key, version, expiryMs, null, collectionType(from.getInt()))
+                : new ListedKey(key, version, expiryMs, take(from, from.getInt()));
+    }
+
+    static ValueType collectionType(int ordinal) {
+        if (ordinal < 1 || ordinal >= ValueType.values().length) {
+            throw new IllegalArgumentException("a key has a type that this version does not know");
+        }
+        return ValueType.values()[ordinal];
+    }
+
+    static byte[] take(ByteBuffer from, int length) {
         if (length < 0 || length > from.remaining()) {
             throw new BufferUnderflowException();
         }

@@ -1,5 +1,6 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.protocol.record.ValueType;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.Flag.READONLY;
@@ -65,7 +66,7 @@ public final class ScanCommands {
             throw new RespException("ERR invalid cursor");
         }
         long count = COUNT_MIN;
-        boolean strings = true;
+        String type = null;
         byte[] pattern = null;
         for (int i = 2; i < call.count(); i += 2) {
             if (i + 1 == call.count()) {
@@ -79,11 +80,11 @@ public final class ScanCommands {
                         throw RespException.syntax();
                     }
                 }
-                case "type" -> strings = call.option(i + 1).equals("string");
+                case "type" -> type = call.option(i + 1);
                 default -> throw RespException.syntax();
             }
         }
-        if (!strings) {
+        if (type != null && ValueType.named(type) == null) {
             call.reply(out -> writePage("0", List.of(), out));
             return;
         }
@@ -91,6 +92,9 @@ public final class ScanCommands {
                 .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + cursor)
                 .option(Option.LIMIT, Math.min(Math.max(count, COUNT_MIN), COUNT_MAX))
                 .option(Option.TIMEOUT, "1s");
+        if (type != null) {
+            scan.option(Option.TYPE, type);
+        }
         call.send(scan, ReplyHandlers.single((reply, out) -> {
             String next = reply.field("cursor");
             writePage(next == null ? "0" : next.substring(1), keys(reply), out);

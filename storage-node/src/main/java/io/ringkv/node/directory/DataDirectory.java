@@ -141,6 +141,13 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** Raises the directory's format, so that versions that know only strings refuse it. */
+    public synchronized void allowCollections() {
+        if (identityFile.allowCollections()) {
+            save(identity);
+        }
+    }
+
     /**
      * Records that the cluster has admitted this incarnation.
      *

@@ -28,9 +28,13 @@ final class IdentityFile {
     /** Versions that know only the first format would mistake a log store for a damaged store. */
     private static final int FORMAT_OF_LOG_STORES = 2;
 
+    /** Versions that know only strings would mistake the rows of collections for damaged rows. */
+    private static final int FORMAT_OF_COLLECTIONS = 3;
+
     private static final String CHECKSUM = "checksum";
 
     private final Path file;
+    private boolean allowsCollections;
 
     IdentityFile(Path file) {
         this.file = file;
@@ -42,8 +46,16 @@ final class IdentityFile {
      * @param store the storage engine
      */
     void save(Identity identity, StoreKind store) {
-        int format = store == StoreKind.LOG ? FORMAT_OF_LOG_STORES : FORMAT;
+        int formatOfStore = store == StoreKind.LOG ? FORMAT_OF_LOG_STORES : FORMAT;
+        int format = allowsCollections ? FORMAT_OF_COLLECTIONS : formatOfStore;
         SmallFile.write(file, encode(identity, format).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Raises the format for good, from the next save on. Returns whether it was lower. */
+    boolean allowCollections() {
+        boolean isRaised = !allowsCollections;
+        allowsCollections = true;
+        return isRaised;
     }
 
     /** Returns null if there is no file. */
@@ -88,6 +100,7 @@ final class IdentityFile {
                             + " the file back as it was, or move the whole directory aside and let the"
                             + " node join as a new one");
         }
+        allowsCollections = value(values, "format").equals("" + FORMAT_OF_COLLECTIONS);
         String cluster = value(values, "cluster-id");
         return new Identity(
                 cluster.isEmpty() ? null : cluster,
@@ -103,11 +116,11 @@ final class IdentityFile {
     }
 
     private void refuseNewerFormat(String found) {
-        if (found.matches("[1-9][0-9]{0,8}") && Integer.parseInt(found) > FORMAT_OF_LOG_STORES) {
+        if (found.matches("[1-9][0-9]{0,8}") && Integer.parseInt(found) > FORMAT_OF_COLLECTIONS) {
             throw new StoreException(
                     Kind.IO,
                     "the data directory " + file.getParent() + " has format " + found
-                            + ", and this program knows formats up to " + FORMAT_OF_LOG_STORES
+                            + ", and this program knows formats up to " + FORMAT_OF_COLLECTIONS
                             + ": start the version that wrote it, or a later one");
         }
     }

@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.NodeDisk;
@@ -57,6 +58,9 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
             View next = newest;
             if (next != saved) {
                 store.directory().joinCluster(next.clusterId());
+                if (next.format() >= Formats.COLLECTIONS) {
+                    store.directory().allowCollections();
+                }
                 measured(() -> store.directory()
                         .saveView(new SavedView(next.epoch(), ViewCodec.encode(next))));
                 saved = next;

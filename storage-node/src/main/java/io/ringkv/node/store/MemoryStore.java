@@ -44,6 +44,7 @@ public final class MemoryStore implements KeyValueStore {
     /** The key list of each database: key to slot. */
     private final List<NavigableMap<byte[], Integer>> listed = new ArrayList<>();
 
+    private final List<MemorySnapshot> snapshots = new ArrayList<>();
     private final long heapBytesMax;
     private long bytes;
     private long heapBytes;
@@ -111,13 +112,21 @@ public final class MemoryStore implements KeyValueStore {
     @Override
     public RowSnapshot snapshot(SlotSet slots) {
         checkOpen();
-        List<RowCursor> cursors = new ArrayList<>();
-        slots.forEach(slot -> {
-            if (rows(RowSpace.DATA, slot) != null) {
-                cursors.add(scan(RowSpace.DATA, slot, null));
-            }
-        });
-        return new ConcatenatedCursors(cursors);
+        MemorySnapshot snapshot = new MemorySnapshot(this, slots, heapBytesMax / 4);
+        snapshots.add(snapshot);
+        return snapshot;
+    }
+
+    void closed(MemorySnapshot snapshot) {
+        snapshots.remove(snapshot);
+    }
+
+    /** Returns the current rows of a slot in {@code RowSpace.DATA}; null if it never had any. */
+    @Nullable
+    NavigableMap<byte[], byte[]> dataRows(int slot) {
+        checkOpen();
+        SlotRows found = rows(RowSpace.DATA, slot);
+        return found == null ? null : found.rows;
     }
 
     @Override
@@ -141,7 +150,7 @@ public final class MemoryStore implements KeyValueStore {
         return Math.max(0, heapBytesMax - heapBytes);
     }
 
-    private static long heapBytesOf(byte[] key, byte[] row) {
+    static long heapBytesOf(byte[] key, byte[] row) {
         long rowBytes = row.length < REGION_BYTES / 2
                 ? row.length
                 : ((long) row.length / REGION_BYTES + 1) * REGION_BYTES;
@@ -157,6 +166,7 @@ public final class MemoryStore implements KeyValueStore {
 
     void put(RowSpace space, int slot, byte[] key, byte[] row) {
         byte[] old = writable(space, slot).put(key, row);
+        changed(space, slot, key, old);
         bytes += row.length + (old == null ? key.length : -old.length);
         heapBytes += heapBytesOf(key, row) - (old == null ? 0 : heapBytesOf(key, old));
     }
@@ -167,8 +177,15 @@ public final class MemoryStore implements KeyValueStore {
         }
         byte[] old = writable(space, slot).remove(key);
         if (old != null) {
+            changed(space, slot, key, old);
             bytes -= key.length + old.length;
             heapBytes -= heapBytesOf(key, old);
+        }
+    }
+
+    private void changed(RowSpace space, int slot, byte[] key, byte @Nullable [] old) {
+        for (int i = 0; space == RowSpace.DATA && i < snapshots.size(); i++) {
+            snapshots.get(i).changed(slot, key, old);
         }
     }
 
@@ -206,7 +223,7 @@ public final class MemoryStore implements KeyValueStore {
         return new TreeMap<>(Arrays::compareUnsigned);
     }
 
-    private void checkOpen() {
+    void checkOpen() {
         if (closed) {
             throw new StoreException(StoreException.Kind.IO, "the memory store is closed");
         }

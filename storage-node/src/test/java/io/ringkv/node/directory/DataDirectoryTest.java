@@ -115,6 +115,18 @@ class DataDirectoryTest {
     }
 
     @Test
+    void a_directory_that_may_have_collections_keeps_format_3() {
+        Path identity = directory.resolve("identity.properties");
+        try (DataDirectory data = open(N1)) {
+            assertThat(identity).content().startsWith("format=1");
+            data.allowCollections();
+            assertThat(identity).content().startsWith("format=3");
+        }
+        useAndCrash(N1);
+        assertThat(identity).content().startsWith("format=3");
+    }
+
+    @Test
     void a_crash_of_the_process_alone_leaves_the_store_intact() {
         useAndCrash(N1);
         assertThat(healthNow()).isEqualTo(StoreHealth.INTACT);

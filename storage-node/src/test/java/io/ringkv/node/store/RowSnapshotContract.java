@@ -1,5 +1,6 @@
 package io.ringkv.node.store;
 
+import java.util.Arrays;
 import static io.ringkv.node.store.Rows.bytes;
 import static io.ringkv.node.store.Rows.put;
 import static io.ringkv.node.store.Rows.text;
@@ -35,11 +36,24 @@ public abstract class RowSnapshotContract extends ScanContract {
     private final TreeMap<String, String> model = new TreeMap<>();
 
     /** A snapshot with the rows that it still has to return. */
-    private record SnapshotReader(RowSnapshot rows, Map<String, String> remaining) {}
+    private record SnapshotReader(
+            RowSnapshot rows, Map<String, String> all, Map<String, String> remaining) {}
+
+    private String randomKey(int slotIndex) {
+        return Integer.toString(KEYS[slotIndex] * 31 + random.nextInt(KEYS[slotIndex]), 7);
+    }
+
+    /** Looks up a key of the current slot, which the cursor may have passed or not. */
+    private void findAny(SnapshotReader reader) {
+        int slot = reader.rows.slot();
+        String key = randomKey(Arrays.binarySearch(WRITTEN_SLOTS, slot));
+        byte[] found = reader.rows.find(slot, bytes(key));
+        assertThat(found == null ? null : text(found)).isEqualTo(reader.all.get(slot + "/" + key));
+    }
 
     private void change(StoreBatch batch) {
         int i = random.nextInt(WRITTEN_SLOTS.length);
-        String key = Integer.toString(KEYS[i] * 31 + random.nextInt(KEYS[i]), 7);
+        String key = randomKey(i);
         if (random.nextInt(4) == 0) {
             remove(batch, WRITTEN_SLOTS[i], key);
             return;
@@ -69,6 +83,9 @@ public abstract class RowSnapshotContract extends ScanContract {
 
     /** Reads more rows. Returns whether the snapshot is exhausted. */
     private boolean readUntilEnd(SnapshotReader reader, int rowsMax) {
+        if (reader.remaining.size() < reader.all.size()) {
+            findAny(reader);
+        }
         for (int i = 0; i < rowsMax; i++) {
             if (!reader.rows.next()) {
                 assertThat(reader.remaining)
@@ -77,6 +94,7 @@ public abstract class RowSnapshotContract extends ScanContract {
                 reader.rows.close();
                 return true;
             }
+            findAny(reader);
             String key = reader.rows.slot() + "/" + text(reader.rows.key());
             assertThat(text(reader.rows.row())).as(key).isEqualTo(reader.remaining.remove(key));
         }
@@ -97,7 +115,7 @@ public abstract class RowSnapshotContract extends ScanContract {
                 clearSlot(WRITTEN_SLOTS[random.nextInt(WRITTEN_SLOTS.length)]);
             }
             if (random.nextInt(30) == 0) {
-                open.add(new SnapshotReader(store.snapshot(SNAPSHOT_SLOTS), new TreeMap<>(model)));
+                open.add(new SnapshotReader(store.snapshot(SNAPSHOT_SLOTS), new TreeMap<>(model), new TreeMap<>(model)));
             }
             open.removeIf(
                     reader -> random.nextInt(4) == 0 && readUntilEnd(reader, random.nextInt(400)));

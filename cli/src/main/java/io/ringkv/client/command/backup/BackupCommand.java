@@ -97,8 +97,8 @@ public final class BackupCommand extends InspectCommand {
                 InterruptHook interruption = new InterruptHook(() -> interrupted(backup));
                 BackupSnapshot snapshot = new BackupSnapshot(options())) {
             Objects.requireNonNull(interruption);
-            snapshot.forEach((database, keys) -> {
-                backup.add(database, keys);
+            snapshot.forEach((database, strings, parts) -> {
+                backup.add(database, strings, parts);
                 transfer.show(backup.keys());
             });
             Manifest manifest =

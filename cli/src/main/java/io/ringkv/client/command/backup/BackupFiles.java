@@ -1,5 +1,8 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.client.command.content.ContentDigest;
+import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.bulk.EntryReader;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -36,15 +39,24 @@ final class BackupFiles {
                 .toList();
     }
 
-    /** Reads the entries of a file as PUT requests. */
-    void forEach(Manifest.DataFile file, Consumer<Request> consumer) throws IOException {
+    /** Reads the entries of a file: strings as PUT requests, and parts of collections. */
+    void forEach(Manifest.DataFile file, Consumer<Request> strings, Consumer<CollectionPart> parts) throws IOException {
         try (InputStream in = Files.newInputStream(folder.resolve(file.name()))) {
             EntryReader entries = EntryReader.ofBackup(
                     new BufferedInputStream(new GZIPInputStream(in, BUFFER_BYTES), BUFFER_BYTES));
             for (Request next = entries.next(); next != null; next = entries.next()) {
-                consumer.accept(next);
+                CollectionPart part = entries.part();
+                if (part == null) {
+                    strings.accept(next);
+                } else {
+                    parts.accept(part);
+                }
             }
         }
+    }
+
+    static boolean isLive(long expiryMs, long atMs) {
+        return expiryMs == Row.NEVER || expiryMs > atMs;
     }
 
     static long expiryMs(Request entry) {
@@ -59,8 +71,12 @@ final class BackupFiles {
                     digests.computeIfAbsent(file.database(), any -> new ContentDigest());
             forEach(file, entry -> {
                 long expiryMs = expiryMs(entry);
-                if (expiryMs == Row.NEVER || expiryMs > atMs) {
+                if (isLive(expiryMs, atMs)) {
                     digest.add(entry.key(), entry.requiredValue(), expiryMs);
+                }
+            }, part -> {
+                if (isLive(part.expiryMs(), atMs)) {
+                    digest.add(part);
                 }
             });
         }

@@ -1,5 +1,8 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.protocol.Formats;
+import java.util.Objects;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
@@ -34,7 +37,7 @@ final class BackupSnapshot implements AutoCloseable {
     /** Receives the keys of a page, which all belong to one database. */
     @FunctionalInterface
     interface PageConsumer {
-        void accept(int database, List<ListedKey> keys);
+        void accept(int database, List<ListedKey> strings, List<CollectionPart> parts);
     }
 
     /** A pending request for a node's next page. */
@@ -47,6 +50,7 @@ final class BackupSnapshot implements AutoCloseable {
     private final RingKvClient client;
     private final Duration timeout;
     private final Duration pageTimeout;
+    private final boolean mayHaveCollections;
     private final Reply beginReply;
     private final Deque<PendingPage> inFlight = new ArrayDeque<>();
     private final Deque<Supplier<PendingPage>> unsent = new ArrayDeque<>();
@@ -55,6 +59,7 @@ final class BackupSnapshot implements AutoCloseable {
     BackupSnapshot(CommonOptions options) {
         try (Cluster cluster = Cluster.of(options)) {
             pageTimeout = LargeValues.timeout(options.requestTimeout(), cluster);
+            mayHaveCollections = cluster.view().format() >= Formats.COLLECTIONS;
         }
         client = options.connect("kv-backup");
         timeout = options.requestTimeout();
@@ -85,11 +90,12 @@ final class BackupSnapshot implements AutoCloseable {
 
     /** Requests a page from a node, which prepares it while other pages are read. */
     private void requestPage(String node, HostAndPort address, long page) {
-        Request read = Request.builder(Verb.BACKUP)
+        Request.Builder builder = Request.builder(Verb.BACKUP)
                 .option(Option.POS, page)
                 .argument("READ")
-                .argument(String.valueOf(beginReply.field("backup")))
-                .build();
+                .argument(String.valueOf(beginReply.field("backup")));
+        // Older servers would refuse the option.
+        Request read = (mayHaveCollections ? builder.option(Option.FORMAT, Formats.NEWEST) : builder).build();
         unsent.add(() ->
                 new PendingPage(node, address, client.request(read, address, pageTimeout), page));
         sendUnsent();
@@ -125,7 +131,8 @@ final class BackupSnapshot implements AutoCloseable {
             byte[] block = page.block();
             consumer.accept(
                     (int) page.longField("db", 0),
-                    block == null ? List.of() : ListedKeys.decode(block));
+                    block == null ? List.of() : ListedKeys.decode(block),
+                    page.items().stream().map(part -> CollectionPart.decode(Objects.requireNonNull(part.block()))).toList());
         }
     }
 

@@ -1,5 +1,8 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.client.command.content.ContentDigest;
+import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Reply;
@@ -40,6 +43,7 @@ final class BackupWriter implements AutoCloseable {
     private final Map<Integer, ContentDigest> digests = new TreeMap<>();
     private final List<Manifest.DataFile> files = new ArrayList<>();
     private long keys;
+    private boolean hasCollections;
     private boolean isComplete;
 
     /**
@@ -72,8 +76,8 @@ final class BackupWriter implements AutoCloseable {
         return isComplete;
     }
 
-    synchronized void add(int database, List<ListedKey> page) {
-        if (page.isEmpty()) {
+    synchronized void add(int database, List<ListedKey> strings, List<CollectionPart> parts) {
+        if (strings.isEmpty() && parts.isEmpty()) {
             return;
         }
         try {
@@ -83,9 +87,10 @@ final class BackupWriter implements AutoCloseable {
                 openFiles.put(database, file);
             }
             ContentDigest digest = digests.computeIfAbsent(database, any -> new ContentDigest());
-            file.write(page);
-            page.forEach(digest::add);
-            keys += page.size();
+            keys += file.write(strings, parts);
+            strings.forEach(digest::add);
+            parts.forEach(digest::add);
+            hasCollections |= !parts.isEmpty();
             file.throwIfFailed();
             if (file.bytes() > FILE_BYTES_MAX) {
                 files.add(file.finish());
@@ -131,6 +136,7 @@ final class BackupWriter implements AutoCloseable {
             digests.forEach((number, digest) ->
                     databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
             Manifest manifest = new Manifest(
+                    hasCollections ? Manifest.FORMAT_OF_COLLECTIONS : Manifest.FORMAT_OF_STRINGS,
                     Version.number(),
                     cluster,
                     beginReply.longField("epoch", 0),

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.bulk.EntryWriter;
 import io.ringkv.client.command.bulk.FileFormat;
 import io.ringkv.protocol.keys.ListedKey;
@@ -83,9 +85,13 @@ final class DataFileWriter implements AutoCloseable {
         }
     }
 
-    void write(List<ListedKey> page) {
-        entries.write(page);
-        keys += page.size();
+    /** Returns the number of keys written. A collection counts with its last part. */
+    long write(List<ListedKey> strings, List<CollectionPart> parts) {
+        entries.write(strings);
+        parts.forEach(entries::write);
+        long written = strings.size() + parts.stream().filter(part -> !part.more()).count();
+        keys += written;
+        return written;
     }
 
     /** Returns the size that the file has so far. */

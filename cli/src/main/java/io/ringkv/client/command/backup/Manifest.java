@@ -1,5 +1,6 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.client.command.content.Sha256;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -19,11 +20,13 @@ import java.util.Map;
 /**
  * A backup's {@code manifest.json}, which is written last. Its last member is the checksum of the preceding text.
  *
+ * @param format the oldest format that holds the content, so that older programs restore a backup of strings
  * @param version the version of the program that took the backup
  * @param atMs the snapshot time, in Unix milliseconds
  * @param heldMicros how long writes were paused
  */
 record Manifest(
+        long format,
         String version,
         String cluster,
         long epoch,
@@ -32,7 +35,8 @@ record Manifest(
         List<Database> databases,
         List<DataFile> files) {
     static final String NAME = "manifest.json";
-    private static final long FORMAT = 1;
+    static final long FORMAT_OF_STRINGS = 1;
+    static final long FORMAT_OF_COLLECTIONS = 2;
     private static final String CHECKSUM = ",\"sha256\":\"";
 
     /** The key count and content digest of one database. */
@@ -53,7 +57,7 @@ record Manifest(
 
     byte[] encode() {
         Map<String, Object> document = new LinkedHashMap<>();
-        document.put("format", FORMAT);
+        document.put("format", format);
         document.put("version", version);
         document.put("cluster", cluster);
         document.put("epoch", epoch);
@@ -104,7 +108,7 @@ record Manifest(
             in.nextToken();
             document = map(in);
         }
-        if (number(document, "format") > FORMAT) {
+        if (number(document, "format") > FORMAT_OF_COLLECTIONS) {
             throw new IOException("it was written by version " + document.get("version")
                     + " of kv, and this one cannot read it; use that version, or a later one");
         }
@@ -123,6 +127,7 @@ record Manifest(
                     text(item, "sha256")));
         }
         return new Manifest(
+                number(document, "format"),
                 text(document, "version"),
                 text(document, "cluster"),
                 number(document, "epoch"),

@@ -1,5 +1,9 @@
 package io.ringkv.client.command.backup;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import io.ringkv.client.command.content.PartRequests;
+import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.bulk.RequestPipeline;
@@ -62,6 +66,8 @@ final class Restorer {
     void write() {
         TransferProgress transfer = new TransferProgress(options, "restored");
         long[] written = {0};
+        // For each request in flight, whether it completes a key.
+        Deque<Boolean> endsKey = new ArrayDeque<>();
         long now = System.currentTimeMillis();
         RequestPipeline pipeline =
                 new RequestPipeline(options.requestTimeout(), new RequestPipeline.ReplyHandler() {
@@ -70,7 +76,8 @@ final class Restorer {
                         if (reply.isError()) {
                             end(ExitCode.of(reply), reply.text());
                         }
-                        transfer.show(++written[0]);
+                        written[0] += endsKey.remove() ? 1 : 0;
+ transfer.show(written[0]);
                     }
 
                     @Override
@@ -90,9 +97,18 @@ final class Restorer {
             for (Manifest.DataFile file : files.dataFiles()) {
                 RingKvClient database = client.database(file.database());
                 files.forEach(file, entry -> {
-                    long expiryMs = BackupFiles.expiryMs(entry);
-                    if (expiryMs == Row.NEVER || expiryMs > now) {
+                    if (BackupFiles.isLive(BackupFiles.expiryMs(entry), now)) {
+                        endsKey.add(true);
                         pipeline.send(database, entry);
+                    }
+                }, part -> {
+                    if (BackupFiles.isLive(part.expiryMs(), now)) {
+                        endsKey.add(!part.more());
+                        pipeline.send(database, PartRequests.write(part));
+                    } else if (part.isFirst() && part.more()) {
+                        // An interrupted restore may have left the first parts, which have no expiry.
+                        endsKey.add(false);
+                        pipeline.send(database, Request.of(Verb.DELETE, part.key(), null));
                     }
                 });
             }
@@ -115,9 +131,10 @@ final class Restorer {
         long atMs;
         try (BackupSnapshot snapshot = new BackupSnapshot(options)) {
             atMs = snapshot.beginReply().longField("at-ms", 0);
-            snapshot.forEach((database, keys) -> {
+            snapshot.forEach((database, strings, parts) -> {
                 ContentDigest digest = found.computeIfAbsent(database, any -> new ContentDigest());
-                keys.forEach(digest::add);
+                strings.forEach(digest::add);
+ parts.forEach(digest::add);
             });
         }
         Map<Integer, ContentDigest> saved;

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.OutputFormat;
@@ -56,10 +57,11 @@ final class ChangeWriter {
     void change(Push push) {
         byte[] key = ChangeSubscriber.key(push);
         byte[] value = push.block();
-        String event = push.event().toLowerCase(Locale.ROOT);
+        ValueType collection = ChangeSubscriber.collectionType(push);
+        String event = collection == null ? push.event().toLowerCase(Locale.ROOT) : "collection";
         switch (format) {
             case table ->
-                out.print(push.event() + " " + displayText(key)
+                out.print(event.toUpperCase(Locale.ROOT) + " " + displayText(key) + (collection == null ? "" : " " + collection.typeName())
                         + (value == null ? "" : " " + displayText(value)) + "\n");
             case raw -> {
                 out.writeBytes(TerminalEscaper.escapeIf(toTerminal, key));
@@ -82,6 +84,10 @@ final class ChangeWriter {
         document.put(EntryWriter.KEY, Json.bytes(key));
         if (value != null) {
             document.put(EntryWriter.VALUE, Json.bytes(value));
+        }
+        ValueType collection = ChangeSubscriber.collectionType(push);
+        if (collection != null) {
+            document.put(EntryWriter.TYPE, collection.typeName());
         }
         long until = push.longField(EntryWriter.UNTIL, Row.NEVER);
         if (until != Row.NEVER) {

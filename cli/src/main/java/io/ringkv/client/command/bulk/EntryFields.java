@@ -1,5 +1,9 @@
 package io.ringkv.client.command.bulk;
 
+import java.util.Map;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -35,8 +39,8 @@ final class EntryFields {
             caseInsensitive("hash|list|z?set|sortedset|stream|ReJSON-RL");
     /** The last four are Redis object encodings, which say nothing about the file's encoding. */
     private static final Pattern PLAIN = caseInsensitive("utf-?8|text|string|raw|embstr|int");
-    /** Events written by kv follow that are not writes. */
-    private static final Pattern NON_WRITE_EVENT = caseInsensitive("deleted|gap");
+    /** Events written by kv follow that have no value to write. */
+    private static final Pattern NON_WRITE_EVENT = caseInsensitive("deleted|gap|collection");
 
     private final int database;
     private final List<String> ignored;
@@ -122,7 +126,7 @@ final class EntryFields {
                     !OTHER_TYPE.matcher(text).matches(),
                     field,
                     text,
-                    "but RingKV has only strings; remove such entries");
+                    "but only a string has a value; write collections as kv export does");
         } else if (field.equals("event")) {
             require(
                     !NON_WRITE_EVENT.matcher(text).matches(),
@@ -174,6 +178,31 @@ final class EntryFields {
         keyEncoded = false;
         valueEncoded = false;
         return put.build();
+    }
+
+    /**
+     * Completes an entry that is a part of a collection.
+     *
+     * @param partFields its type, number and whether more follow, as far as they are given
+     */
+    CollectionPart part(byte[] key, Map<String, String> partFields, List<List<byte[]>> commands) throws IOException {
+        ValueType type = ValueType.named(partFields.getOrDefault(EntryWriter.TYPE, ""));
+        String number = partFields.getOrDefault(EntryWriter.PART, "1");
+        String more = partFields.getOrDefault(EntryWriter.MORE, "false");
+        if (key.length == 0) {
+            throw new IOException("the key is empty");
+        }
+        if (type == null || !number.matches("[1-9][0-9]{0,17}") || !more.matches("true|false") || valueEncoded) {
+            throw new IOException("a collection needs the \"type\" hash, list, set, zset or stream, and no encoding;"
+                    + " \"part\" counts from 1, and \"more\" is true or false");
+        }
+        long expiryMs = untilMs.isEmpty() ? Row.NEVER : Math.max(1, Long.parseLong(untilMs));
+        untilMs = "";
+        try {
+            return new CollectionPart(key, type, expiryMs, Long.parseLong(number), more.equals("true"), commands);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     static Request.Builder putOf(byte[] key, byte[] value) throws IOException {

@@ -1,5 +1,10 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.client.command.invocation.CommandException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -17,6 +22,11 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
     /** A time in 1973. Any current timestamp in seconds is smaller, and would make its key expire at once. */
     private static final long UNTIL_MS_MIN = 100_000_000_000L;
 
+    /** @param isResumable whether no collection is incomplete after this entry */
+    private record Sent(boolean endsKey, boolean isResumable) {}
+
+    private final OpenCollections open = new OpenCollections();
+    private final Deque<Sent> sent = new ArrayDeque<>();
     private final RingKvClient client;
     private final LoadProgress progress;
     private final RequestPipeline inFlight;
@@ -29,12 +39,19 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
 
     void load(EntryReader reader, long skip) throws IOException {
         try {
-            for (Request put = reader.next(); put != null; put = reader.next()) {
-                if (progress.done() < skip) {
-                    progress.done(progress.done() + 1);
-                } else {
-                    send(put);
+            for (Request write = reader.next(); write != null; write = reader.next()) {
+                CollectionPart part = reader.part();
+                if (part != null) {
+                    open.add(part);
                 }
+                if (progress.done() >= skip) {
+                    send(write, part);
+                } else {
+                    skipEntry(skip);
+                }
+            }
+            if (!open.isEmpty()) {
+                throw new IOException("the file ends before the last part of " + open.first());
             }
         } catch (IOException malformed) {
             // Wait for the earlier entries, so that the error message can report how many were
@@ -45,16 +62,30 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
         inFlight.finish();
     }
 
-    private void send(Request put) throws IOException {
-        long untilMs = put.longOption(Option.UNTIL, UNTIL_MS_MIN);
+    private void skipEntry(long skip) {
+        progress.entryDone(false, open.isEmpty());
+        if (progress.done() == skip && !open.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "--skip " + skip + " ends within the collection " + open.first()
+                            + ", which can only be written whole; nothing was written. Use --skip "
+                            + progress.resumable());
+        }
+    }
+
+    private void send(Request write, @Nullable CollectionPart part) throws IOException {
+        long untilMs = part == null
+                ? write.longOption(Option.UNTIL, Long.MAX_VALUE)
+                : part.setsExpiry() ? part.expiryMs() : Long.MAX_VALUE;
         if (untilMs < UNTIL_MS_MIN) {
             throw new IOException(
                     EntryWriter.UNTIL + " is " + untilMs + ", which is "
                             + Instant.ofEpochMilli(untilMs)
                             + "; write milliseconds since 1970, not seconds, or leave it out for no expiry");
         }
-        progress.sending(put);
-        inFlight.send(client, put);
+        progress.sending(untilMs);
+        sent.add(new Sent(part == null || !part.more(), open.isEmpty()));
+        inFlight.send(client, write);
     }
 
     @Override
@@ -63,7 +94,8 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
         if (reply.isError()) {
             throw progress.failure(number, ExitCode.of(reply), reply.text());
         }
-        progress.done(number);
+        Sent entry = sent.remove();
+        progress.entryDone(entry.endsKey, entry.isResumable);
     }
 
     @Override

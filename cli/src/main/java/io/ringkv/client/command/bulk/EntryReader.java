@@ -1,5 +1,6 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** Reads a file of keys and values as PUT requests. */
+/** Reads a file of keys and values as requests: a PUT for a string, and a batch for a part of a collection. */
 public interface EntryReader {
     /**
      * Returns the next request; null after the last one.
@@ -17,6 +18,11 @@ public interface EntryReader {
      */
     @Nullable
     Request next() throws IOException;
+
+    /** Returns the part of a collection that the last request writes; null if it writes a string. */
+    default @Nullable CollectionPart part() {
+        return null;
+    }
 
     /** Reads a data file of a backup, which has no unknown fields. */
     static EntryReader ofBackup(InputStream in) throws IOException {

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Csv;
@@ -30,6 +32,11 @@ public final class EntryWriter {
     /** When the key expires, in milliseconds since 1970. */
     static final String UNTIL = "until-ms";
 
+    static final String TYPE = "type";
+    static final String PART = "part";
+    static final String MORE = "more";
+    static final String COMMANDS = "redis-commands";
+
     static final String ENCODING = "encoding";
     static final String BASE64 = "b64";
 
@@ -59,7 +66,49 @@ public final class EntryWriter {
         }
     }
 
-    /** Writes the entries, and flushes the output. */
+    /** Throws if this format cannot hold a collection. */
+    void requireCollections(byte[] key, ValueType type) {
+        if (format == FileFormat.csv || format == FileFormat.lines) {
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    TerminalEscaper.key(utf8(key)) + " is a " + type.typeName() + ", which --format=" + format
+                            + " cannot hold; the export is incomplete. Use --format=jsonl or resp, or add"
+                            + " --type=string");
+        }
+    }
+
+    /** Writes a part of a collection, and flushes the output. */
+    public void write(CollectionPart part) {
+        requireCollections(part.key(), part.type());
+        if (format == FileFormat.resp) {
+            commands(part);
+            return;
+        }
+        Map<String, Object> document = new LinkedHashMap<>();
+        document.put(KEY, Json.bytes(part.key()));
+        document.put(TYPE, part.type().typeName());
+        if (part.expiryMs() != Row.NEVER) {
+            document.put(UNTIL, part.expiryMs());
+        }
+        if (!part.isFirst() || part.more()) {
+            document.put(PART, part.number());
+            document.put(MORE, part.more());
+        }
+        document.put(
+                COMMANDS,
+                part.commands().stream()
+                        .map(words -> words.stream().map(Json::bytes).toList())
+                        .toList());
+        try {
+            Json.write(document, text);
+            text.write('\n');
+            text.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes strings, and flushes the output. */
     public void write(List<ListedKey> page) {
         try {
             for (ListedKey entry : page) {
@@ -72,11 +121,7 @@ public final class EntryWriter {
                                 escapeForTerminal(value),
                                 entry.expiryMs());
                     case lines -> line(entry.key(), value, entry.expiryMs());
-                    case resp ->
-                        command(
-                                escapeForTerminal(entry.key()),
-                                escapeForTerminal(value),
-                                entry.expiryMs());
+                    case resp -> set(entry.key(), value, entry.expiryMs());
                 }
             }
             text.flush();
@@ -152,16 +197,31 @@ public final class EntryWriter {
         out.write('\n');
     }
 
-    private void command(byte[] key, byte[] value, long expiryMs) {
-        boolean expires = expiryMs != Row.NEVER;
-        out.print(expires ? "*5\r\n" : "*3\r\n");
-        bulk("SET".getBytes(StandardCharsets.US_ASCII));
-        bulk(key);
-        bulk(value);
-        if (expires) {
-            bulk("PXAT".getBytes(StandardCharsets.US_ASCII));
-            bulk(Long.toString(expiryMs).getBytes(StandardCharsets.US_ASCII));
+    private void set(byte[] key, byte[] value, long expiryMs) {
+        command(
+                expiryMs == Row.NEVER
+                        ? List.of(ascii("SET"), key, value)
+                        : List.of(ascii("SET"), key, value, ascii("PXAT"), ascii(expiryMs)));
+    }
+
+    private void commands(CollectionPart part) {
+        if (part.isFirst()) {
+            command(List.of(ascii("DEL"), part.key()));
         }
+        part.commandsWithKey().forEach(this::command);
+        if (part.setsExpiry()) {
+            command(List.of(ascii("PEXPIREAT"), part.key(), ascii(part.expiryMs())));
+        }
+        out.flush();
+    }
+
+    private static byte[] ascii(Object word) {
+        return word.toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private void command(List<byte[]> words) {
+        out.print("*" + words.size() + "\r\n");
+        words.forEach(word -> bulk(escapeForTerminal(word)));
     }
 
     private void bulk(byte[] bytes) {

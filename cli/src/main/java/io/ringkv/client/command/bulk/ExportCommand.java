@@ -1,5 +1,8 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.protocol.OptionKind;
+import io.ringkv.protocol.Formats;
+import java.time.Duration;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.LargeValues;
@@ -22,7 +25,7 @@ import java.util.Objects;
         footer = {
             "",
             "Each page of a thousand keys is up to date when it is read. Writes that happen",
-            "meanwhile may be in the file or not.",
+            "meanwhile may be in the file or not. Only jsonl and resp hold collections.",
             "",
             "Examples:",
             "  kv export > all.jsonl",
@@ -49,16 +52,20 @@ public final class ExportCommand extends InspectCommand {
                 selection.cursor().isEmpty(),
                 options().context().stdoutIsTerminal());
         Request.Builder scan = selection.scan().option(Option.VALUES);
-        scan.option(
-                Option.TIMEOUT,
-                LargeValues.timeout(options().requestTimeout(), cluster).toMillis() + "ms");
+        Duration timeout = LargeValues.timeout(options().requestTimeout(), cluster);
+        scan.option(Option.TIMEOUT, timeout.toMillis() + "ms");
+        // Older servers have only strings, and would refuse the option.
+        if (!scan.build().has(Option.TYPE) && cluster.view().format() >= Formats.COLLECTIONS) {
+            scan.option(Option.TYPE, OptionKind.ANY_TYPE);
+        }
         KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
         TransferProgress transfer = new TransferProgress(options(), "exported");
-        try (InterruptHook interruption = new InterruptHook(
+        try (PageExporter exporter = new PageExporter(options(), timeout, writer);
+ InterruptHook interruption = new InterruptHook(
                 () -> options().printMessage("interrupted; " + pages.stopAndGetResumeHint()))) {
             Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
-                writer.write(page);
+                exporter.write(page);
                 transfer.show(pages.count());
             });
         }

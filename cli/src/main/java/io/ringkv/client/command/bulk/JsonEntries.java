@@ -1,5 +1,12 @@
 package io.ringkv.client.command.bulk;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import io.ringkv.protocol.keys.PartBuilder;
+import io.ringkv.client.command.content.PartRequests;
+import io.ringkv.protocol.keys.CollectionPart;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -23,10 +30,15 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Reads entries from JSON objects with a key and a value, either in sequence or in one array. */
+/** Reads entries from JSON objects with a key and either a value or commands, in sequence or in one array. */
 final class JsonEntries implements EntryReader {
     /** The largest value in Base64. */
     private static final int STRING_CHARS_MAX = (Limits.VALUE_BYTES_CEILING / 3 + 1) * 4;
+
+    /** A field and its value may both have the largest size. */
+    private static final long PART_BYTES_MAX = 2L * Limits.VALUE_BYTES_CEILING + (1 << 20);
+
+    private static final int PART_COMMANDS_MAX = 1_000;
 
     /** Matches the programming advice at the end of Jackson's messages, which is removed. */
     private static final String PARSER_ADVICE = ": enable `.*| \\(not recognized as one since.*";
@@ -40,6 +52,7 @@ final class JsonEntries implements EntryReader {
     private final CharsetEncoder utf8 = StandardCharsets.UTF_8.newEncoder();
     private final JsonParser in;
     private final EntryFields fields;
+    private @Nullable CollectionPart part;
 
     JsonEntries(InputStream in, EntryFields fields) throws IOException {
         this.in = JSON.createParser(TextInput.skipBom(in));
@@ -53,6 +66,11 @@ final class JsonEntries implements EntryReader {
         } catch (IOException e) {
             throw new IOException("line " + in.currentLocation().getLineNr() + ": " + reason(e), e);
         }
+    }
+
+    @Override
+    public @Nullable CollectionPart part() {
+        return part;
     }
 
     private static String reason(IOException failure) {
@@ -78,22 +96,66 @@ final class JsonEntries implements EntryReader {
         }
         byte[] key = null;
         byte[] value = null;
+        List<List<byte[]>> commands = null;
+        // The meaning of these fields depends on whether the document has commands.
+        Map<String, String> partFields = new LinkedHashMap<>();
         while (in.nextToken() != JsonToken.END_OBJECT) {
             String name = in.currentName();
             in.nextToken();
             switch (name) {
                 case EntryWriter.KEY -> key = readUniqueField(name, key);
                 case EntryWriter.VALUE -> value = readUniqueField(name, value);
-                default -> {
-                    fields.add(name, in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getText());
-                    in.skipChildren();
-                }
+                case EntryWriter.COMMANDS -> commands = readCommands(commands);
+                case EntryWriter.TYPE, EntryWriter.PART, EntryWriter.MORE -> partFields.put(name, readText());
+                default -> fields.add(name, readText());
             }
+        }
+        part = null;
+        if (key != null && value == null && commands != null) {
+            part = fields.part(key, partFields, commands);
+            return PartRequests.write(part);
+        }
+        if (value != null && commands != null) {
+            throw new IOException("a document has both \"value\" and \"" + EntryWriter.COMMANDS + "\"");
+        }
+        for (Map.Entry<String, String> field : partFields.entrySet()) {
+            fields.add(field.getKey(), field.getValue());
         }
         if (key == null || value == null) {
             throw new IOException("a document has no \"key\" or no \"value\"");
         }
         return fields.put(key, value);
+    }
+
+    private String readText() throws IOException {
+        String text = in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getText();
+        in.skipChildren();
+        return text;
+    }
+
+    private List<List<byte[]>> readCommands(@Nullable List<List<byte[]>> earlier) throws IOException {
+        List<List<byte[]>> commands = new ArrayList<>();
+        long bytes = 0;
+        boolean isArray = earlier == null && in.isExpectedStartArrayToken();
+        while (isArray && in.nextToken() == JsonToken.START_ARRAY) {
+            List<byte[]> words = new ArrayList<>();
+            while (in.nextToken() != JsonToken.END_ARRAY) {
+                byte[] word = readUniqueField(EntryWriter.COMMANDS, null);
+                words.add(word);
+                bytes += PartBuilder.WORD_BYTES + word.length;
+                if (bytes > PART_BYTES_MAX) {
+                    throw EntryFields.tooLong();
+                }
+            }
+            commands.add(words);
+            if (commands.size() > PART_COMMANDS_MAX) {
+                throw new IOException("a document has more than " + PART_COMMANDS_MAX + " commands; divide it into parts");
+            }
+        }
+        if (!isArray || in.currentToken() != JsonToken.END_ARRAY) {
+            throw new IOException("\"" + EntryWriter.COMMANDS + "\" must be one array of arrays, such as [[\"SADD\",\"a\"]]");
+        }
+        return commands;
     }
 
     private byte[] readUniqueField(String name, byte @Nullable [] earlier) throws IOException {

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Option;
@@ -13,7 +14,7 @@ import picocli.CommandLine;
 
 import java.nio.charset.StandardCharsets;
 
-/** The options that select keys: by prefix, pattern or range. */
+/** The options that select keys: by prefix, pattern, range or type. */
 final class KeySelection {
     @CommandLine.Parameters(
             index = "0",
@@ -43,13 +44,19 @@ final class KeySelection {
             description = "Resumes after this key, where an earlier command stopped.")
     private @Nullable String after;
 
+    @CommandLine.Option(
+            names = "--type",
+            paramLabel = "TYPE",
+            description = "Only string, hash, list, set, zset or stream keys.")
+    private @Nullable String type;
+
     /** Returns the cursor for {@code --after}; empty to start at the first key. */
     String cursor() {
         return after == null ? "" : KeyText.of(KeyText.parse(after));
     }
 
     boolean isEverything() {
-        return prefix == null && match == null && from == null && to == null && after == null;
+        return prefix == null && match == null && from == null && to == null && after == null && type == null;
     }
 
     static void refuseEmpty(String what, @Nullable String given) {
@@ -77,6 +84,14 @@ final class KeySelection {
                     .argument(to == null ? "" : to);
         } else if (prefix != null) {
             scan.argument(prefix);
+        }
+        if (type != null) {
+            if (ValueType.named(type) == null) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        "--type=" + type + " is none of string, hash, list, set, zset, stream; leave it out for all keys");
+            }
+            scan.option(Option.TYPE, type);
         }
         if (match != null) {
             scan.option(Option.MATCH, KeyText.of(match.getBytes(StandardCharsets.UTF_8)));

@@ -71,7 +71,7 @@ public final class LoadCommand implements Callable<Integer> {
             names = "--skip",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Skips the first N keys, which an earlier command has written.")
+            description = "Skips the first N entries, which an earlier command has written.")
     private int skip;
 
     @Option(

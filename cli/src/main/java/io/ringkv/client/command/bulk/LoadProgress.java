@@ -19,6 +19,8 @@ final class LoadProgress {
     private final Set<String> warned = new HashSet<>();
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong sent = new AtomicLong();
+    private final AtomicLong resumable = new AtomicLong();
+    private long keys;
     private long expired;
 
     /**
@@ -38,15 +40,36 @@ final class LoadProgress {
         return done.get();
     }
 
-    /** Records that everything up to this entry or command is written or skipped. */
+    /** Records that everything up to this command is executed. */
     void done(long number) {
         done.set(number);
-        transfer.show(Math.max(0, number - skipped));
+        transfer.show(number);
     }
 
-    void sending(Request request) {
+    /**
+     * Records that the next entry is written or skipped.
+     *
+     * @param endsKey whether it has completed the write of a key
+     * @param isResumable whether a load may start after it; parts of a list would be appended twice
+     */
+    void entryDone(boolean endsKey, boolean isResumable) {
+        long number = done.incrementAndGet();
+        if (isResumable) {
+            resumable.set(number);
+        }
+        keys += endsKey ? 1 : 0;
+        transfer.show(keys);
+    }
+
+    /** Returns the highest number of entries that a later load may skip. */
+    long resumable() {
+        return resumable.get();
+    }
+
+    /** @param untilMs the expiry that the request sets; {@link Long#MAX_VALUE} for none */
+    void sending(long untilMs) {
         sent.incrementAndGet();
-        if (request.longOption(Option.UNTIL, Long.MAX_VALUE) <= System.currentTimeMillis()) {
+        if (untilMs <= System.currentTimeMillis()) {
             expired++;
         }
     }
@@ -59,7 +82,7 @@ final class LoadProgress {
     }
 
     void end() {
-        transfer.end(done() - skipped - (countsCommands ? 0 : expired));
+        transfer.end(countsCommands ? done() : keys - expired);
         if (expired > 0) {
             options.printMessage(expired + " keys had already expired, and are not stored");
         }
@@ -79,7 +102,7 @@ final class LoadProgress {
      * be written too.
      */
     String resumeHint() {
-        long finished = done();
+        long finished = countsCommands ? done() : resumable();
         if (sent.get() == 0) {
             return "nothing is written";
         }

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.protocol.Option;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.KvException;
@@ -80,7 +81,7 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
             if (next instanceof Request request) {
                 queued.clear();
                 commandNumbers.add(number);
-                progress.sending(request);
+                progress.sending(request.longOption(Option.UNTIL, Long.MAX_VALUE));
                 inFlight.send(client, request);
             } else if (next instanceof Refusal local) {
                 // The codec translates replies in the order of the commands.

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.Version;
@@ -17,19 +18,15 @@ import java.util.stream.Collectors;
 
 /** Scans the keys of Redis once, and writes those that differ in RingKV. */
 final class CopyPass {
-    /** The result for one key: what differed, and the version that was written. */
-    private record Copied(byte[] key, String difference, Version version, boolean hyperLogLog) {}
-
     private final RedisSource redis;
     private final Target target;
+    private final CollectionCopier collections;
     private final long valueBytesMax;
     private final CopiedKeys copied;
     private final TransferProgress progress;
 
     private final List<Difference> differences = new ArrayList<>();
     private final Map<String, Long> writtenByDifference = new TreeMap<>();
-    private String firstHyperLogLog = "";
-    private long hyperLogLogs;
     private long keys;
     private long skipped;
     private long written;
@@ -37,11 +34,13 @@ final class CopyPass {
     CopyPass(
             RedisSource redis,
             Target target,
+            CollectionCopier collections,
             long valueBytesMax,
             CopiedKeys copied,
             TransferProgress progress) {
         this.redis = redis;
         this.target = target;
+        this.collections = collections;
         this.valueBytesMax = valueBytesMax;
         this.copied = copied;
         this.progress = progress;
@@ -78,20 +77,13 @@ final class CopyPass {
         return writtenByDifference.keySet().equals(Set.of(Entry.TIME_TO_LIVE));
     }
 
-    Optional<String> warning() {
-        return hyperLogLogs == 0
-                ? Optional.empty()
-                : Optional.of(hyperLogLogs + " keys are HyperLogLogs, such as " + firstHyperLogLog
-                        + "; their bytes are copied, but RingKV has no PFADD or PFCOUNT");
-    }
-
     void run() {
         // The first pass into an empty cluster has nothing to compare.
         boolean compares = !target.isEmpty();
         if (!compares) {
             copied.clear();
         }
-        Window<Copied> window = new Window<>(this::onResult);
+        Window<CopyResult> window = new Window<>(this::onResult);
         try {
             redis.forEachPage(page -> copy(page, compares, window));
         } finally {
@@ -100,22 +92,25 @@ final class CopyPass {
         }
     }
 
-    private void copy(List<byte[]> page, boolean compares, Window<Copied> window) {
+    private void copy(List<byte[]> page, boolean compares, Window<CopyResult> window) {
         List<CompletableFuture<RedisKeyInfo>> keyInfos =
                 page.stream().map(redis::keyInfo).toList();
         for (int i = 0; i < page.size(); i++) {
             byte[] key = page.get(i);
             RedisKeyInfo keyInfo = Window.await(keyInfos.get(i));
-            if (keyInfo.unsupportedReason(key, valueBytesMax).isEmpty()) {
+            ValueType collection = keyInfo.collectionType();
+            if (!keyInfo.unsupportedReason(key, valueBytesMax).isEmpty()) {
+                skipped++;
+            } else if (collection != null) {
+                window.add(collections.copy(key, collection, compares, valueBytesMax), 0);
+            } else {
                 // The value is read from both sides, so it takes twice its length.
                 window.add(copy(key, compares), 2 * keyInfo.length());
-            } else {
-                skipped++;
             }
         }
     }
 
-    private CompletableFuture<Copied> copy(byte[] key, boolean compares) {
+    private CompletableFuture<CopyResult> copy(byte[] key, boolean compares) {
         CompletableFuture<Optional<Entry>> inRedis = redis.entry(key);
         CompletableFuture<Optional<Entry>> inRingKv =
                 compares ? target.entry(key) : CompletableFuture.completedFuture(Optional.empty());
@@ -123,28 +118,28 @@ final class CopyPass {
                 existing -> copy(key, found.orElse(null), existing.orElse(null))));
     }
 
-    private CompletableFuture<Copied> copy(
+    private CompletableFuture<CopyResult> copy(
             byte[] key, @Nullable Entry inRedis, @Nullable Entry inRingKv) {
         String difference = Entry.difference(inRedis, inRingKv);
-        boolean hyperLogLog = inRedis != null && inRedis.isHyperLogLog();
         // Keys that vanished from Redis are deleted only at the end, since a later pass may find
         // them again.
         return inRedis == null || difference.isEmpty()
-                ? CompletableFuture.completedFuture(new Copied(key, "", Version.NONE, hyperLogLog))
+                ? CompletableFuture.completedFuture(CopyResult.unchanged(key))
                 : target.put(key, inRedis)
-                        .thenApply(version -> new Copied(key, difference, version, hyperLogLog));
+                        .thenApply(version -> CopyResult.written(key, difference, version));
     }
 
-    private void onResult(Copied result) {
-        keys++;
-        if (result.hyperLogLog && hyperLogLogs++ == 0) {
-            firstHyperLogLog = KeyText.of(result.key);
+    private void onResult(CopyResult result) {
+        if (result.isLeftOut()) {
+            skipped++;
+            return;
         }
-        if (!result.version.isNone()) {
+        keys++;
+        if (!result.version().isNone()) {
             written++;
-            writtenByDifference.merge(result.difference, 1L, Long::sum);
-            copied.add(result.key, result.version);
-            Difference.add(differences, result.key, result.difference);
+            writtenByDifference.merge(result.difference(), 1L, Long::sum);
+            copied.add(result.key(), result.version());
+            Difference.add(differences, result.key(), result.difference());
         }
         progress.show(keys);
     }

@@ -11,8 +11,13 @@ import java.util.regex.Pattern;
 /**
  * A value and its expiry time on this process's clock. Both servers report a relative TTL, so their own clocks may
  * differ.
+ *
+ * @param value a string, or the digest of a collection
  */
-record Entry(byte[] value, long expiryMs) {
+record Entry(String type, byte[] value, long expiryMs) {
+    /** PTTL's reply for a key that does not exist. */
+    static final int PTTL_NO_KEY = -2;
+
     static final String ONLY_IN_RINGKV = "only in RingKV";
     static final String TIME_TO_LIVE = "time to live";
 
@@ -21,26 +26,15 @@ record Entry(byte[] value, long expiryMs) {
     /** About three centuries, RingKV's maximum TTL. */
     private static final long TTL_MS_MAX = Duration.ofDays(106_751).toMillis();
 
-    private static final int HYPERLOGLOG_HEADER_BYTES = 16;
-    private static final Pattern HYPERLOGLOG = Pattern.compile("HYLL[\\x00\\x01]\\x00{3}");
-
     private static final long START_NANOS = System.nanoTime();
 
     /** @param ttlMs the TTL; negative for a key that does not expire */
-    static Entry of(byte[] value, long ttlMs) {
-        return new Entry(value, ttlMs < 0 ? NEVER : now() + Math.min(ttlMs, TTL_MS_MAX));
+    static Entry of(String type, byte[] value, long ttlMs) {
+        return new Entry(type, value, ttlMs < 0 ? NEVER : now() + Math.min(ttlMs, TTL_MS_MAX));
     }
 
     private static long now() {
         return (System.nanoTime() - START_NANOS) / 1_000_000;
-    }
-
-    /** Redis stores a HyperLogLog as a string whose header is "HYLL", one of two encodings, and three zeros. */
-    boolean isHyperLogLog() {
-        return value.length >= HYPERLOGLOG_HEADER_BYTES
-                && HYPERLOGLOG
-                        .matcher(new String(value, 0, HYPERLOGLOG_HEADER_BYTES, ISO_8859_1))
-                        .lookingAt();
     }
 
     boolean expires() {
@@ -64,6 +58,9 @@ record Entry(byte[] value, long expiryMs) {
         }
         if (inRingKv == null) {
             return inRedis.ttlMs() <= TTL_TOLERANCE_MS ? "" : "only in Redis";
+        }
+        if (!inRedis.type.equals(inRingKv.type)) {
+            return "type";
         }
         if (!Arrays.equals(inRedis.value, inRingKv.value)) {
             return "value";

@@ -61,7 +61,7 @@ final class ExtraKeys {
     void reconcile() {
         Window<RedisLookup> window = new Window<>(this::onLookup);
         target.forEachPage(page -> page.forEach(key -> window.add(
-                redis.hasString(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
+                redis.has(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
         window.finish();
         reconcileBatch();
     }

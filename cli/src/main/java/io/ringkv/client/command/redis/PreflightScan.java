@@ -30,10 +30,10 @@ final class PreflightScan {
         this.progress = progress;
     }
 
-    void run(RedisSource redis, long valueBytesMax) {
+    void run(RedisSource redis, CollectionCopier collections, long valueBytesMax) {
         Window<CheckedKey> window = new Window<>(this::onChecked);
         redis.forEachPage(page -> page.forEach(key -> window.add(
-                redis.keyInfo(key)
+                collections.measure(key)
                         .thenApply(keyInfo ->
                                 new CheckedKey(key, keyInfo.unsupportedReason(key, valueBytesMax))),
                 0)));

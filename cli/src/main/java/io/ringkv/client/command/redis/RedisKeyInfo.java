@@ -1,23 +1,31 @@
 package io.ringkv.client.command.redis;
 
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.Limits;
 
 /**
  * The type and length of a Redis key.
  *
  * @param type such as {@code string}, or {@code none} for a key that no longer exists
- * @param length the length of a string in bytes
+ * @param length the length in bytes of a string, or of the longest element of a collection; 0 if that is not known
  */
 record RedisKeyInfo(String type, long length) {
     static final String STRING = "string";
     private static final String NONE = "none";
+
+    /** Returns null for a string, and for a type that RingKV lacks. */
+    @Nullable
+    ValueType collectionType() {
+        return type.equals(STRING) ? null : ValueType.named(type);
+    }
 
     /** Returns why RingKV cannot store the key; empty if it can, or if the key no longer exists. */
     String unsupportedReason(byte[] key, long valueBytesMax) {
         if (type.equals(NONE)) {
             return "";
         }
-        if (!type.equals(STRING)) {
+        if (ValueType.named(type) == null) {
             return "type " + type;
         }
         if (key.length == 0 || key.length > Limits.DEFAULT.keyBytesMax()) {

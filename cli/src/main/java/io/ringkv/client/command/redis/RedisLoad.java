@@ -24,6 +24,7 @@ final class RedisLoad {
     private final RedisOptions redisOptions;
     private final RedisSource redis;
     private final Target target;
+    private final CollectionCopier collections;
     private final long valueBytesMax;
     private final CopiedKeys copied;
     private int passes;
@@ -39,6 +40,7 @@ final class RedisLoad {
         this.redisOptions = redisOptions;
         this.redis = redis;
         this.target = target;
+        this.collections = new CollectionCopier(redis, target);
         this.valueBytesMax = valueBytesMax;
         this.copied = copied;
     }
@@ -79,7 +81,7 @@ final class RedisLoad {
     }
 
     private int run() {
-        try {
+        try (collections) {
             warnOfOtherDatabases();
             preflight();
             if (redisOptions.isFinal()) {
@@ -136,7 +138,7 @@ final class RedisLoad {
     private void preflight() {
         TransferProgress transfer = new TransferProgress(options, "checked");
         PreflightScan preflight = new PreflightScan(transfer);
-        preflight.run(redis, valueBytesMax);
+        preflight.run(redis, collections, valueBytesMax);
         transfer.end(preflight.keys());
         preflight.lines().forEach(options::printMessage);
         if (preflight.skipped() > 0 && !redisOptions.partial()) {
@@ -159,7 +161,7 @@ final class RedisLoad {
         passes++;
         String name = "pass " + passes + ": ";
         TransferProgress transfer = new TransferProgress(options, name + "compared");
-        CopyPass pass = new CopyPass(redis, target, valueBytesMax, copied, transfer);
+        CopyPass pass = new CopyPass(redis, target, collections, valueBytesMax, copied, transfer);
         try {
             pass.run();
         } finally {
@@ -168,9 +170,6 @@ final class RedisLoad {
         }
         transfer.end(pass.keys());
         options.printMessage(name + pass.summary());
-        if (passes == 1) {
-            pass.warning().ifPresent(options::printMessage);
-        }
         return pass;
     }
 

@@ -46,7 +46,7 @@ public final class RedisOptions {
 
     @Option(
             names = "--partial",
-            description = "Copies the strings of a Redis that has other types too.")
+            description = "Leaves out the keys that RingKV cannot store, and copies the others.")
     private boolean partial;
 
     @Option(

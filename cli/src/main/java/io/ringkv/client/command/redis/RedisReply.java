@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.redis.wire.RespValue;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.redis.AbstractStringRedisMessage;
 import io.netty.handler.codec.redis.ArrayRedisMessage;
@@ -64,6 +65,16 @@ record RedisReply(ReplyType type, byte[] bytes, long number, List<RedisReply> li
                 && list.get(0).text().matches("[0-9]+")
                 && list.get(1).type == ReplyType.ARRAY
                 && list.get(1).list.stream().allMatch(key -> key.type == ReplyType.STRING);
+    }
+
+    RespValue toValue() {
+        return switch (type) {
+            case ERROR -> new RespValue(RespValue.Type.ERROR, bytes, List.of());
+            case NIL -> RespValue.NIL;
+            case STRING -> new RespValue(RespValue.Type.BULK, bytes, List.of());
+            case NUMBER -> new RespValue(RespValue.Type.INTEGER, Long.toString(number).getBytes(StandardCharsets.UTF_8), List.of());
+            case ARRAY -> new RespValue(RespValue.Type.ARRAY, NONE, list.stream().map(RedisReply::toValue).toList());
+        };
     }
 
     String text() {

@@ -1,5 +1,8 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.client.command.content.CommandServer;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -16,14 +19,11 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Read-only access to the Redis server that is being copied. */
-final class RedisSource implements AutoCloseable {
+final class RedisSource implements CommandServer, AutoCloseable {
     private static final String PAGE_KEYS = "500";
     private static final String START_CURSOR = "0";
     private static final String WRONG_TYPE = "WRONGTYPE";
     private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]+):");
-
-    /** PTTL's reply for a key that does not exist. */
-    private static final int PTTL_NO_KEY = -2;
 
     private final RedisAddress address;
     private final RedisConnection connection;
@@ -124,8 +124,23 @@ final class RedisSource implements AutoCloseable {
                                 require(ReplyType.NUMBER, "STRLEN", length).number())));
     }
 
-    CompletableFuture<Boolean> hasString(byte[] key) {
-        return type(key).thenApply(RedisKeyInfo.STRING::equals);
+    /** Completes with whether Redis has the key, with a type that RingKV has too. */
+    CompletableFuture<Boolean> has(byte[] key) {
+        return type(key).thenApply(type -> ValueType.named(type) != null);
+    }
+
+    CompletableFuture<Long> ttlMs(byte[] key) {
+        return sendExpecting(ReplyType.NUMBER, "PTTL", key).thenApply(RedisReply::number);
+    }
+
+    @Override
+    public CompletableFuture<RespValue> send(List<byte[]> command) {
+        return connection.send(command.toArray(byte[][]::new)).thenApply(RedisReply::toValue);
+    }
+
+    @Override
+    public RuntimeException failure(String command, RespValue reply) {
+        return reply.type() == RespValue.Type.ERROR ? refused(reply.text()) : unexpected(command);
     }
 
     private CompletableFuture<String> type(byte[] key) {
@@ -135,14 +150,14 @@ final class RedisSource implements AutoCloseable {
     /** Completes with a key's value and TTL; empty if the key is no longer a string. */
     CompletableFuture<Optional<Entry>> entry(byte[] key) {
         CompletableFuture<RedisReply> value = send("GET", key);
-        return sendExpecting(ReplyType.NUMBER, "PTTL", key).thenCombine(value, (ttl, found) -> {
+        return ttlMs(key).thenCombine(value, (ttl, found) -> {
             if (found.type() == ReplyType.NIL || found.isError(WRONG_TYPE)) {
                 return Optional.empty();
             }
             byte[] bytes = require(ReplyType.STRING, "GET", found).bytes();
-            return ttl.number() == PTTL_NO_KEY
+            return ttl == Entry.PTTL_NO_KEY
                     ? Optional.empty()
-                    : Optional.of(Entry.of(bytes, ttl.number()));
+                    : Optional.of(Entry.of(RedisKeyInfo.STRING, bytes, ttl));
         });
     }
 
@@ -162,19 +177,20 @@ final class RedisSource implements AutoCloseable {
         if (reply.type() == expected) {
             return reply;
         }
-        throw reply.type() == ReplyType.ERROR ? refused(reply) : unexpected(command);
+        throw reply.type() == ReplyType.ERROR ? refused(reply.text()) : unexpected(command);
     }
 
-    private CommandException refused(RedisReply error) {
-        String message = address + " refuses: " + error.text().replaceFirst("\\.$", "");
-        if (error.isError("NOPERM")) {
+    private CommandException refused(String error) {
+        String message = address + " refuses: " + error.replaceFirst("\\.$", "");
+        if (error.startsWith("NOPERM")) {
             return new CommandException(
                     ExitCode.NOT_ALLOWED,
                     message
                             + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
+ + " +hscan +sscan +zscan +lrange +xrange +xinfo +xpending"
                             + (address.database() > 0 ? " +select" : ""));
         }
-        if (error.isError("NOAUTH") || error.isError("WRONGPASS")) {
+        if (error.startsWith("NOAUTH") || error.startsWith("WRONGPASS")) {
             return new CommandException(
                     ExitCode.NOT_ALLOWED,
                     message + "; give the password by --redis-password-file or $"

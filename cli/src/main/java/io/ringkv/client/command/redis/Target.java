@@ -1,5 +1,18 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.ErrorCode;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.CommandReply;
+import io.ringkv.client.KvException;
+import io.ringkv.client.command.content.PartRequests;
+import io.ringkv.client.command.content.CommandServer;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.ConflictException;
 import io.ringkv.client.KeyPage;
 import io.ringkv.client.ReadOptions;
@@ -21,12 +34,14 @@ import java.util.function.Consumer;
 /** The RingKV cluster that a Redis is copied into. */
 final class Target {
     private final RingKvClient client;
+    private final Duration timeout;
     private final ReadOptions reads;
     private final WriteOptions writes;
     private final ScanOptions scanAll;
 
     Target(RingKvClient client, Duration timeout) {
         this.client = client;
+        this.timeout = timeout;
         this.reads = ReadOptions.DEFAULT.withTimeout(timeout);
         this.writes = WriteOptions.DEFAULT.withTimeout(timeout);
         this.scanAll = ScanOptions.ALL.withTimeout(timeout);
@@ -36,13 +51,51 @@ final class Target {
         return Window.await(client.count()) == 0;
     }
 
+    CommandServer commands() {
+        return CommandServer.of(client, timeout);
+    }
+
+    /** Completes with a string. A collection is not read: its entry has only its TTL. */
     CompletableFuture<Optional<Entry>> entry(byte[] key) {
-        return client.get(key, reads).thenApply(found -> found.map(Target::entry));
+        return client.get(key, reads)
+                .thenApply(found -> found.map(Target::entry))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof KvException refusal
+                                && refusal.code().equals(ErrorCode.WRONG_TYPE.name())
+                        ? ttlMs(key).thenApply(Target::unreadCollection)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static Entry entry(Value value) {
         return Entry.of(
-                value.bytes(), value.timeToLive().map(Duration::toMillis).orElse(-1L));
+                RedisKeyInfo.STRING, value.bytes(), value.timeToLive().map(Duration::toMillis).orElse(-1L));
+    }
+
+    private static Optional<Entry> unreadCollection(long ttlMs) {
+        return ttlMs == Entry.PTTL_NO_KEY ? Optional.empty() : Optional.of(Entry.of("collection", new byte[0], ttlMs));
+    }
+
+    CompletableFuture<Long> ttlMs(byte[] key) {
+        return client.call(List.of("PTTL".getBytes(StandardCharsets.US_ASCII), key), timeout)
+                .thenApply(CommandReply::integer);
+    }
+
+    /**
+     * Writes a part of a collection, and returns the key's version; {@link Version#NONE} if it has expired.
+     *
+     * @param entry has the TTL, which is sent as such because the clocks may differ
+     */
+    Version write(CollectionPart part, Entry entry) {
+        Request batch = PartRequests.write(
+                part,
+                part.more() || !entry.expires()
+                        ? null
+                        : Request.builder(Verb.EXPIRE)
+                                .argument(part.key())
+                                .option(Option.TTL, Math.max(1, entry.ttlMs()) + "ms")
+                                .build());
+        List<Item> replies = Cluster.throwIfError(Window.await(client.request(batch, timeout))).items();
+        String version = replies.get(replies.size() - 1).field("v");
+        return version == null ? Version.NONE : Objects.requireNonNull(Version.parse(version));
     }
 
     /** Writes the entry, and completes with its version; {@link Version#NONE} if it has expired meanwhile. */

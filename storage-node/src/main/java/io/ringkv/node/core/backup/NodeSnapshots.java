@@ -1,5 +1,6 @@
 package io.ringkv.node.core.backup;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -57,7 +58,7 @@ final class NodeSnapshots {
         }
         open.usedAt = now;
         open.readerConnection = connection;
-        return open.snapshot.read(request.longOption(Option.POS, 0));
+        return open.snapshot.read(request.longOption(Option.POS, 0), request.longOption(Option.FORMAT, 0) >= Formats.COLLECTIONS);
     }
 
     void release(String id) {

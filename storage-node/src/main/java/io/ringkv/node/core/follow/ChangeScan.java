@@ -1,5 +1,6 @@
 package io.ringkv.node.core.follow;
 
+import io.ringkv.node.core.scan.KeyRows;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotReport;
@@ -82,7 +83,7 @@ final class ChangeScan {
             changes.markAfterGap();
         }
         int slot = role.slot().number();
-        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, after)) {
+        try (RowCursor cursor = new KeyRows(rows, slot, after)) {
             long scannedBytes = 0;
             for (int read = 0; read < rowsMax && scannedBytes < SCANNED_BYTES_MAX; read++) {
                 if (!cursor.next()) {
@@ -105,6 +106,6 @@ final class ChangeScan {
         Version version = row.version();
         return version.compareTo(from) > 0
                 && version.compareTo(through) <= 0
-                && (row.isPut() || row.isTombstone() && !isGap);
+                && (row.holdsKey() || row.isTombstone() && !isGap);
     }
 }

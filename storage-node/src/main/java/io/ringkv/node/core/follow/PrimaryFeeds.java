@@ -1,5 +1,6 @@
 package io.ringkv.node.core.follow;
 
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -162,7 +163,8 @@ final class PrimaryFeeds implements AppendListener {
 
     @Override
     public void appended(PrimaryRole role, Key key, Row row) {
-        if (written != null && (row.isPut() || row.isTombstone())) {
+        if (written != null
+                && (row.holdsKey() || row.isTombstone() && !PageKeys.isReserved(key.bytes()))) {
             written.add(role, key, row.sequence());
         }
         for (PrimaryFeed feed : open.values()) {

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.follow;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.scan.KeyPage;
 import io.ringkv.protocol.Item;
@@ -52,13 +53,19 @@ final class SlotChangeBatch {
     }
 
     void add(byte[] key, Row row) {
-        Item item = KeyPage.named(row.isPut() ? "CHANGED" : "DELETED", key)
+        ValueType type = row.type();
+        Item item = KeyPage.named(type == null ? "DELETED" : "CHANGED", key)
                 .with("v", row.version().toString());
         if (row.expiryMs() != Row.NEVER) {
             item = item.with("until-ms", row.expiryMs());
         }
-        items.add(row.isPut() ? item.withBlock(row.value()) : item);
-        bytes += ITEM_OVERHEAD_BYTES + key.length + row.valueBytes();
+        bytes += ITEM_OVERHEAD_BYTES + key.length;
+        if (type == ValueType.STRING) {
+            items.add(item.withBlock(row.value()));
+            bytes += row.valueBytes();
+        } else {
+            items.add(type == null ? item : item.with("type", type.typeName()));
+        }
     }
 
     /** Adds a delete whose tombstone is gone already. */

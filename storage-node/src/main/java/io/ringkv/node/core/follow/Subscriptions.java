@@ -1,5 +1,7 @@
 package io.ringkv.node.core.follow;
 
+import io.ringkv.protocol.OptionKind;
+import io.ringkv.protocol.Line;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -39,6 +41,7 @@ public final class Subscriptions {
         final long connection;
         final long sequence;
         final Scope scope;
+        final boolean takesCollections;
         final String id;
         final long since;
         long readAt;
@@ -49,10 +52,11 @@ public final class Subscriptions {
         @Nullable
         ChangeFeed feed;
 
-        Subscription(long connection, long sequence, Scope scope, String id, long now) {
+        Subscription(long connection, long sequence, Scope scope, boolean takesCollections, String id, long now) {
             this.connection = connection;
             this.sequence = sequence;
             this.scope = scope;
+            this.takesCollections = takesCollections;
             this.id = id;
             this.since = now;
             this.readAt = now;
@@ -109,6 +113,10 @@ public final class Subscriptions {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT, "FOLLOW takes one prefix; a cursor comes as a block");
         }
+        if (request.has(Option.TYPE) && !OptionKind.ANY_TYPE.equals(request.option(Option.TYPE))) {
+            return Reply.error(
+                    ErrorCode.BAD_ARGUMENT, "FOLLOW cannot filter by type; write --type=any, or leave it out");
+        }
         if (byConnection.containsKey(connection)) {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
@@ -129,7 +137,7 @@ public final class Subscriptions {
                 : request.arguments().get(0);
         Scope scope = new Scope(request.database(), prefix);
         String id = Long.toHexString(random.nextLong());
-        Subscription subscriber = new Subscription(connection, sequence, scope, id, now);
+        Subscription subscriber = new Subscription(connection, sequence, scope, request.has(Option.TYPE), id, now);
         byte[] cursor = request.value();
         if (cursor == null) {
             subscriber.starter = new FeedStarter(primaries, scope, id);
@@ -145,9 +153,21 @@ public final class Subscriptions {
         return new ChangeFeed(primaries, subscriber.scope, subscriber.id, positions, push -> {
             // The last reply may arrive after the client has disconnected.
             if (byConnection.get(subscriber.connection) == subscriber) {
-                network.push(subscriber.connection, push);
+                network.push(subscriber.connection, subscriber.takesCollections ? push : forStrings(push));
             }
         });
+    }
+
+    /**
+     * A subscriber that knows only strings needs a value with each CHANGED, and must still forget a string that a
+     * collection has replaced. So a collection is DELETED for it.
+     */
+    private static Push forStrings(Push push) {
+        if (push.field("type") == null) {
+            return push;
+        }
+        Line line = push.line();
+        return new Push(new Line(List.of("DELETED", line.words().get(1)), line.fields(), "", null));
     }
 
     public void tick(long now) {

@@ -31,7 +31,7 @@ final class ExpirySample {
         if (isComplete()) {
             return;
         }
-        try (RowCursor all = rows.scan(RowSpace.DATA, slot.number(), null)) {
+        try (RowCursor all = new KeyRows(rows, slot.number(), null)) {
             while (!isComplete() && all.next()) {
                 add(Row.of(all.row()), nowMs);
             }
@@ -41,8 +41,8 @@ final class ExpirySample {
     private void add(Row row, long nowMs) {
         read++;
         bytes += row.bytes().length;
-        sampled += row.isPut() ? 1 : 0;
-        if (row.isPut() && row.expiryMs() != Row.NEVER) {
+        sampled += row.holdsKey() ? 1 : 0;
+        if (row.holdsKey() && row.expiryMs() != Row.NEVER) {
             expiring++;
             ttlSumMs += Math.max(0, row.expiryMs() - nowMs);
         }

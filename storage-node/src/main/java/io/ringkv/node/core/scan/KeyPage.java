@@ -28,12 +28,12 @@ public final class KeyPage {
     private static Item item(ListedKey listed) {
         Item item = named("KEY", listed.key());
         byte[] value = listed.value();
-        if (value == null) {
+        if (listed.type() == null) {
             return item;
         }
         item = item.with("v", listed.version().toString());
-        return (listed.expiryMs() == Row.NEVER ? item : item.with("until-ms", listed.expiryMs()))
-                .withBlock(value);
+        item = listed.expiryMs() == Row.NEVER ? item : item.with("until-ms", listed.expiryMs());
+        return value == null ? item.with("type", listed.type().typeName()) : item.withBlock(value);
     }
 
     /** Returns a reply line that consists of this word and the key. */

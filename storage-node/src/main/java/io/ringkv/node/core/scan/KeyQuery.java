@@ -1,5 +1,6 @@
 package io.ringkv.node.core.scan;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -17,6 +18,7 @@ import java.util.List;
  *
  * @param prefix the common prefix of these keys; may be empty
  * @param match null for every key of the range
+ * @param type null for keys of any type
  * @param onlySlot the slot that the keys must be in, as for databases 1–15, which have one slot each; -1 for any
  * @param deletes whether the keys are deleted instead of listed
  */
@@ -24,6 +26,7 @@ record KeyQuery(
         KeyRange range,
         byte[] prefix,
         @Nullable Glob match,
+        @Nullable ValueType type,
         int onlySlot,
         boolean backwards,
         boolean values,
@@ -63,6 +66,7 @@ record KeyQuery(
                 range,
                 prefix,
                 match,
+                typeOf(request),
                 slotOf(request),
                 request.has(Option.REVERSE),
                 request.has(Option.VALUES),
@@ -84,7 +88,7 @@ record KeyQuery(
     /** Returns this query restricted to the keys after the given one. */
     KeyQuery resumeAfter(byte[] key) {
         return new KeyQuery(
-                range.beyond(key, backwards), prefix, match, onlySlot, backwards, values, deletes);
+                range.beyond(key, backwards), prefix, match, type, onlySlot, backwards, values, deletes);
     }
 
     /**
@@ -98,6 +102,16 @@ record KeyQuery(
     /** Whether the query selects a key that is within its range. */
     boolean matches(int slotOfKey, byte[] key) {
         return (onlySlot < 0 || onlySlot == slotOfKey) && (match == null || match.matches(key));
+    }
+
+    /** Whether the key list is not enough, so that the row of each key must be read. */
+    boolean needsRows() {
+        return values || deletes || type != null;
+    }
+
+    private static @Nullable ValueType typeOf(Request request) {
+        String name = request.option(Option.TYPE);
+        return name == null ? null : ValueType.named(name);
     }
 
     long patternSteps() {

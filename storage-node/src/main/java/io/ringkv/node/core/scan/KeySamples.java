@@ -64,7 +64,7 @@ final class KeySamples {
     private byte @Nullable [] sampleSlot(int slot, long nowMs) {
         byte[] chosen = null;
         int seen = 0;
-        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, null)) {
+        try (RowCursor cursor = new KeyRows(rows, slot, null)) {
             while (seen < KEYS_MAX && rowsLeft > 0 && cursor.next()) {
                 if (isLive(Row.of(cursor.row()), nowMs) && random.nextInt(++seen) == 0) {
                     chosen = cursor.key();
@@ -109,7 +109,7 @@ final class KeySamples {
     }
 
     private boolean isLive(@Nullable Row row, long nowMs) {
-        boolean isLive = row != null && row.isPut() && !row.hasExpiredAt(nowMs);
+        boolean isLive = row != null && row.holdsKey() && !row.hasExpiredAt(nowMs);
         rowsLeft -= isLive ? 0 : 1;
         return isLive;
     }

@@ -21,7 +21,7 @@ import java.util.List;
 
 /**
  * Reads the keys of this primary's slots, a bounded number at a time. Keys come from the store's ordered key list. A
- * row is read only for its value, or if a value of its slot may have expired.
+ * row is read only for its value or type, or if a value of its slot may have expired.
  */
 final class LocalKeyReader {
     /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_PER_ROW}. */
@@ -70,11 +70,15 @@ final class LocalKeyReader {
             }
             Found candidate = found.get(i);
             ListedKey listed = ListedKey.of(candidate.key);
-            if (query.values() || query.deletes() || candidate.mayHaveExpired(nowMs)) {
+            if (query.needsRows() || candidate.mayHaveExpired(nowMs)) {
                 steps += STEPS_PER_ROW;
                 Key key = new Key(candidate.role.slot().number(), candidate.key);
                 Row row = rows.peek(candidate.role.slot().number(), key);
-                if (row == null || !row.isPut()) {
+                if (row == null || !row.holdsKey()) {
+                    continue;
+                }
+                if (query.type() != null && query.type() != row.type()) {
+                    bytes += row.length();
                     continue;
                 }
                 boolean live = !row.hasExpiredAt(nowMs);
@@ -100,7 +104,7 @@ final class LocalKeyReader {
      */
     Reply find(long number, byte @Nullable [] after) {
         int slot = CursorNumbers.slotOf(number);
-        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, after)) {
+        try (RowCursor cursor = new KeyRows(rows, slot, after)) {
             for (int steps = 1; cursor.next(); steps++) {
                 if (CursorNumbers.of(slot, new Key(slot, cursor.key())) == number) {
                     return new PartialScan(List.of(), cursor.key(), 0).toReply();

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.scan;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
@@ -44,6 +45,11 @@ public final class Primaries {
 
     public long epoch() {
         return views.epoch();
+    }
+
+    /** Whether keys may hold collections in the current view. */
+    boolean supportCollections() {
+        return views.view().format() >= Formats.COLLECTIONS;
     }
 
     /** Returns the nodes in the order of their ids; none while the cluster has not formed. */

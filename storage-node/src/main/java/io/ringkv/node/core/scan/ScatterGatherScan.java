@@ -1,5 +1,6 @@
 package io.ringkv.node.core.scan;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -39,6 +40,9 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     private long bytes;
     private long deleted;
     private boolean progressed;
+
+    /** Whether the current round runs in a cluster that is too old for collections, and for {@code --type}. */
+    private boolean hasOnlyStrings;
 
     /**
      * A primary deletes before its replicas confirm, so a sub-request that fails or times out may have deleted keys.
@@ -85,6 +89,10 @@ final class ScatterGatherScan extends ScatterGatherRequest {
 
     @Override
     Request.Builder subRequest(Request.Builder part, int nodes) {
+        hasOnlyStrings = !primaries.supportCollections();
+        if (hasOnlyStrings) {
+            part.without(Option.TYPE);
+        }
         if (unresolvedCursor != 0) {
             byte[] lastScannedKey = resumeKey;
             return lastScannedKey == null
@@ -126,6 +134,9 @@ final class ScatterGatherScan extends ScatterGatherRequest {
                 resumeAfter(key);
             }
             return null;
+        }
+        if (hasOnlyStrings && query.type() != null && query.type() != ValueType.STRING) {
+            return page(null);
         }
         progressed = true;
         List<PartialScan> parts = replies.stream().map(PartialScan::of).toList();
@@ -192,6 +203,18 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     private Reply page(byte @Nullable [] end) {
         if (query.deletes()) {
             return Reply.ok().with("deleted", deleted);
+        }
+        // A client that names no type expects a value for each key, and would take a collection for
+        // an empty string.
+        for (ListedKey listed : request.has(Option.TYPE) ? List.<ListedKey>of() : found) {
+            ValueType type = listed.collectionType();
+            if (type != null) {
+                return Reply.error(
+                        ErrorCode.WRONG_TYPE,
+                        KeyText.of(listed.key()) + " is a " + type.typeName()
+                                + ", which has no string value; scan for the type string or any, or export"
+                                + " with the version of kv that the servers run");
+            }
         }
         Reply page = KeyPage.reply(found, request.has(Option.PACKED));
         if (end == null) {

@@ -18,7 +18,7 @@ import java.util.Deque;
 
 /**
  * A snapshot of the rows of some slots. The log never changes a row in place, so the snapshot only records the old
- * locations of rows that change before they are read. The old locations are in an index like the live one. Both are
+ * locations of rows that change before their slot has been read. The old locations are in an index like the live one. Both are
  * read in hash order, in steps that touch one page of each, so a slot may have any number of keys.
  */
 final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
@@ -46,6 +46,9 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
     /** Keys of that slot with lower hashes have been read. */
     private long hash;
 
+    /** Whether all rows of that slot have been read or queued. */
+    private boolean slotExhausted;
+
     private boolean invalidated;
 
     LogStoreSnapshot(Scans scans, SlotSet slots, long seed, long oldLocationsBytesMax) {
@@ -61,13 +64,13 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
         int next = slots.nextSetBit(first);
         slot = next < 0 ? SlotSet.SLOTS : next;
         hash = 0;
+        slotExhausted = false;
     }
 
     @Override
     public void changed(KeyRef changed, long old) {
-        boolean isUnread = changed.slot > slot
-                || changed.slot == slot && Long.compareUnsigned(changed.hash, hash) >= 0;
-        if (isUnread
+        // A row of the current slot that the cursor has passed may still be asked for by key.
+        if (changed.slot >= slot
                 && changed.space == SPACE
                 && slots.get(changed.slot)
                 && oldLocations.get(changed) == RowLocation.NONE) {
@@ -86,15 +89,34 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
 
     @Override
     public boolean next() {
+        requireValid();
+        while (found.isEmpty() && slot < SlotSet.SLOTS) {
+            if (slotExhausted) {
+                oldLocations.clear(slot);
+                seekSlot(slot + 1);
+            } else {
+                readHashRange();
+            }
+        }
+        current = found.poll();
+        return current != null;
+    }
+
+    @Override
+    public byte @Nullable [] find(int slotOfKey, byte[] bytes) {
+        requireValid();
+        long old = oldLocations.get(key.set(SPACE, slotOfKey, bytes));
+        long location = old == RowLocation.NONE ? scans.location(SPACE, slotOfKey, bytes) : old;
+        return location == ABSENT || location == RowLocation.NONE
+                ? null
+                : scans.row(SPACE, slotOfKey, bytes, location);
+    }
+
+    private void requireValid() {
         scans.check();
         if (invalidated) {
             throw new IllegalStateException("the snapshot was invalidated");
         }
-        while (found.isEmpty() && slot < SlotSet.SLOTS) {
-            readHashRange();
-        }
-        current = found.poll();
-        return current != null;
     }
 
     /**
@@ -119,12 +141,8 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
                 add(oldPage.location(i));
             }
         }
-        if (last == HIGHEST_HASH) {
-            oldLocations.clear(slot);
-            seekSlot(slot + 1);
-        } else {
-            hash = last + 1;
-        }
+        slotExhausted = last == HIGHEST_HASH;
+        hash = last + 1;
     }
 
     /** Returns the highest hash of the page that covers the current hash. */

@@ -144,9 +144,9 @@ public final class RocksDbStore implements KeyValueStore {
     /** RocksDB's iterator has an implicit snapshot, however long it stays open. */
     @Override
     public RowSnapshot snapshot(SlotSet slots) {
-        return new SlotFilterCursor(
-                cursor(RowKeys.begin(RowSpace.DATA, 0, null), RowKeys.end(RowSpace.DATA), false),
-                slots);
+        byte[] begin = RowKeys.begin(RowSpace.DATA, 0, null);
+        byte[] end = RowKeys.end(RowSpace.DATA);
+        return new SlotFilterCursor(cursor(begin, end, false), cursor(begin, end, false), slots);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.ringkv.node.store.rocksdb;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.RowKeys;
@@ -10,11 +12,14 @@ import java.util.BitSet;
 /** Filters a cursor over all slots down to some of them. It seeks past the other slots, which may be the majority. */
 final class SlotFilterCursor implements RowSnapshot {
     private final RocksDbCursor all;
+    private final RocksDbCursor lookups;
     private final BitSet slots = new BitSet(SlotSet.SLOTS);
     private boolean isOnRow;
 
-    SlotFilterCursor(RocksDbCursor all, SlotSet slots) {
+    /** @param lookups a second cursor over the same rows, opened with no write in between */
+    SlotFilterCursor(RocksDbCursor all, RocksDbCursor lookups, SlotSet slots) {
         this.all = all;
+        this.lookups = lookups;
         slots.addTo(this.slots);
     }
 
@@ -26,6 +31,14 @@ final class SlotFilterCursor implements RowSnapshot {
             isOnRow = next >= 0 && all.nextFrom(RowKeys.begin(RowSpace.DATA, next, null));
         }
         return isOnRow;
+    }
+
+    @Override
+    public byte @Nullable [] find(int slot, byte[] key) {
+        byte[] stored = RowKeys.of(RowSpace.DATA, slot, key);
+        return lookups.nextFrom(stored) && Arrays.equals(lookups.storedKey(), stored)
+                ? lookups.row()
+                : null;
     }
 
     @Override
@@ -53,5 +66,6 @@ final class SlotFilterCursor implements RowSnapshot {
     @Override
     public void close() {
         all.close();
+        lookups.close();
     }
 }

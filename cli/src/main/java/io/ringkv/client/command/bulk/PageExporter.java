@@ -1,0 +1,72 @@
+package io.ringkv.client.command.bulk;
+
+import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.content.CollectionReader;
+import io.ringkv.client.command.content.CommandServer;
+import io.ringkv.client.command.invocation.CommonOptions;
+import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.record.ValueType;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/** Writes the pages of a scan in key order, and fetches the elements of their collections. */
+final class PageExporter implements AutoCloseable {
+    /** The collections whose first pages are in flight together. */
+    private static final int PREFETCH_MAX = 16;
+
+    private final CommonOptions options;
+    private final Duration timeout;
+    private final EntryWriter writer;
+
+    /** Connected at the first collection, so that an export of strings starts sooner. */
+    private @Nullable RingKvClient client;
+
+    PageExporter(CommonOptions options, Duration timeout, EntryWriter writer) {
+        this.options = options;
+        this.timeout = timeout;
+        this.writer = writer;
+    }
+
+    void write(List<ListedKey> page) {
+        Deque<CollectionReader> prefetched = new ArrayDeque<>();
+        int examined = 0;
+        int written = 0;
+        for (int i = 0; i < page.size(); i++) {
+            ListedKey listed = page.get(i);
+            ValueType type = listed.collectionType();
+            if (type == null) {
+                continue;
+            }
+            writer.write(page.subList(written, i));
+            written = i + 1;
+            writer.requireCollections(listed.key(), type);
+            for (; examined < page.size() && prefetched.size() < PREFETCH_MAX; examined++) {
+                ValueType ahead = page.get(examined).collectionType();
+                if (ahead != null) {
+                    prefetched.add(new CollectionReader(server(), page.get(examined).key(), ahead));
+                }
+            }
+            prefetched.remove().read(listed.expiryMs(), writer::write);
+        }
+        writer.write(page.subList(written, page.size()));
+    }
+
+    private CommandServer server() {
+        if (client == null) {
+            client = options.connect("kv-export");
+        }
+        return CommandServer.of(client.database(options.database()), timeout);
+    }
+
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.ringkv.client.command.content;
+
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.PartBuilder;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.wire.RespValue;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Reads one collection page by page with ordinary Redis commands, in constant memory. This is no snapshot: elements
+ * that change meanwhile may be missing, and in a list so may those that move.
+ */
+public final class CollectionReader {
+    private static final String FIRST_CURSOR = "0";
+
+    private final KeyCalls calls;
+    private final byte[] key;
+    private final ValueType type;
+    private final KeyCalls.Call first;
+
+    /** Sends the first command, so that several readers can wait for their replies together. */
+    public CollectionReader(CommandServer server, byte[] key, ValueType type) {
+        this.calls = new KeyCalls(server);
+        this.key = key;
+        this.type = type;
+        first = type == ValueType.STREAM
+                ? calls.send("XINFO", "STREAM", key)
+                : requestPage(FIRST_CURSOR, KeyCalls.FIRST_COUNT);
+    }
+
+    /** @param cursor the cursor of a scan, or an index in a list */
+    private KeyCalls.Call requestPage(String cursor, int count) {
+        return switch (type) {
+            case LIST -> calls.send("LRANGE", key, cursor, Long.parseLong(cursor) + count - 1);
+            case HASH -> calls.send("HSCAN", key, cursor, "COUNT", count);
+            case SET -> calls.send("SSCAN", key, cursor, "COUNT", count);
+            case ZSET -> calls.send("ZSCAN", key, cursor, "COUNT", count);
+            case STRING, STREAM -> throw new IllegalArgumentException(type + " has no such pages");
+        };
+    }
+
+    /**
+     * Passes all parts to the consumer; none if the key is gone.
+     *
+     * @param expiryMs the expiry that the parts carry
+     */
+    public void read(long expiryMs, Consumer<CollectionPart> consumer) {
+        PartBuilder parts = new PartBuilder(key, type, expiryMs);
+        Consumer<List<byte[]>> commands = command -> {
+            if (parts.isFull()) {
+                consumer.accept(parts.build(true));
+            }
+            parts.add(command);
+        };
+        if (type == ValueType.STREAM) {
+            new StreamReader(calls, key, commands).read(calls.await(first));
+        } else {
+            readElements(commands);
+        }
+        if (!parts.isEmpty()) {
+            consumer.accept(parts.build(false));
+        }
+    }
+
+    private void readElements(Consumer<List<byte[]>> commands) {
+        String cursor = FIRST_CURSOR;
+        KeyCalls.Call call = first;
+        while (true) {
+            String position = cursor;
+            int asked = calls.count();
+            List<RespValue> page = calls.awaitPage(call, count -> requestPage(position, count));
+            if (page.isEmpty()) {
+                return;
+            }
+            if (type == ValueType.LIST) {
+                addCommands(page, commands);
+                cursor = Long.toString(Long.parseLong(cursor) + page.size());
+            } else {
+                addCommands(calls.elements(page.get(page.size() - 1), 0), commands);
+                cursor = page.get(0).text();
+            }
+            // A page of one element may be the retry of a larger one.
+            if (type == ValueType.LIST ? page.size() > 1 && page.size() < asked : cursor.equals(FIRST_CURSOR)) {
+                return;
+            }
+            call = requestPage(cursor, calls.count());
+        }
+    }
+
+    private void addCommands(List<RespValue> words, Consumer<List<byte[]>> commands) {
+        int width = type == ValueType.HASH || type == ValueType.ZSET ? 2 : 1;
+        for (int i = 0; i + width <= words.size(); ) {
+            List<byte[]> command = KeyCalls.words(CollectionPart.commandNames(type).get(0));
+            for (long bytes = 0; bytes < PartBuilder.BYTES && i + width <= words.size(); i += width) {
+                for (int j = 0; j < width; j++) {
+                    // ZSCAN has the member first, and ZADD the score.
+                    byte[] word = words.get(i + (type == ValueType.ZSET ? 1 - j : j)).bytes();
+                    command.add(word);
+                    bytes += PartBuilder.WORD_BYTES + word.length;
+                }
+            }
+            commands.accept(command);
+        }
+    }
+}

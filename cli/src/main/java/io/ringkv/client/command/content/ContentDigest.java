@@ -1,0 +1,113 @@
+package io.ringkv.client.command.content;
+
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.record.ValueType;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Counts keys, and computes a digest of them with their content and expiry times. The digest is a sum of the hashes of
+ * strings and of elements, so it depends neither on their order nor on how a collection is divided into parts.
+ */
+public final class ContentDigest {
+    private static final byte[] NO_VALUE = {};
+
+    private final MessageDigest sha256 = Sha256.create();
+
+    /** The number of elements so far, for each list that lacks its last part. */
+    private final Map<ByteBuffer, Long> listLengths = new HashMap<>();
+
+    private long keys;
+    private long high;
+    private long low;
+
+    public void add(ListedKey entry) {
+        byte[] value = entry.value();
+        add(entry.key(), value == null ? NO_VALUE : value, entry.expiryMs());
+    }
+
+    public void add(byte[] key, byte[] value, long expiryMs) {
+        begin(key.length, key, expiryMs);
+        sha256.update(value);
+        addHash();
+        keys++;
+    }
+
+    public void add(CollectionPart part) {
+        ByteBuffer key = ByteBuffer.wrap(part.key());
+        long index = listLengths.getOrDefault(key, 0L);
+        boolean isList = part.type() == ValueType.LIST;
+        for (List<byte[]> command : part.commands()) {
+            if (part.type() == ValueType.STREAM) {
+                addElement(part, 0, command);
+                continue;
+            }
+            int width = isList || part.type() == ValueType.SET ? 1 : 2;
+            for (int i = 1; i + width <= command.size(); i += width) {
+                List<byte[]> words = command.subList(i, i + width);
+                if (part.type() == ValueType.ZSET) {
+                    addElement(part, scoreBits(words.get(0)), words.subList(1, 2));
+                } else {
+                    addElement(part, isList ? index++ : 0, words);
+                }
+            }
+        }
+        if (!part.more()) {
+            listLengths.remove(key);
+            keys++;
+        } else if (isList) {
+            listLengths.put(key, index);
+        }
+    }
+
+    /** Servers print the same score with different digits, and some keep the sign of zero. */
+    private static long scoreBits(byte[] score) {
+        String text = new String(score, StandardCharsets.ISO_8859_1);
+        return Double.doubleToLongBits(Double.parseDouble(text.replace("inf", "Infinity")) + 0.0);
+    }
+
+    /** @param rank an index in a list, or a score */
+    private void addElement(CollectionPart part, long rank, List<byte[]> words) {
+        // The negative length tells an element from a string.
+        begin(-part.key().length, part.key(), part.expiryMs());
+        sha256.update(ByteBuffer.allocate(1 + Long.BYTES)
+                .put((byte) part.type().ordinal())
+                .putLong(rank)
+                .flip());
+        for (byte[] word : words) {
+            sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(word.length).flip());
+            sha256.update(word);
+        }
+        addHash();
+    }
+
+    private void begin(int keyLength, byte[] key, long expiryMs) {
+        sha256.update(ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+                .putInt(keyLength)
+                .putLong(expiryMs)
+                .flip());
+        sha256.update(key);
+    }
+
+    private void addHash() {
+        ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
+        high += hash.getLong();
+        low += hash.getLong();
+    }
+
+    public long keys() {
+        return keys;
+    }
+
+    @Override
+    public String toString() {
+        return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
+    }
+}

@@ -1,0 +1,45 @@
+package io.ringkv.client.command.content;
+
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.redis.CallRequests;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Translates the parts of a collection into requests. */
+public final class PartRequests {
+    private PartRequests() {}
+
+    /**
+     * Returns the batch that writes a part atomically. The first part deletes the key, so writing all parts again gives
+     * the same content. The last item of the reply has the key's version.
+     */
+    public static Request write(CollectionPart part) {
+        return write(
+                part,
+                part.setsExpiry()
+                        ? Request.builder(Verb.EXPIRE)
+                                .argument(part.key())
+                                .option(Option.UNTIL, part.expiryMs())
+                                .build()
+                        : null);
+    }
+
+    /** @param expire the request that sets the expiry; null for none */
+    public static Request write(CollectionPart part, @Nullable Request expire) {
+        List<Request> requests = new ArrayList<>();
+        if (part.isFirst()) {
+            requests.add(Request.of(Verb.DELETE, part.key(), null));
+        }
+        part.commandsWithKey().forEach(words -> requests.add(CallRequests.forSharedConnection(words)));
+        if (expire != null) {
+            requests.add(expire);
+        }
+        requests.add(Request.of(Verb.EXISTS, part.key(), null));
+        return Request.builder(Verb.BATCH).parts(requests).build();
+    }
+}

@@ -1,0 +1,93 @@
+package io.ringkv.client.command.redis;
+
+import io.ringkv.client.command.content.CollectionReader;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+
+/**
+ * Compares and copies collections. Each takes a series of round trips, so several run side by side, each on a thread
+ * that blocks.
+ */
+final class CollectionCopier implements AutoCloseable {
+    private static final int THREADS = 16;
+
+    private final RedisSource redis;
+    private final Target target;
+
+    /** A {@link Window} bounds the queue. */
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, work -> {
+        Thread thread = new Thread(work, "collections");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    CollectionCopier(RedisSource redis, Target target) {
+        this.redis = redis;
+        this.target = target;
+    }
+
+    /** Completes with the key's type and length. For a collection, that takes reading all of it. */
+    CompletableFuture<RedisKeyInfo> measure(byte[] key) {
+        return redis.keyInfo(key).thenCompose(info -> {
+            ValueType type = info.collectionType();
+            return type == null
+                    ? CompletableFuture.completedFuture(info)
+                    : submit(() -> new RedisKeyInfo(
+                            info.type(), CollectionSummary.read(redis, key, type).longestElement()));
+        });
+    }
+
+    /**
+     * Writes the collection again if it differs in RingKV.
+     *
+     * @param compares false if RingKV is known not to have the key
+     */
+    CompletableFuture<CopyResult> copy(byte[] key, ValueType type, boolean compares, long valueBytesMax) {
+        return submit(() -> {
+            CollectionSummary summary = CollectionSummary.read(redis, key, type);
+            if (summary.longestElement() > valueBytesMax) {
+                return CopyResult.leftOut(key);
+            }
+            Entry inRedis = entry(type, summary, Window.await(redis.ttlMs(key)));
+            String difference = Entry.difference(inRedis, compares ? inRingKv(key, type) : null);
+            return inRedis == null || difference.isEmpty()
+                    ? CopyResult.unchanged(key)
+                    : CopyResult.written(key, difference, write(key, type, inRedis));
+        });
+    }
+
+    private @Nullable Entry inRingKv(byte[] key, ValueType type) {
+        CollectionSummary summary = CollectionSummary.read(target.commands(), key, type);
+        return summary.isGone()
+                ? Window.await(target.entry(key)).orElse(null)
+                : entry(type, summary, Window.await(target.ttlMs(key)));
+    }
+
+    private static @Nullable Entry entry(ValueType type, CollectionSummary summary, long ttlMs) {
+        return summary.isGone() || ttlMs == Entry.PTTL_NO_KEY ? null : Entry.of(type.typeName(), summary.digest(), ttlMs);
+    }
+
+    /** Returns the version that the last part got; {@link Version#NONE} if the key is gone. */
+    private Version write(byte[] key, ValueType type, Entry inRedis) {
+        Version[] version = {Version.NONE};
+        new CollectionReader(redis, key, type).read(Row.NEVER, part -> version[0] = target.write(part, inRedis));
+        return version[0];
+    }
+
+    private <T> CompletableFuture<T> submit(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, threads);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
+    }
+}

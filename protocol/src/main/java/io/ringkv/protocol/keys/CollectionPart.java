@@ -1,0 +1,139 @@
+package io.ringkv.protocol.keys;
+
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A part of a collection in a backup or an export: some of the Redis commands that rebuild it, few enough for one atomic
+ * write. The first part replaces the key, and the last one sets its expiry.
+ *
+ * <pre>
+ *   key length 2 | key | type 1 | expiry ms 8 | number 8 | more 1 | commands
+ *   command: words 4 | for each: length 4 | bytes
+ * </pre>
+ *
+ * @param expiryMs when the key expires, or {@link Row#NEVER}
+ * @param number counts from 1
+ * @param more whether another part follows
+ * @param commands the words of each command, without the key
+ */
+public record CollectionPart(
+        byte[] key,
+        ValueType type,
+        long expiryMs,
+        long number,
+        boolean more,
+        List<List<byte[]>> commands) {
+
+    private static final int HEADER_BYTES = 2 + 1 + 2 * Long.BYTES + 1;
+
+    /** @throws IllegalArgumentException unless there are commands, and all of them build this type */
+    public CollectionPart {
+        commands = List.copyOf(commands);
+        List<String> names = commandNames(type);
+        if (commands.isEmpty()
+                || !commands.stream().allMatch(words -> words.size() > 1 && names.contains(name(words)))) {
+            throw new IllegalArgumentException("a " + type.typeName() + " needs one or more commands "
+                    + String.join(", ", names) + ", each with its arguments");
+        }
+    }
+
+    /** Returns the commands that build a type; the first one adds elements. */
+    public static List<String> commandNames(ValueType type) {
+        return switch (type) {
+            case HASH -> List.of("HSET");
+            case LIST -> List.of("RPUSH");
+            case SET -> List.of("SADD");
+            case ZSET -> List.of("ZADD");
+            case STREAM -> List.of("XADD", "XSETID", "XGROUP", "XCLAIM", "XDEL");
+            case STRING -> throw new IllegalArgumentException("a string has a value, not commands");
+        };
+    }
+
+    public static String name(List<byte[]> command) {
+        return new String(command.get(0), StandardCharsets.ISO_8859_1);
+    }
+
+    private static int keyPosition(List<byte[]> command) {
+        return name(command).equals("XGROUP") ? 2 : 1;
+    }
+
+    /** Returns a complete command as a part holds it. */
+    public static List<byte[]> withoutKey(List<byte[]> command) {
+        List<byte[]> words = new ArrayList<>(command);
+        words.remove(keyPosition(command));
+        return words;
+    }
+
+    /** Returns the commands as a server takes them. */
+    public List<List<byte[]>> commandsWithKey() {
+        List<List<byte[]>> complete = new ArrayList<>(commands.size());
+        for (List<byte[]> command : commands) {
+            List<byte[]> words = new ArrayList<>(command);
+            words.add(keyPosition(command), key);
+            complete.add(words);
+        }
+        return complete;
+    }
+
+    public boolean isFirst() {
+        return number == 1;
+    }
+
+    /** Whether writing this part sets an expiry. An earlier part must not, or the key could expire between parts. */
+    public boolean setsExpiry() {
+        return !more && expiryMs != Row.NEVER;
+    }
+
+    public byte[] encode() {
+        int length = HEADER_BYTES + key.length;
+        for (List<byte[]> command : commands) {
+            length += Integer.BYTES;
+            for (byte[] word : command) {
+                length += Integer.BYTES + word.length;
+            }
+        }
+        ByteBuffer to = ByteBuffer.allocate(length);
+        to.putShort((short) key.length).put(key).put((byte) type.ordinal());
+        to.putLong(expiryMs).putLong(number).put((byte) (more ? 1 : 0));
+        for (List<byte[]> command : commands) {
+            to.putInt(command.size());
+            command.forEach(word -> to.putInt(word.length).put(word));
+        }
+        return to.array();
+    }
+
+    /** Throws an IllegalArgumentException if the block is malformed. */
+    public static CollectionPart decode(byte[] block) {
+        ByteBuffer from = ByteBuffer.wrap(block);
+        try {
+            return new CollectionPart(
+                    ListedKeys.take(from, Short.toUnsignedInt(from.getShort())),
+                    ListedKeys.collectionType(from.get()),
+                    from.getLong(),
+                    from.getLong(),
+                    from.get() != 0,
+                    decodeCommands(from));
+        } catch (BufferUnderflowException e) {
+            throw new IllegalArgumentException("a part of a collection is truncated", e);
+        }
+    }
+
+    private static List<List<byte[]>> decodeCommands(ByteBuffer from) {
+        List<List<byte[]>> commands = new ArrayList<>();
+        while (from.hasRemaining()) {
+            List<byte[]> words = new ArrayList<>();
+            for (int left = from.getInt(); left > 0; left--) {
+                words.add(ListedKeys.take(from, from.getInt()));
+            }
+            commands.add(words);
+        }
+        return commands;
+    }
+}
