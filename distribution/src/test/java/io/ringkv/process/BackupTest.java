@@ -69,9 +69,14 @@ class BackupTest {
                 new RealCluster.Options(Map.of(), List.of(), List.of("--store=rocksdb"));
         String backup;
         Version afterBackup;
+        Map<String, String> collections;
         try (RealCluster cluster = RealCluster.embedded(3, rocksDb);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
             fill(client);
+            try (SeededCollections keys = new SeededCollections(cluster.nodes().get(0).port(), 2)) {
+                keys.fill();
+                collections = keys.content();
+            }
             assertThat(Tool.kv(dir, address(cluster), "", "users", "set", "app", "on", "nopass")
                             .exitCode())
                     .isZero();
@@ -109,6 +114,9 @@ class BackupTest {
             assertThat(client.get("key0").join().orElseThrow().version().term())
                     .isGreaterThan(afterBackup.term() + 1_000_000_000);
             assertThat(client.count().join()).isEqualTo(KEYS + 4);
+            try (SeededCollections keys = new SeededCollections(cluster.nodes().get(0).port(), 2)) {
+                assertThat(keys.content()).isEqualTo(collections);
+            }
             assertThat(client.database(1).count().join()).isEqualTo(KEYS);
             assertThat(client.get("lasts").join().orElseThrow().timeToLive()).isPresent();
 

@@ -103,12 +103,12 @@ class MovingFromRedisTest extends SharedClusterTestBase {
             for (int i = 0; i < KEYS; i++) {
                 write(all, random, key(i));
             }
-            all.lpush("jobs", "one", "two");
+            all.lpush("jobs", "one", "x".repeat((1 << 20) + 1));
             all.sync();
         }
         Tool.Result refused = load();
         assertThat(refused.exitCode()).as("%s", refused).isEqualTo(4);
-        assertThat(refused.err()).contains("type list: 1 keys, such as jobs", "nothing is written");
+        assertThat(refused.err()).contains("1048576 bytes: 1 keys, such as jobs", "nothing is written");
 
         AtomicBoolean stop = new AtomicBoolean();
         Thread writer = writer(stop);
@@ -152,6 +152,29 @@ class MovingFromRedisTest extends SharedClusterTestBase {
             assertThat(target.ttl("session")).isBetween(500L, 600L);
             source.select(5);
             source.del("elsewhere");
+        }
+    }
+
+    @Test
+    void collectionsAreCopiedComparedAndDeleted() {
+        String from = "127.0.0.1:" + redis.port() + "/7";
+        try (SeededCollections source = new SeededCollections(redis.port(), 7);
+                SeededCollections target = new SeededCollections(node.port(), 7)) {
+            source.fill();
+            target.call("SET", "stream1", "another type");
+            Tool.Result copied = intoDatabase(7, from, "--timeout=60s");
+            assertThat(copied.err()).contains("type: 1", "pass 2: wrote 0 keys");
+            assertThat(target.content()).isEqualTo(source.content());
+
+            source.call("LMOVE", "long elements", "long elements", "LEFT", "RIGHT");
+            source.call("XACK", "stream30", "workers", "2-1");
+            source.call("DEL", "emptied");
+            source.call("SET", "never used", "a string now");
+            Tool.Result last = intoDatabase(7, from, "--final", "--output=json", "--timeout=60s");
+            assertThat(last.err()).contains("pass 1: wrote 3 keys that differed (type: 1, value: 2)");
+            assertThat(last.out()).contains("\"result\":\"equal\"", "\"deleted\":1");
+            assertThat(target.content()).isEqualTo(source.content());
+            source.call("FLUSHDB");
         }
     }
 

@@ -51,7 +51,7 @@ public record CollectionPart(
             case LIST -> List.of("RPUSH");
             case SET -> List.of("SADD");
             case ZSET -> List.of("ZADD");
-            case STREAM -> List.of("XADD", "XSETID", "XGROUP", "XCLAIM", "XDEL");
+            case STREAM -> List.of("XADD", "XSETID", "XGROUP", "XCLAIM", "XDEL", "XTRIM");
             case STRING -> throw new IllegalArgumentException("a string has a value, not commands");
         };
     }

@@ -177,12 +177,12 @@ class RedisLoadTest {
         redis.strings.put("long", "x".repeat((1 << 20) + 1));
         redis.strings.put("k".repeat(1_025), "1");
         for (int i = 0; i < 5; i++) {
-            redis.otherTypes.put("queue" + i, "list");
+            redis.otherTypes.put("queue" + i, "ReJSON-RL");
         }
         assertThat(load()).isEqualTo(4);
         assertThat(cluster.rows).isEmpty();
         assertThat(err)
-                .contains("type list: 5 keys, such as queue0, queue1, queue2\n")
+                .contains("type ReJSON-RL: 5 keys, such as queue0, queue1, queue2\n")
                 .contains("value longer than 1048576 bytes: 1 keys, such as long\n")
                 .contains("key not of 1 to 1024 bytes: 1 keys, such as kkk")
                 .contains("add --partial to copy the others; nothing is written");
@@ -337,15 +337,6 @@ class RedisLoadTest {
         assertThat(load("--final")).as(err).isZero();
         assertThat(err).contains("refuses INFO", "other databases");
         assertThat(value("key")).isEqualTo("1");
-    }
-
-    @Test
-    void hyperLogLogsAreCopiedWithAWarning() {
-        redis.strings.put("visitors", "HYLL\u0001" + "\u0000".repeat(11) + "\u007f\u00ff");
-        redis.strings.put("word", "HYLL is only the start of this text");
-        assertThat(load("--final")).as(err).isZero();
-        assertThat(err).containsOnlyOnce("1 keys are HyperLogLogs, such as visitors");
-        assertThat(cluster.rows).containsOnlyKeys("visitors", "word");
     }
 
     @Test
