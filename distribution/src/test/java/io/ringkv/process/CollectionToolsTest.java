@@ -172,6 +172,7 @@ class CollectionToolsTest extends SharedClusterTestBase {
                         .cause()
                         .isInstanceOfSatisfying(KvException.class, e -> assertThat(e.code()).isEqualTo("WRONG_TYPE"));
             }
+            assertThat(HttpTest.send(node, "GET", "/v1/keys/b", "").statusCode()).isEqualTo(409);
             assertThat(client.scan(values.withLimit(1)).join().keys()).hasSize(1);
             List<ListedKey> all = client.scan(values.ofAnyType()).join().keys();
             assertThat(all).extracting(ListedKey::type).containsExactly(ValueType.STRING, ValueType.HASH, ValueType.SET);
@@ -222,7 +223,6 @@ class CollectionToolsTest extends SharedClusterTestBase {
             Await.until("the set is reported", Tool.TIMEOUT, () -> !events.isEmpty());
             old.skipThrough("! DELETED {a}-1 v=");
             typed.skipThrough("! CHANGED {a}-1 v=");
-            typed.skipThrough(" type=set");
             keys.call("SPOP", "{a}-1", 2_000);
             keys.call("SET", "{a}end", "1");
             Await.until("the string is reported", Tool.TIMEOUT, () -> events.contains("changed {a}end"));

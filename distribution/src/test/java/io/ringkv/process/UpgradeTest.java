@@ -69,7 +69,18 @@ class UpgradeTest {
             upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
             // Two thirds of the keys still have a primary that cannot execute a forwarded command.
             RespTable.check(first.port(), "commands", 2);
+            assertThat(ask(first, "SCAN --type=string").items()).isNotEmpty();
+            assertThat(ask(first, "SCAN --type=hash").toString()).isEqualTo("OK");
             upgradeUnderLoad(cluster, machines, cluster.nodes().subList(1, 3));
+
+            Await.until("collections are accepted", TIMEOUT, () -> ask(first, "SADD s m").isOk());
+            assertThat(first.stop(TIMEOUT)).isZero();
+            Files.delete(cluster.dir().resolve("upgraded-" + first.name()));
+            first.start();
+            Await.until(
+                    "the old version refuses the data directory by its format",
+                    TIMEOUT,
+                    () -> first.logText().contains("has format 3"));
         }
     }
 

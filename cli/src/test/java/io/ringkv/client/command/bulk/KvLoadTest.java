@@ -108,6 +108,26 @@ class KvLoadTest extends InProcessKv {
         assertThat(err()).contains("not atomically", "loaded 8 commands");
     }
 
+    private static String part(int number, boolean more) {
+        return "{\"key\":\"l\",\"type\":\"list\",\"part\":" + number + ",\"more\":" + more
+                + ",\"redis-commands\":[[\"RPUSH\",\"a\"]]}\n";
+    }
+
+    /** Resuming after the first part would append the second one twice, if that was in flight. */
+    @Test
+    void aLoadNeverResumesWithinACollection() throws IOException {
+        String start = "{\"key\":\"k\",\"value\":\"v\"}\n" + part(1, true);
+        assertThat(load("a.jsonl", start + "broken")).isEqualTo(4);
+        assertThat(err()).contains("resume with --skip 1");
+
+        applied.clear();
+        assertThat(load("a.jsonl", start + part(2, false), "--skip=2")).isEqualTo(2);
+        assertThat(err()).contains("within the collection l", "Use --skip 1");
+        assertThat(applied).isEmpty();
+        assertThat(load("a.jsonl", start + part(2, false), "--skip=1")).as(err()).isZero();
+        assertThat(err()).contains("loaded 1 keys");
+    }
+
     static Stream<Arguments> refusedFiles() {
         return Stream.of(
                 arguments(
@@ -130,6 +150,11 @@ class KvLoadTest extends InProcessKv {
                         "HSET k" + ESCAPE_SEQUENCE + " f 1\nSET a 1\n",
                         "k\\x1b]0;title\\x07",
                         0),
+                arguments("a.jsonl", part(2, false), "part 2 where part 1 belongs", 0),
+                arguments("a.jsonl", part(1, true), "ends before the last part of l", 1),
+                arguments("a.jsonl", part(1, false).replace("RPUSH", "DEL"), "commands RPUSH", 0),
+                arguments("a.jsonl", part(1, false).replace("list", "string"), "has a value", 0),
+                arguments("a.jsonl", part(1, false).replace("[[", "["), "array of arrays", 0),
                 arguments("a.resp", "REDIS0010\u00fa\tredis-ver", "kv load --from-redis", 0),
                 arguments("a.csv", "\u001f\u008b\b\0", "the file is compressed", 0),
                 arguments(

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.backup;
 
+import io.ringkv.protocol.keys.CollectionPart;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedPrimary;
@@ -166,6 +168,29 @@ class SnapshotParticipantTest {
         assertThat(keys(first).size() + keys(second).size()).isEqualTo(300);
         assertThat(keys(first)).allMatch(key -> key.endsWith("=old"));
         assertThat(keys(second)).allMatch(key -> key.endsWith("=old"));
+    }
+
+    @Test
+    void a_collection_is_read_in_parts_from_the_snapshot_and_only_by_a_client_that_knows_it() {
+        String element = " " + "e".repeat(1_000);
+        for (int i = 0; i < 100; i++) {
+            primary.execute("RPUSH" + KEY + element.repeat(7));
+        }
+        freeze();
+        assertThat(primary.execute("BACKUP READ b1").isError(ErrorCode.WRONG_TYPE)).isTrue();
+
+        List<CollectionPart> parts = new ArrayList<>();
+        Reply page = Reply.ok();
+        int pages = 0;
+        while (page.field("last") == null) {
+            page = primary.execute("BACKUP --format=3 --pos=" + pages++ + " READ b1");
+            assertThat(keys(page)).isEmpty();
+            page.items().forEach(item -> parts.add(CollectionPart.decode(item.block())));
+            primary.execute("RPOP" + KEY + " 50");
+        }
+        assertThat(pages).as("the work of one request is bounded").isGreaterThan(1);
+        assertThat(parts.stream().flatMap(part -> part.commands().stream()).mapToInt(words -> words.size() - 1).sum())
+                .isEqualTo(700);
     }
 
     @Test

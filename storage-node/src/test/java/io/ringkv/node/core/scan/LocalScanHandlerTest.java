@@ -1,5 +1,6 @@
 package io.ringkv.node.core.scan;
 
+import io.ringkv.node.core.rows.Key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedNode;
@@ -66,6 +67,27 @@ class LocalScanHandlerTest {
         assertThat(count.block()).isNotNull();
         assertThat(count.longField("expires", 0)).isEqualTo(2);
         assertThat(count.longField("avg-ttl-ms", 0)).isBetween(39_900L, 40_000L);
+    }
+
+    @Test
+    void samples_and_numeric_cursors_skip_pages() {
+        for (int i = 0; i < 100; i++) {
+            primary.execute("RPUSH" + KEY + (" " + "e".repeat(1_000)).repeat(7));
+        }
+        primary.execute("EXPIRE --ttl=60s" + KEY);
+
+        for (int i = 0; i < 5; i++) {
+            Reply count = primary.execute("COUNT --sample --forwarded --epoch=5");
+            assertThat(count.block()).asString(StandardCharsets.UTF_8).isEqualTo(KEY.strip());
+            assertThat(count.longField("expires", 0)).isEqualTo(1);
+        }
+        byte[] page = primary.records().stream()
+                .filter(record -> record.row().isPage())
+                .findFirst()
+                .orElseThrow()
+                .key();
+        long number = CursorNumbers.of(ScriptedNode.SLOT, new Key(ScriptedNode.SLOT, page));
+        assertThat(PartialScan.of(primary.execute(SCAN + " --cursor=#" + number)).lastScannedKey()).isNull();
     }
 
     @Test
