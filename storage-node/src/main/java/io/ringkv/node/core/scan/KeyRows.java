@@ -25,15 +25,15 @@ public final class KeyRows implements RowCursor {
 
     @Override
     public boolean next() {
-        if (!cursor.next()) {
-            return false;
+        while (cursor.next()) {
+            byte[] key = cursor.key();
+            if (!PageKeys.isReserved(key)) {
+                return true;
+            }
+            cursor.close();
+            cursor = rows.scan(RowSpace.DATA, slot, PageKeys.skipFrom(key));
         }
-        if (!PageKeys.isReserved(cursor.key())) {
-            return true;
-        }
-        cursor.close();
-        cursor = rows.scan(RowSpace.DATA, slot, PageKeys.afterAll());
-        return cursor.next();
+        return false;
     }
 
     @Override
