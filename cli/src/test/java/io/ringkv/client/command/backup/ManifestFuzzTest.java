@@ -1,5 +1,6 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.client.command.content.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
