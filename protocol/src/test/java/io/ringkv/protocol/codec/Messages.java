@@ -126,6 +126,7 @@ final class Messages {
                         random.nextBoolean()
                                 ? version()
                                 : random.nextBoolean() ? "absent" : "present";
+                    case TYPE -> "hash";
                     case LEVEL -> List.of("one", "quorum", "all").get(random.nextInt(3));
                 });
     }

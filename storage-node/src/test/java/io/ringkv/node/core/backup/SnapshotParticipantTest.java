@@ -174,7 +174,7 @@ class SnapshotParticipantTest {
     void a_collection_is_read_in_parts_from_the_snapshot_and_only_by_a_client_that_knows_it() {
         String element = " " + "e".repeat(1_000);
         for (int i = 0; i < 100; i++) {
-            primary.execute("RPUSH" + KEY + element.repeat(7));
+            primary.execute("CALL RPUSH" + KEY + element.repeat(7));
         }
         freeze();
         assertThat(primary.execute("BACKUP READ b1").isError(ErrorCode.WRONG_TYPE)).isTrue();
@@ -186,7 +186,7 @@ class SnapshotParticipantTest {
             page = primary.execute("BACKUP --format=3 --pos=" + pages++ + " READ b1");
             assertThat(keys(page)).isEmpty();
             page.items().forEach(item -> parts.add(CollectionPart.decode(item.block())));
-            primary.execute("RPOP" + KEY + " 50");
+            primary.execute("CALL RPOP" + KEY + " 50");
         }
         assertThat(pages).as("the work of one request is bounded").isGreaterThan(1);
         assertThat(parts.stream().flatMap(part -> part.commands().stream()).mapToInt(words -> words.size() - 1).sum())

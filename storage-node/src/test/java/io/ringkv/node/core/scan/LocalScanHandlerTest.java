@@ -72,7 +72,7 @@ class LocalScanHandlerTest {
     @Test
     void samples_and_numeric_cursors_skip_pages() {
         for (int i = 0; i < 100; i++) {
-            primary.execute("RPUSH" + KEY + (" " + "e".repeat(1_000)).repeat(7));
+            primary.execute("CALL RPUSH" + KEY + (" " + "e".repeat(1_000)).repeat(7));
         }
         primary.execute("EXPIRE --ttl=60s" + KEY);
 
