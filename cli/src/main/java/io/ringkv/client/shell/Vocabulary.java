@@ -167,6 +167,7 @@ public final class Vocabulary {
 
     private static List<String> values(OptionKind kind) {
         return switch (kind) {
+            case TYPE -> List.of("string", "hash", "list", "set", "zset", "stream", "any");
             case LEVEL -> List.of("one", "quorum", "all");
             case CONDITION -> List.of("absent", "present");
             default -> List.of();
