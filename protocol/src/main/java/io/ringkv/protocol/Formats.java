@@ -9,9 +9,6 @@ public final class Formats {
     /** The format of version 0.1.0. */
     public static final int FIRST = 1;
 
-    /** The first format in which keys may hold collections. */
-    public static final int COLLECTIONS = 3;
-
     /**
      * The newest format that this build supports. Format 2 adds key expiry, counters, APPEND, key scans, multi-key
      * operations, databases and users. Format 3 adds collections and ACL rules that name any Redis command, and forwards Redis commands
