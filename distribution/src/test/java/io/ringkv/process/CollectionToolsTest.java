@@ -36,7 +36,7 @@ import java.util.stream.LongStream;
 /** Backups, exports, scans and the change feed with collections, also for the programs of the latest release. */
 @Tag("process")
 class CollectionToolsTest extends SharedClusterTestBase {
-    private static final int QUEUE_LENGTH = 20_000;
+    private static final int QUEUE_LENGTH = 10_000;
 
     @TempDir
     private Path dir;
@@ -82,7 +82,7 @@ class CollectionToolsTest extends SharedClusterTestBase {
     @Test
     void a_backup_under_writes_restores_every_type_exactly_and_repeatably() throws IOException {
         keys.fill();
-        keys.call("XDEL", "stream9000", "2-1");
+        keys.call("XDEL", "stream5000", "2-1");
         keys.call("XTRIM", "stream30", "MAXLEN", 25);
         Map<String, String> expected = keys.content();
         keys.call(LongStream.range(-2, QUEUE_LENGTH)

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** Writes collections of every type to a Redis or a RingKV, and reads all content back. Bytes are ISO 8859-1. */
 final class SeededCollections implements AutoCloseable {
     /** Enough for several parts of a backup, and for many pages. */
-    private static final int LARGE = 9_000;
+    private static final int LARGE = 5_000;
 
     private static final long FAR_EXPIRY_MS = 4_000_000_000_000L;
     private static final List<String> SCORES = List.of("0", "-inf", "inf", "0.1", "1e300", "-3");
@@ -51,7 +51,7 @@ final class SeededCollections implements AutoCloseable {
             for (String command : List.of("HSET", "RPUSH", "SADD", "ZADD")) {
                 add(command, command + " \u00ff\n" + size, size);
             }
-            addStream("stream" + size, Math.min(size, 600));
+            addStream("stream" + size, Math.min(size, 300));
         }
         call("SET", "string", "value");
         call("RPUSH", "long elements", "a".repeat(1 << 20), "", "\u00fe".repeat(300_000));

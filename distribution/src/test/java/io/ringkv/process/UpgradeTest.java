@@ -69,8 +69,9 @@ class UpgradeTest {
             upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
             // Two thirds of the keys still have a primary that cannot execute a forwarded command.
             RespTable.check(first.port(), "commands", 2);
-            assertThat(ask(first, "SCAN --type=string").items()).isNotEmpty();
-            assertThat(ask(first, "SCAN --type=hash").toString()).isEqualTo("OK");
+            assertThat(ask(first, "PUT typed 1").isOk()).isTrue();
+            assertThat(ask(first, "SCAN --type=string typed").toString()).contains("KEY typed");
+            assertThat(ask(first, "SCAN --type=hash typed").toString()).isEqualTo("OK");
             upgradeUnderLoad(cluster, machines, cluster.nodes().subList(1, 3));
 
             Await.until("collections are accepted", TIMEOUT, () -> ask(first, "SADD s m").isOk());
