@@ -71,9 +71,11 @@
     <protobuf.version>3.25.9</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <redisson.version>4.8.0</redisson.version>
     <shedlock.version>7.10.1</shedlock.version>
     <slf4j.version>2.0.20</slf4j.version>
     <spring-data-redis.version>4.2.0</spring-data-redis.version>
+    <spring-session.version>4.2.0</spring-session.version>
 
     <!-- Tools of the build -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -355,6 +357,16 @@
         <groupId>org.springframework.data</groupId>
         <artifactId>spring-data-redis</artifactId>
         <version>${spring-data-redis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.session</groupId>
+        <artifactId>spring-session-data-redis</artifactId>
+        <version>${spring-session.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.redisson</groupId>
+        <artifactId>redisson</artifactId>
+        <version>${redisson.version}</version>
       </dependency>
       <dependency>
         <groupId>net.javacrumbs.shedlock</groupId>

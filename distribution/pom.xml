@@ -208,6 +208,16 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.springframework.session</groupId>
+          <artifactId>spring-session-data-redis</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.redisson</groupId>
+          <artifactId>redisson</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>net.javacrumbs.shedlock</groupId>
           <artifactId>shedlock-provider-redis-spring</artifactId>
           <scope>test</scope>

@@ -90,6 +90,12 @@ final class KeyHelp {
             "SCRIPT EXISTS e0e1f9fabfc9d4800c877a703b823ac0578ff8db",
             "* e0e1f9fabfc9d4800c877a703b823ac0578ff8db exists=0\nOK");
 
+    static final VerbHelp LIBRARIES = new VerbHelp(
+            "LIBRARIES DUMP | LIBRARIES DELETE name | LIBRARIES --length=n LOAD|RESTORE APPEND|REPLACE|FLUSH",
+            "Reads or changes the function libraries for a Redis client; type FUNCTION instead.",
+            "LIBRARIES DELETE carts",
+            "OK users=2");
+
     static final VerbHelp WATCH = new VerbHelp(
             "WATCH [--since=place] [--timeout=2s] key",
             "Returns the log position of the key's slot as place=. In a BATCH, --since aborts the batch if the key has changed after that position.",

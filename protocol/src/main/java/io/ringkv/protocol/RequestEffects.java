@@ -18,6 +18,7 @@ final class RequestEffects {
     private static boolean isPlanOrStatus(Request request) {
         return switch (request.verb()) {
             case DRAIN, REMOVE_NODE, SET_REPLICAS -> request.has(Option.PLAN);
+            case LIBRARIES -> request.argument(0).equalsIgnoreCase("DUMP");
             case REBALANCE, REPAIR ->
                 request.argument(0).equalsIgnoreCase("PLAN")
                         || request.argument(0).equalsIgnoreCase("STATUS");

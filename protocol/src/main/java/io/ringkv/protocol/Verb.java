@@ -101,7 +101,8 @@ public enum Verb {
     FORWARD(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
 
     /** A Redis command. Whether it reads or writes depends on the command; see {@link Request#writes}. */
-    CALL(CLIENT, STORAGE, WRITES, Shape.message(Integer.MAX_VALUE), OptionSet.CALL, NOW);
+    CALL(CLIENT, STORAGE, WRITES, Shape.message(Integer.MAX_VALUE), OptionSet.CALL, NOW),
+    LIBRARIES(CLIENT, COORDINATOR, CHANGES, new Shape(1, 2, false, false, true, false), OptionSet.NONE, NOW);
 
     /** Who may send a verb. NODE needs a connection that opened with {@code HELLO --role=node} and the secret. */
     public enum Role {

@@ -242,6 +242,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case EVAL -> KeyHelp.EVAL;
             case CALL -> KeyHelp.CALL;
             case SCRIPT -> KeyHelp.SCRIPT;
+            case LIBRARIES -> KeyHelp.LIBRARIES;
             case WATCH -> KeyHelp.WATCH;
             case INCR -> KeyHelp.INCR;
             case APPEND -> KeyHelp.APPEND;

@@ -8,6 +8,7 @@ import io.ringkv.redis.geo.GeoCommands;
 import io.ringkv.redis.server.AclCommands;
 import io.ringkv.redis.server.ClusterCommands;
 import io.ringkv.redis.server.ConnectionCommands;
+import io.ringkv.redis.server.FunctionCommands;
 import io.ringkv.redis.server.IntrospectionCommands;
 import io.ringkv.redis.server.ScanCommands;
 import io.ringkv.redis.server.ScriptCommands;
@@ -44,6 +45,7 @@ public final class RedisCommands {
                     ScanCommands.ALL,
                     TransactionCommands.ALL,
                     ScriptCommands.ALL,
+                    FunctionCommands.ALL,
                     ConnectionCommands.ALL,
                     new IntrospectionCommands(() -> RedisCommands.TABLE).all(),
                     ClusterCommands.ALL,

@@ -1,5 +1,6 @@
 package io.ringkv.redis;
 
+import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -130,6 +131,10 @@ public final class VerbPermissions {
             case INCR -> request.has(Option.BY) ? "incrby" : "incr";
             case EVAL -> request.has(Option.READ_ONLY) ? "eval_ro" : "eval";
             case SCRIPT -> "script|load";
+            case LIBRARIES ->
+                !request.changes()
+                        ? "function|dump"
+                        : LibraryChange.is(request, "DELETE") ? "function|delete" : "function|restore";
             case COUNT -> request.has(Option.SAMPLE) ? "randomkey" : "dbsize";
             case BACKUP -> "backup";
             case FOLLOW -> "follow";

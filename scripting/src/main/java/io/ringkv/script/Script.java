@@ -1,5 +1,6 @@
 package io.ringkv.script;
 
+import org.jspecify.annotations.Nullable;
 import io.ringkv.script.lua.Function;
 
 import java.util.List;
@@ -10,8 +11,10 @@ public final class Script {
     private final String sha1;
     private final List<String> flags;
     private final Function function;
+    private final @Nullable String library;
 
-    Script(byte[] source, String sha1, List<String> flags, Function function) {
+    Script(byte[] source, String sha1, List<String> flags, Function function, @Nullable String library) {
+this.library = library;
         this.source = source;
         this.sha1 = sha1;
         this.flags = flags;
@@ -35,6 +38,11 @@ public final class Script {
     /** The flags of the shebang line "#!lua flags=...", such as "no-writes". */
     public List<String> flags() {
         return flags;
+    }
+
+    /** The name of the function library that the source defines; null for a script of EVAL. */
+    public @Nullable String library() {
+        return library;
     }
 
     Function function() {

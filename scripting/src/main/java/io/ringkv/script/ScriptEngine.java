@@ -1,5 +1,7 @@
 package io.ringkv.script;
 
+import io.ringkv.script.lua.Nil;
+import java.util.function.Supplier;
 import io.ringkv.script.library.JsonOptions;
 import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.lua.Function;
@@ -18,6 +20,11 @@ import java.util.function.BooleanSupplier;
 /** Compiles scripts and runs them, one at a time. No script's state is visible to the next. */
 public final class ScriptEngine {
     private static final String CHUNK = "@user_script";
+    private static final String LIBRARY_CHUNK = "@user_function";
+    private static final String REGISTRATION_FAILED = "ERR Error registering functions: ";
+    /** About a million instructions. The body of a library runs again before each call of a function. */
+    private static final int REGISTRATION_POLLS_MAX = 200;
+
 
     private final Memory memory;
     private final Machine machine;
@@ -43,16 +50,27 @@ public final class ScriptEngine {
      */
     public Script compile(byte[] source, BooleanSupplier stop)
             throws ScriptException, StoppedException {
+        return compile(source, false, stop);
+    }
+
+    /** Compiles the source of {@code FUNCTION LOAD}, like {@link #compile}. */
+    public Script compileLibrary(byte[] source, BooleanSupplier stop) throws ScriptException, StoppedException {
+        return compile(source, true, stop);
+    }
+
+    private Script compile(byte[] source, boolean isLibrary, BooleanSupplier stop) {
         byte[] copy = source.clone();
         memory.begin(globals);
         machine.begin(stop);
-        List<String> flags = Shebang.flags(new String(copy, StandardCharsets.ISO_8859_1));
+        String text = new String(copy, StandardCharsets.ISO_8859_1);
+        List<String> flags = isLibrary ? List.of() : Shebang.flags(text);
+        String library = isLibrary ? Shebang.libraryName(text) : null;
         try {
-            Function function = machine.load(Shebang.strip(copy), CHUNK, globals);
-            return new Script(copy, Sha1.of(copy), flags, function);
+            Function function = machine.load(Shebang.strip(copy), isLibrary ? LIBRARY_CHUNK : CHUNK, globals);
+            return new Script(copy, Sha1.of(copy), flags, function, library);
         } catch (LuaError e) {
             throw new ScriptException(
-                    "ERR Error compiling script (new function): " + e.getMessage());
+                    "ERR Error compiling " + (isLibrary ? "function: " : "script (new function): ") + e.getMessage());
         } catch (Stop e) {
             throw new StoppedException();
         } finally {
@@ -66,7 +84,49 @@ public final class ScriptEngine {
                 script.source(),
                 script.sha1(),
                 script.flags(),
-                machine.adopt(script.function(), globals));
+                machine.adopt(script.function(), globals), script.library());
+    }
+
+    /** Runs the body of a library, and returns the functions that it registers. */
+    public List<RegisteredFunction> functions(Script library) throws ScriptException {
+        int[] polls = {0};
+        memory.begin(globals);
+        try {
+            machine.begin(() -> ++polls[0] > REGISTRATION_POLLS_MAX);
+            List<RegisteredFunction> functions = register(library).functions();
+            if (functions.isEmpty()) {
+                throw new ScriptException("ERR No functions registered");
+            }
+            return functions;
+        } catch (LuaError e) {
+            throw new ScriptException(REGISTRATION_FAILED + message(e.value()));
+        } catch (StackOverflowError e) {
+            throw new ScriptException(REGISTRATION_FAILED + "ERR stack overflow");
+        } catch (Stop e) {
+            throw new ScriptException(REGISTRATION_FAILED + "ERR FUNCTION LOAD timeout");
+        } finally {
+            machine.release();
+        }
+    }
+
+    private LibraryScope register(Script library) {
+        LibraryScope scope = new LibraryScope(memory, globals);
+        memory.setGlobals(scope.globals());
+        machine.call(machine.adopt(library.function(), scope.globals()));
+        return scope;
+    }
+
+    /**
+     * Calls a function of a library, like {@link #run}. The library's body runs first, so its variables start anew, and the
+     * result is the same on every node.
+     */
+    public byte[] call(Script library, String function, List<byte[]> keys, List<byte[]> arguments,
+            Commands commands, BooleanSupplier stop, boolean resp3) throws StoppedException {
+        return execute(function, commands, stop, resp3, () -> {
+            globals.set("KEYS", Nil.NIL);
+            globals.set("ARGV", Nil.NIL);
+            return machine.call(register(library).open(function), list(keys), list(arguments));
+        });
     }
 
     /**
@@ -84,12 +144,21 @@ public final class ScriptEngine {
             BooleanSupplier stop,
             boolean resp3)
             throws StoppedException {
+        return execute(script.sha1(), commands, stop, resp3, () -> {
+            globals.set("KEYS", list(keys));
+            globals.set("ARGV", list(arguments));
+            return machine.call(script.function());
+        });
+    }
+
+    /** @param name what error replies call the script */
+    private byte[] execute(String name, Commands commands, BooleanSupplier stop, boolean resp3, Supplier<Object[]> body) {
         memory.begin(globals);
         redis.begin(commands);
         random.begin();
         json.reset();
         try {
-            return reply(script, keys, arguments, stop, resp3);
+            return reply(name, stop, resp3, body);
         } catch (Stop e) {
             throw new StoppedException();
         } finally {
@@ -100,30 +169,23 @@ public final class ScriptEngine {
         }
     }
 
-    private byte[] reply(
-            Script script,
-            List<byte[]> keys,
-            List<byte[]> arguments,
-            BooleanSupplier stop,
-            boolean resp3) {
+    private byte[] reply(String name, BooleanSupplier stop, boolean resp3, Supplier<Object[]> body) {
         try {
-            globals.set("KEYS", list(keys));
-            globals.set("ARGV", list(arguments));
             machine.begin(stop);
-            Object result = Values.first(machine.call(script.function()));
+            Object result = Values.first(body.get());
             ReplyWriter writer = new ReplyWriter(machine, resp3, redis.usesResp3());
             writer.add(result);
             return writer.toBytes();
         } catch (StackOverflowError e) {
-            return error(script, Text.of("stack overflow"));
+            return error(name, Text.of("stack overflow"));
         } catch (LuaError e) {
-            return error(script, e.value());
+            return error(name, e.value());
         }
     }
 
-    private byte[] error(Script script, Object error) {
+    private byte[] error(String name, Object error) {
         return ReplyWriter.error(
-                message(error) + " script: " + script.sha1() + ", on " + machine.location() + ".");
+                message(error) + " script: " + name + ", on " + machine.location() + ".");
     }
 
     private static String message(Object error) {

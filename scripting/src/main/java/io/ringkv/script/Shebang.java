@@ -7,7 +7,10 @@ import java.util.List;
 final class Shebang {
     private static final String START = "#!";
     private static final String FLAGS = "flags=";
-    private static final List<String> KNOWN =
+    private static final String NAME = "name=";
+    static final String BAD_NAME =
+            "Library names can only contain letters, numbers, or underscores(_) and must be at least one character long";
+    static final List<String> KNOWN =
             List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 
     private Shebang() {}
@@ -29,6 +32,42 @@ final class Shebang {
                 .skip(1)
                 .flatMap(word -> Arrays.stream(flagsOf(word)))
                 .toList();
+    }
+
+    /** Returns the name in a library's "#!lua name=..." line. */
+    static String libraryName(String library) {
+        if (!library.startsWith(START)) {
+            throw new ScriptException("ERR Missing library metadata");
+        }
+        int end = library.indexOf('\n');
+        if (end < 0) {
+            throw new ScriptException("ERR Invalid library metadata");
+        }
+        String[] words = library.substring(0, end).strip().split("\\s+", -1);
+        String name = null;
+        for (int i = 1; i < words.length; i++) {
+            if (!words[i].regionMatches(true, 0, NAME, 0, NAME.length())) {
+                throw new ScriptException("ERR Invalid metadata value given: " + words[i]);
+            }
+            if (name != null) {
+                throw new ScriptException("ERR Invalid metadata value, name argument was given multiple times");
+            }
+            name = words[i].substring(NAME.length());
+        }
+        if (name == null) {
+            throw new ScriptException("ERR Library name was not given");
+        }
+        if (!isName(name)) {
+            throw new ScriptException("ERR " + BAD_NAME);
+        }
+        if (!words[0].equalsIgnoreCase("#!lua")) {
+            throw new ScriptException("ERR Engine '" + words[0].substring(START.length()) + "' not found");
+        }
+        return name;
+    }
+
+    static boolean isName(String name) {
+        return name.matches("\\w+");
     }
 
     private static String[] flagsOf(String word) {

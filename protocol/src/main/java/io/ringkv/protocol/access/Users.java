@@ -11,7 +11,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * All users of a cluster. Immutable. Each change increments the version, by which a server notices that its copy is out
+ * All users of a cluster, and its function libraries, which servers store and exchange with them. Immutable.
+ * Each change increments the version, by which a server notices that its copy is out
  * of date. {@link User#DEFAULT} always exists.
  */
 public final class Users {
@@ -26,6 +27,9 @@ public final class Users {
                     + " bypass the users; restart all servers with the same --secret-file";
 
     private static final String HEADER = "users ";
+    /** Starts the line of the libraries. No user's name starts with a space. */
+    public static final String LIBRARIES_LINE = " libraries ";
+
     private static final int NAME_CHARACTERS_MAX = 128;
     private static final int COUNT_MAX = 1_000;
 
@@ -40,13 +44,28 @@ public final class Users {
     private final long version;
     private final Map<String, User> byName;
 
+    private final Libraries libraries;
+
     private Users(long version, Map<String, User> byName) {
+        this(version, byName, Libraries.NONE);
+    }
+
+    private Users(long version, Map<String, User> byName, Libraries libraries) {
+        this.libraries = libraries;
         this.version = version;
         this.byName = byName;
     }
 
     public long version() {
         return version;
+    }
+
+    public Libraries libraries() {
+        return libraries;
+    }
+
+    public Users with(Libraries next) {
+        return new Users(version + 1, byName, next);
     }
 
     public boolean areKnown() {
@@ -96,7 +115,7 @@ public final class Users {
         if (next.size() > COUNT_MAX) {
             throw new BadRuleException(name, "A cluster has at most " + COUNT_MAX + " users");
         }
-        return new Users(version + 1, next);
+        return new Users(version + 1, next, libraries);
     }
 
     private static void requireName(String name) throws BadRuleException {
@@ -114,7 +133,7 @@ public final class Users {
     public Users without(List<String> names) {
         Map<String, User> next = new TreeMap<>(byName);
         names.stream().filter(name -> !name.equals(User.DEFAULT)).forEach(next::remove);
-        return next.size() == byName.size() ? this : new Users(version + 1, next);
+        return next.size() == byName.size() ? this : new Users(version + 1, next, libraries);
     }
 
     /** Returns the text that servers store and exchange. It includes the password hashes. */
@@ -125,6 +144,9 @@ public final class Users {
                         .append(' ')
                         .append(user.secretRules())
                         .append('\n'));
+        if (!libraries.isEmpty()) {
+            text.append(LIBRARIES_LINE).append(new String(libraries.encode(), StandardCharsets.US_ASCII)).append('\n');
+        }
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -135,7 +157,12 @@ public final class Users {
             throw new IllegalArgumentException("this is not a list of users");
         }
         Map<String, User> byName = new TreeMap<>();
+        Libraries libraries = Libraries.NONE;
         for (int i = 1; i < lines.length - 1; i++) {
+            if (lines[i].startsWith(LIBRARIES_LINE)) {
+                libraries = Libraries.decode(lines[i].substring(LIBRARIES_LINE.length()).getBytes(StandardCharsets.US_ASCII));
+                continue;
+            }
             List<String> words = List.of(lines[i].split(" ", -1));
             String name = words.get(0);
             try {
@@ -148,7 +175,7 @@ public final class Users {
         if (!byName.containsKey(User.DEFAULT)) {
             throw new IllegalArgumentException("a list of users lacks " + User.DEFAULT);
         }
-        return new Users(Long.parseLong(lines[0].substring(HEADER.length())), byName);
+        return new Users(Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries);
     }
 
     @Override

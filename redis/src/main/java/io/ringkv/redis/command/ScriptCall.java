@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.wire.CommandReader;
@@ -12,10 +13,16 @@ import java.util.List;
  * A script with its keys and arguments. It travels as the block of an {@code EVAL} request, encoded like the Redis command.
  *
  * @param digest whether {@code script} is the SHA-1 of the source, as for {@code EVALSHA}
+ * @param function the function of {@code FCALL}; {@code script} is then its library, or empty until a node has looked it up
  */
-public record ScriptCall(boolean digest, byte[] script, List<byte[]> keys, List<byte[]> arguments) {
+public record ScriptCall(boolean digest, byte[] script, List<byte[]> keys, List<byte[]> arguments, @Nullable String function) {
+private static final String FCALL = "fcall ";
     private static final byte[] EVAL = "eval".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] EVALSHA = "evalsha".getBytes(StandardCharsets.US_ASCII);
+
+    public ScriptCall(boolean digest, byte[] script, List<byte[]> keys, List<byte[]> arguments) {
+        this(digest, script, keys, arguments, null);
+    }
 
     /** Returns the same call with the source in place of the digest. */
     public ScriptCall with(byte[] source) {
@@ -23,8 +30,9 @@ public record ScriptCall(boolean digest, byte[] script, List<byte[]> keys, List<
     }
 
     public byte[] encode() {
-        List<byte[]> words = new ArrayList<>(
-                List.of(digest ? EVALSHA : EVAL, script, WholeNumber.text(keys.size())));
+        byte[] name = function != null ? (FCALL + function).getBytes(StandardCharsets.UTF_8) : digest ? EVALSHA : EVAL;
+List<byte[]> words = new ArrayList<>(
+                List.of(name, script, WholeNumber.text(keys.size())));
         words.addAll(keys);
         words.addAll(arguments);
         return RespArray.encode(words);
@@ -41,10 +49,12 @@ public record ScriptCall(boolean digest, byte[] script, List<byte[]> keys, List<
                     "the block needs EVAL, a script, the number of keys and these keys");
         }
         int keysEnd = 3 + (int) count;
+String name = new String(words.get(0), StandardCharsets.UTF_8);
+String function = name.startsWith(FCALL) ? name.substring(FCALL.length()) : null;
         return new ScriptCall(
-                words.get(0).length == EVALSHA.length,
+                function == null && words.get(0).length == EVALSHA.length,
                 words.get(1),
                 List.copyOf(words.subList(3, keysEnd)),
-                List.copyOf(words.subList(keysEnd, words.size())));
+                List.copyOf(words.subList(keysEnd, words.size())), function);
     }
 }

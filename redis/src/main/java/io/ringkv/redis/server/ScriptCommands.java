@@ -1,5 +1,6 @@
 package io.ringkv.redis.server;
 
+import org.jspecify.annotations.Nullable;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.MAY_REPLICATE;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
@@ -24,7 +25,7 @@ import java.util.List;
 
 /** The commands that run Lua scripts and manage the script cache. */
 public final class ScriptCommands {
-    private static final String ARGUMENTS = " numkeys [key...] [argument...]";
+    static final String ARGUMENTS = " numkeys [key...] [argument...]";
 
     public static final List<Command> ALL = CommandGroup.SCRIPTING.of(
             session("EVAL script" + ARGUMENTS, -3, call -> eval(call, false))
@@ -62,6 +63,11 @@ public final class ScriptCommands {
     private ScriptCommands() {}
 
     private static void eval(Call call, boolean bySha1) throws RespException {
+        byte[] script = bySha1 ? call.option(1).getBytes(StandardCharsets.UTF_8) : call.bytes(1);
+        send(call, bySha1, script, null);
+    }
+
+    static void send(Call call, boolean bySha1, byte[] script, @Nullable String function) throws RespException {
         long keyCount = call.integer(2);
         if (keyCount > call.count() - 3) {
             throw new RespException("ERR Number of keys can't be greater than number of args");
@@ -70,12 +76,11 @@ public final class ScriptCommands {
             throw new RespException("ERR Number of keys can't be negative");
         }
         List<byte[]> keys = call.args().keys();
-        byte[] script = bySha1 ? call.option(1).getBytes(StandardCharsets.UTF_8) : call.bytes(1);
         List<byte[]> arguments = call.args().words().subList(3 + keys.size(), call.count());
         Request.Builder request = Request.builder(Verb.EVAL)
                 .argument(keys.isEmpty() ? NO_KEY : keys.get(0))
                 .option(Option.RESP, call.client().resp3() ? 3 : 2)
-                .value(new ScriptCall(bySha1, script, keys, arguments).encode());
+                .value(new ScriptCall(bySha1, script, keys, arguments, function).encode());
         call.send(
                 call.args().writes() ? request : request.option(Option.READ_ONLY),
                 ReplyHandlers.RAW);
@@ -119,7 +124,7 @@ public final class ScriptCommands {
         call.send(request("FLUSH"), ReplyHandlers.OK);
     }
 
-    private static void kill(Call call) {
+    static void kill(Call call) {
         call.send(request("KILL"), ReplyHandlers.single((reply, out) -> {
             if (reply.longField("ended", 0) > 0) {
                 out.ok();

@@ -65,6 +65,11 @@ public final class Memory {
         resumerFrames.remove(resumerFrames.size() - 1);
     }
 
+    /** Replaces the globals of the current run. */
+    public void setGlobals(Table globalsTable) {
+        globals = globalsTable;
+    }
+
     void setFrame(@Nullable Frame running) {
         frame = running;
     }

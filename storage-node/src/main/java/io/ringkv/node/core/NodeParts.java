@@ -261,6 +261,7 @@ final class NodeParts {
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());
         heartbeat.countWrites(data.writes()::count);
         users = new UserSync(network, ports.disk(), coordinator);
+        data.scripts().functions().use(users);
         backups = new Backups(
                 config,
                 network,

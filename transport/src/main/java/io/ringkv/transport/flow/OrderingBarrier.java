@@ -31,10 +31,10 @@ public final class OrderingBarrier {
         return true;
     }
 
-    /** An ACL change goes to a coordinator, and could be overtaken in the same way. */
+    /** A change of users or libraries goes to a coordinator, and could be overtaken in the same way. */
     private static boolean needsOrder(Verb verb) {
         return switch (verb) {
-            case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER -> true;
+            case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER, LIBRARIES -> true;
             default -> false;
         };
     }

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.content.Sha256;
@@ -136,7 +137,7 @@ final class BackupWriter implements AutoCloseable {
             digests.forEach((number, digest) ->
                     databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
             Manifest manifest = new Manifest(
-                    hasCollections ? Manifest.FORMAT_OF_COLLECTIONS : Manifest.FORMAT_OF_STRINGS,
+                    hasCollections || users != null && !Users.decode(users).libraries().isEmpty() ? Manifest.FORMAT_OF_COLLECTIONS : Manifest.FORMAT_OF_STRINGS,
                     Version.number(),
                     cluster,
                     beginReply.longField("epoch", 0),

@@ -1,5 +1,8 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.protocol.access.LibraryChange;
+import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.access.Users;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import io.ringkv.client.command.content.PartRequests;
@@ -158,6 +161,24 @@ final class Restorer {
         return allMatch;
     }
 
+    /** Restores the backup's function libraries, which are in the file of its users. */
+    void setLibraries(Cluster cluster, Manifest manifest, boolean replace) {
+        if (manifest.files().stream().noneMatch(file -> file.database() == Manifest.DataFile.USERS)) {
+            return;
+        }
+        Libraries libraries;
+        try {
+            libraries = Users.decode(Files.readAllBytes(folder.resolve("users"))).libraries();
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+        if (!libraries.isEmpty()) {
+            Reply unused = cluster.sendChecked(LibraryChange.restore(
+                    libraries.encode(), replace ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND));
+            options.printMessage("restored " + libraries.all().size() + " function libraries");
+        }
+    }
+
     /** Restores the backup's users, {@code default} last, since this command may be running as that user. */
     void setUsers(Cluster cluster) {
         Path file = folder.resolve("users");
@@ -170,7 +191,7 @@ final class Restorer {
                     "the keys are restored, but no users: " + file + " cannot be read: "
                             + FileProblem.why(e) + "; leave --users out if there were none");
         }
-        List<String> users = lines.subList(1, lines.size());
+        List<String> users = lines.stream().skip(1).filter(line -> !line.startsWith(Users.LIBRARIES_LINE)).toList();
         users.stream().filter(user -> !isDefault(user)).forEach(user -> set(cluster, user));
         users.stream().filter(Restorer::isDefault).forEach(user -> set(cluster, user));
         options.printMessage("restored " + users.size() + " users");

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.users;
 
+import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -17,10 +18,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Changes the users at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
+/** Changes the users and the function libraries at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
 public final class UserChanges {
     /** Earlier formats do not support users. */
     private static final int FORMAT = 2;
+
+    private static final int FORMAT_OF_LIBRARIES = 3;
 
     private final Metadata metadata;
     private final Proposals proposals;
@@ -51,6 +54,33 @@ public final class UserChanges {
                         onReply.accept(reply);
                     }
                 });
+    }
+
+    public void changeLibraries(long now, Request request, Consumer<Reply> onReply) {
+        if (!request.changes()) {
+            onReply.accept(Reply.ok().withBlock(metadata.users().libraries().encode()));
+            return;
+        }
+        proposals.submit(() -> decideLibraries(request), reply -> {
+            if (reply.isOk()) {
+                propagation.awaitLibraries(now, reply.longField("users", 0), reply, onReply);
+            } else {
+                onReply.accept(reply);
+            }
+        });
+    }
+
+    private Decision decideLibraries(Request request) {
+        if (metadata.view().format() < FORMAT_OF_LIBRARIES) {
+            return upgradePending("functions");
+        }
+        try {
+            Users next = metadata.users().with(LibraryChange.apply(metadata.users().libraries(), request));
+            return new Decision(
+                    List.of(new MetadataRecord.UsersChanged(next)), Reply.ok().with("users", next.version()));
+        } catch (IllegalArgumentException e) {
+            return Decision.replyOnly(LibraryChange.refusal(e));
+        }
     }
 
     private Decision upgradePending(String feature) {

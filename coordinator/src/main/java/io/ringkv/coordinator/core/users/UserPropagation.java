@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.users;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.protocol.Reply;
@@ -18,7 +19,10 @@ import java.util.function.Consumer;
 public final class UserPropagation {
     private static final long TIMEOUT_NANOS = 1_500_000_000L;
 
-    private record Waiting(long version, Reply reply, Consumer<Reply> onReply, long deadline) {}
+    /** Shorter than the timeouts of the servers that forward the change. */
+    private static final long LIBRARIES_TIMEOUT_NANOS = 2_700_000_000L;
+
+    private record Waiting(long version, Reply reply, Consumer<Reply> onReply, long deadline, boolean ofLibraries) {}
 
     private final Metadata metadata;
     private final NodeStates nodeStates;
@@ -30,7 +34,12 @@ public final class UserPropagation {
     }
 
     void await(long now, long version, Reply reply, Consumer<Reply> onReply) {
-        pending.add(new Waiting(version, reply, onReply, now + TIMEOUT_NANOS));
+        pending.add(new Waiting(version, reply, onReply, now + TIMEOUT_NANOS, false));
+    }
+
+    /** Succeeds only once every node that is up has the libraries, because clients then call them through any node. */
+    void awaitLibraries(long now, long version, Reply reply, Consumer<Reply> onReply) {
+        pending.add(new Waiting(version, reply, onReply, now + LIBRARIES_TIMEOUT_NANOS, true));
     }
 
     public void tick(long now) {
@@ -39,11 +48,14 @@ public final class UserPropagation {
         }
         List<Waiting> stillPending = new ArrayList<>();
         for (Waiting change : pending) {
-            List<String> missing = missing(change.version);
+            List<String> missing = missing(change);
             if (missing.isEmpty()) {
                 change.onReply.accept(change.reply);
             } else if (change.deadline <= now) {
-                change.onReply.accept(change.reply.with("missing", String.join(",", missing)));
+                String names = String.join(",", missing);
+                change.onReply.accept(change.ofLibraries
+                        ? Reply.error(ErrorCode.TIMEOUT, "the libraries were changed, but these nodes have not confirmed it yet: " + names)
+                        : change.reply.with("missing", names));
             } else {
                 stillPending.add(change);
             }
@@ -52,10 +64,11 @@ public final class UserPropagation {
     }
 
     /** Returns the nodes that may still enforce an older version of the users. */
-    private List<String> missing(long version) {
+    private List<String> missing(Waiting change) {
         return metadata.view().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)
-                .filter(member -> nodeStates.of(member.id()).usersVersion < version)
+                .filter(member -> nodeStates.of(member.id()).usersVersion < change.version)
+.filter(member -> !change.ofLibraries || member.state() != MemberState.DOWN)
                 .map(Member::id)
                 .toList();
     }

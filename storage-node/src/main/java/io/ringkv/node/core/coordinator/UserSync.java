@@ -1,5 +1,9 @@
 package io.ringkv.node.core.coordinator;
 
+import java.util.function.Consumer;
+import java.util.List;
+import io.ringkv.node.core.script.Functions;
+import io.ringkv.protocol.access.Libraries;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.port.NodeDisk;
@@ -17,15 +21,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The users that this node enforces. It fetches them when the coordinator reports a newer version, and saves them
+ * The users that this node enforces, and the function libraries.
+ * It fetches them when the coordinator reports a newer version, and saves them
  * before enforcing them, so that a restart without a coordinator enforces the same users. Changes that clients send
  * here are forwarded to the coordinator.
  */
-public final class UserSync {
+public final class UserSync implements Functions.Store {
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
     private static final int PENDING_MAX = 100;
 
-    private record Change(long connection, long sequence, long deadline) {}
+    private record Change(Consumer<Reply> respond, long deadline) {}
 
     private final Network network;
     private final NodeDisk disk;
@@ -34,6 +39,8 @@ public final class UserSync {
     private Users users = Users.NONE;
     private long fetchedVersion;
     private long lastChangeId;
+private long reportedVersion = Long.MAX_VALUE;
+private long lastTick;
 
     public UserSync(Network network, NodeDisk disk, CoordinatorLink coordinator) {
         this.network = network;
@@ -56,6 +63,16 @@ public final class UserSync {
         }
     }
 
+    @Override
+    public Libraries libraries() {
+        return users.libraries();
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return coordinator.registered() && users.version() >= reportedVersion;
+    }
+
     private void enforce(Users next) {
         users = next;
         network.enforceUsers(next);
@@ -63,6 +80,7 @@ public final class UserSync {
 
     /** Handles the version that the leading coordinator reports, and fetches the users if it is newer. */
     public void onVersion(long version) {
+reportedVersion = version;
         if (version <= fetchedVersion) {
             return;
         }
@@ -106,50 +124,54 @@ public final class UserSync {
                             "the user's name and rules are too long for one request; nothing was changed. Send the rules in several requests"));
             return;
         }
+        forward(now, request, reply -> network.sendReply(connection, sequence, reply));
+    }
+
+    @Override
+    public void change(Request request, Consumer<Reply> respond) {
+        forward(lastTick, request, respond);
+    }
+
+    private void forward(long now, Request request, Consumer<Reply> respond) {
         if (pending.size() >= PENDING_MAX) {
-            network.sendReply(
-                    connection,
-                    sequence,
-                    Reply.error(
+            respond.accept(Reply.error(
                             ErrorCode.OVERLOADED,
                             "too many changes of users wait for the coordinator; nothing was changed. Try again soon"));
             return;
         }
         if (!coordinator.registered()) {
-            network.sendReply(
-                    connection,
-                    sequence,
-                    Reply.error(
+            respond.accept(Reply.error(
                             ErrorCode.UNAVAILABLE,
-                            "this node cannot reach a coordinator, which stores the users; nothing was"
+                            "this node cannot reach a coordinator, which stores the users and libraries; nothing was"
                                     + " changed. Try again soon"));
             return;
         }
         long number = ++lastChangeId;
-        pending.put(number, new Change(connection, sequence, now + TIMEOUT_NANOS));
+        pending.put(number, new Change(respond, now + TIMEOUT_NANOS));
         coordinator.send(request.toBuilder(), (at, reply) -> {
             Change change = pending.remove(number);
             if (change != null) {
-                network.sendReply(change.connection, change.sequence, reply.withTag(null));
+                change.respond.accept(reply.withTag(null));
             }
         });
     }
 
     public void tick(long now) {
-        pending.values().removeIf(change -> {
-            boolean late = change.deadline <= now;
-            if (late) {
-                network.sendReply(change.connection, change.sequence, timeoutError());
-            }
-            return late;
-        });
+        lastTick = now;
+        if (pending.isEmpty()) {
+            return;
+        }
+        // A reply may start the next change, so remove these first.
+        List<Change> late = pending.values().stream().filter(change -> change.deadline <= now).toList();
+        pending.values().removeAll(late);
+        late.forEach(change -> change.respond.accept(timeoutError()));
     }
 
     private static Reply timeoutError() {
         return Reply.error(
                 ErrorCode.TIMEOUT,
-                "the coordinator did not answer in time, so the users may have been changed. See"
-                        + " LIST_USERS, then try again");
+                "the coordinator did not answer in time, so the change may have been made. See"
+                        + " LIST_USERS or FUNCTION LIST, then try again");
     }
 
     /** The coordinator would close this node's connection at such a line. RESP clients are not bound by its limit. */

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.script;
 
+import java.util.function.BiFunction;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
@@ -23,15 +24,15 @@ final class BackgroundCompiler {
             ErrorCode.TOO_LARGE, "the script is too long to be compiled in time; shorten it");
 
     /** Receives the compiled script, which no other thread uses any more, or the error. */
-    interface CompileCallback {
-        void compiled(Script script);
+    interface CompileCallback<T> {
+        void compiled(T result);
 
         void failed(Reply error);
     }
 
     private final Background background;
     private final NodeBounds bounds;
-    private final Deque<Compilation> waiting = new ArrayDeque<>();
+    private final Deque<Compilation<?>> waiting = new ArrayDeque<>();
     private boolean compiling;
 
     BackgroundCompiler(Background background, NodeBounds bounds) {
@@ -39,12 +40,12 @@ final class BackgroundCompiler {
         this.bounds = bounds;
     }
 
-    void compile(byte[] source, CompileCallback callback) {
+    <T> void compile(BiFunction<Scripts, ScriptBudget, T> task, CompileCallback<T> callback) {
         if (waiting.size() == WAITING_MAX) {
             callback.failed(TOO_MANY);
             return;
         }
-        waiting.add(new Compilation(source, callback));
+        waiting.add(new Compilation<>(task, callback));
         startNext();
     }
 
@@ -55,21 +56,21 @@ final class BackgroundCompiler {
         }
     }
 
-    private final class Compilation implements Background.Work {
-        private final byte[] source;
-        private final CompileCallback callback;
-        private @Nullable Script compiled;
+    private final class Compilation<T> implements Background.Work {
+        private final BiFunction<Scripts, ScriptBudget, T> task;
+        private final CompileCallback<T> callback;
+        private @Nullable T compiled;
         private Reply failure = TOO_LONG;
 
-        Compilation(byte[] source, CompileCallback callback) {
-            this.source = source;
+        Compilation(BiFunction<Scripts, ScriptBudget, T> task, CompileCallback<T> callback) {
+            this.task = task;
             this.callback = callback;
         }
 
         @Override
         public void run(Background.CoreAccess core) {
             try {
-                compiled = new Scripts(bounds).compile(source, core::isCancelled);
+                compiled = task.apply(new Scripts(bounds), core::isCancelled);
             } catch (ScriptException e) {
                 failure = ScriptTable.compileError(e);
             } catch (StoppedException e) {
@@ -80,7 +81,7 @@ final class BackgroundCompiler {
         @Override
         public void onFinished(long now) {
             compiling = false;
-            Script script = compiled;
+            T script = compiled;
             if (script == null) {
                 callback.failed(failure);
             } else {

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
@@ -37,6 +38,7 @@ public final class ScriptTable implements Peers.Listener {
     private final Peers peers;
     private final Scripts scripts;
     private final BackgroundCompiler compiler;
+private final Functions functions;
     /** The sources by digest, oldest first. */
     private final Map<String, byte[]> sources = new LinkedHashMap<>();
 
@@ -46,26 +48,36 @@ public final class ScriptTable implements Peers.Listener {
         this.peers = peers;
         this.scripts = scripts;
         this.compiler = new BackgroundCompiler(background, bounds);
+this.functions = new Functions(compiler);
+    }
+
+    public Functions functions() {
+        return functions;
     }
 
     /**
-     * Returns the request with script digests replaced by their sources, where the digests are known.
+     * Returns the request with script digests and function names replaced by their sources, where the digests are known.
      *
      * @throws IllegalArgumentException if a block is not a valid script call
      */
-    public Request withSources(Request request) {
+    public Request withSources(Request request) throws RespException {
         if (request.verb() == Verb.EVAL) {
             return withSource(request);
         }
         if (request.parts().stream().noneMatch(part -> part.verb() == Verb.EVAL)) {
             return request;
         }
-        List<Request> parts = request.parts().stream().map(this::withSources).toList();
+        List<Request> parts = new ArrayList<>();
+for (Request part : request.parts()) { parts.add(withSources(part)); }
         return request.toBuilder().parts(parts).build();
     }
 
-    private Request withSource(Request eval) {
+    private Request withSource(Request eval) throws RespException {
         ScriptCall call = ScriptCall.decode(eval.requiredValue());
+        String function = call.function();
+        if (function != null) {
+            return call.script().length == 0 ? functions.resolve(eval, call, function) : eval;
+        }
         if (!call.digest()) {
             cache(call.script(), true);
             return eval;
@@ -116,7 +128,7 @@ public final class ScriptTable implements Peers.Listener {
             // Broadcast it only once it has compiled.
             boolean isNew = !sources.containsKey(Script.digest(source));
             cache(source, false);
-            compiler.compile(source, new BackgroundCompiler.CompileCallback() {
+            compiler.compile((own, budget) -> own.compile(source, budget), new BackgroundCompiler.CompileCallback<Script>() {
                 @Override
                 public void compiled(Script script) {
                     scripts.adopt(script);

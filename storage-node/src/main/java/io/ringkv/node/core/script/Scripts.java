@@ -1,5 +1,7 @@
 package io.ringkv.node.core.script;
 
+import java.util.Objects;
+import io.ringkv.protocol.access.Library;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -57,9 +59,23 @@ public final class Scripts {
      * the budget.
      */
     Script compile(byte[] source, ScriptBudget budget) {
+        return compile(source, false, budget);
+    }
+
+    /** Compiles a library and runs its body. Throws like {@link #compile}. */
+    Library library(byte[] source, ScriptBudget budget) {
+        Script script = compile(source, true, budget);
+        return new Library(Objects.requireNonNull(script.library()), source,
+                engine().functions(script).stream()
+                        .map(function -> new Library.Function(function.name(), function.description(), function.flags()))
+                        .toList());
+    }
+
+    private Script compile(byte[] source, boolean isLibrary, ScriptBudget budget) {
         Script known = compiled.get(ByteBuffer.wrap(source));
-        if (known == null) {
-            known = engine().compile(source, budget::isExhausted);
+        // No source is valid as both kinds, so the other kind fails to compile.
+if (known == null || isLibrary != (known.library() != null)) {
+            known = isLibrary ? engine().compileLibrary(source, budget::isExhausted) : engine().compile(source, budget::isExhausted);
             cache(source, known);
         }
         return known;
@@ -118,7 +134,8 @@ public final class Scripts {
         }
         try {
             User user = userOf(request);
-            Script script = compile(call.script(), budget);
+            String function = call.function();
+Script script = compile(call.script(), function != null, budget);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             CommandBridge bridge = new CommandBridge(
@@ -129,7 +146,7 @@ public final class Scripts {
                             readOnly,
                             user),
                     budget);
-            byte[] reply = engine().run(
+            byte[] reply = function != null ? engine().call(script, function, call.keys(), call.arguments(), bridge, budget::isExhausted, isResp3(request)) : engine().run(
                             script,
                             call.keys(),
                             call.arguments(),

@@ -1,0 +1,149 @@
+package io.ringkv.node.core.script;
+
+import io.ringkv.protocol.access.Library;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.access.LibraryChange;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Serves {@code LIBRARIES}, and looks up the functions of {@code FCALL}. A call then carries its library, so the primary
+ * needs no copy. Requests run one at a time, so that a short one does not overtake a library that is being compiled.
+ */
+public final class Functions {
+    private static final int WAITING_MAX = 64;
+
+    /** This node's copy of the libraries, which the coordinators own. */
+    public interface Store {
+        Libraries libraries();
+
+        /** Whether the copy is as new as the coordinator last reported. */
+        boolean isCurrent();
+
+        /** Sends a change to the coordinator. */
+        void change(Request request, Consumer<Reply> respond);
+    }
+
+    private record Waiting(Request request, Consumer<Reply> respond) {}
+
+    private final BackgroundCompiler compiler;
+    /** The first one is running. */
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+
+    private @Nullable Store store;
+
+    Functions(BackgroundCompiler compiler) {
+        this.compiler = compiler;
+    }
+
+    public void use(Store libraries) {
+        store = libraries;
+    }
+
+    private Store store() {
+        return Objects.requireNonNull(store);
+    }
+
+    /** Returns the request with the library of its function. */
+    Request resolve(Request eval, ScriptCall call, String function) throws RespException {
+        Libraries.Match match = store().libraries().find(function);
+        if (match == null && !store().isCurrent()) {
+            throw new RespException("TRYAGAIN this node lacks the function, but may not have the newest libraries yet;"
+                    + " nothing was applied");
+        }
+        if (match == null) {
+            return failing(eval, call, "ERR Function not found");
+        }
+        boolean readOnly = match.function().flags().contains("no-writes");
+        if (!readOnly && eval.has(Option.READ_ONLY)) {
+            return failing(eval, call, "ERR Can not execute a script with write flag using *_ro command.");
+        }
+        Request.Builder resolved = eval.toBuilder()
+                .value(new ScriptCall(false, match.library().source(), call.keys(), call.arguments(), match.function().name())
+                        .encode());
+        return (readOnly && !eval.has(Option.READ_ONLY) ? resolved.option(Option.READ_ONLY) : resolved).build();
+    }
+
+    /** Returns a script that replies with the error, so that the rest of a transaction still runs. */
+    private static Request failing(Request eval, ScriptCall call, String error) {
+        byte[] script = ("return {err='" + error + "'}").getBytes(StandardCharsets.US_ASCII);
+        return eval.toBuilder().value(new ScriptCall(false, script, call.keys(), List.of()).encode()).build();
+    }
+
+    public void request(Request request, Consumer<Reply> respond) {
+        if (waiting.size() == WAITING_MAX) {
+            respond.accept(Reply.error(
+                    ErrorCode.OVERLOADED, "too many FUNCTION commands wait on this node; nothing was changed. Try again soon"));
+            return;
+        }
+        waiting.add(new Waiting(request, respond));
+        if (waiting.size() == 1) {
+            start(request);
+        }
+    }
+
+    private void finish(Reply reply) {
+        Consumer<Reply> respond = waiting.element().respond;
+        respond.accept(reply);
+        waiting.remove();
+        if (!waiting.isEmpty()) {
+            start(waiting.element().request);
+        }
+    }
+
+    private void start(Request request) {
+        byte[] source = request.value();
+        if (!request.changes()) {
+            finish(Reply.ok().withBlock(store().libraries().encode()));
+            return;
+        }
+        Runnable change;
+        try {
+            if (source != null && LibraryChange.is(request, "LOAD")) {
+                Libraries.Policy policy = LibraryChange.policy(request);
+                change = () -> load(source, policy);
+            } else {
+                LibraryChange.validate(request);
+                change = () -> store().change(request, this::finish);
+            }
+        } catch (IllegalArgumentException e) {
+            change = () -> finish(LibraryChange.refusal(e));
+        }
+        change.run();
+    }
+
+    private void load(byte[] source, Libraries.Policy policy) {
+        compiler.compile((scripts, budget) -> scripts.library(source, budget), new BackgroundCompiler.CompileCallback<Library>() {
+            @Override
+            public void compiled(Library library) {
+                Request change;
+                try {
+                    change = LibraryChange.restore(new Libraries(List.of(library)).encode(), policy);
+                } catch (IllegalArgumentException e) {
+                    finish(LibraryChange.refusal(e));
+                    return;
+                }
+                store().change(change, reply -> finish(reply.isOk() ? reply.with("library", library.name()) : reply));
+            }
+
+            @Override
+            public void failed(Reply error) {
+                // The text of a compilation error has its code already.
+                finish(error.isError(ErrorCode.BAD_ARGUMENT) ? Reply.error(ErrorCode.COMMAND_FAILED, error.text()) : error);
+            }
+        });
+    }
+}
