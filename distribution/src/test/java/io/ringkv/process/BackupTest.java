@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 @Tag("process")
 class BackupTest {
     private static final int KEYS = 2_000;
+    private static final String LIBRARY = "#!lua name=greetings\nserver.register_function('greet', function() return 7 end)";
     private static final WriteOptions LONG_TIMEOUT =
             WriteOptions.DEFAULT.withTimeout(Duration.ofSeconds(30));
 
@@ -59,6 +60,12 @@ class BackupTest {
         });
     }
 
+    private static void assertFunctionRuns(RealServer node) throws IOException {
+        try (RespWire wire = new RespWire(node.port())) {
+            assertThat(wire.call("FCALL", "greet", "0")).isEqualTo(":7\r\n");
+        }
+    }
+
     private static int number(RingKvClient client, String key) {
         return Integer.parseInt(client.get(key).join().orElseThrow().text());
     }
@@ -80,6 +87,10 @@ class BackupTest {
             assertThat(Tool.kv(dir, address(cluster), "", "users", "set", "app", "on", "nopass")
                             .exitCode())
                     .isZero();
+            assertThat(Tool.kv(dir, address(cluster), "", "function", "load", LIBRARY).out()).contains("greetings");
+            for (RealServer node : cluster.nodes()) {
+                assertFunctionRuns(node);
+            }
             AtomicBoolean stop = new AtomicBoolean();
             CompletableFuture<Void> counting = writeSequence(client, stop);
             Tool.Result created = Tool.kv(
@@ -114,6 +125,7 @@ class BackupTest {
             assertThat(client.get("key0").join().orElseThrow().version().term())
                     .isGreaterThan(afterBackup.term() + 1_000_000_000);
             assertThat(client.count().join()).isEqualTo(KEYS + 4);
+assertFunctionRuns(cluster.nodes().get(0));
             try (SeededCollections keys = new SeededCollections(cluster.nodes().get(0).port(), 2)) {
                 assertThat(keys.content()).isEqualTo(collections);
             }
@@ -133,6 +145,10 @@ class BackupTest {
                     "--timeout=60s");
             assertThat(again.exitCode()).as(again.err()).isEqualTo(9);
             assertThat(again.err()).contains("restored 2 users", "differ");
+            cluster.killAll();
+            cluster.startAll();
+            cluster.awaitHealthy();
+            assertFunctionRuns(cluster.nodes().get(0));
             assertLargestValueIsBackedUp(client, address(cluster));
         }
     }

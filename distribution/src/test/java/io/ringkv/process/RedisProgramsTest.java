@@ -1,5 +1,6 @@
 package io.ringkv.process;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lettuce.core.RedisCommandExecutionException;
@@ -35,7 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Java libraries built on Redis, a cache and a lock, keep working while a node is killed. */
+/** Java libraries built on Redis, and a job queue, keep working while a node is killed. */
 @Tag("process")
 @Tag("machine")
 class RedisProgramsTest extends SharedClusterTestBase {
@@ -47,7 +48,7 @@ class RedisProgramsTest extends SharedClusterTestBase {
         cluster.awaitHealthy();
     }
 
-    private static LettuceConnectionFactory connect(RedisConfiguration where) {
+    static LettuceConnectionFactory connect(RedisConfiguration where) {
         LettuceConnectionFactory factory = new LettuceConnectionFactory(
                 where,
                 LettuceClientConfiguration.builder()
@@ -126,6 +127,30 @@ class RedisProgramsTest extends SharedClusterTestBase {
             one.check(others.get(1).port());
             two.check(others.get(0).port());
         }
+    }
+
+    @Test
+    void sessionsMapsPermitsAndJobsOfOneDatabaseSurviveItsPrimary() throws Exception {
+        int database = 1;
+        RealServer primary = primaryOfDatabase(database);
+        List<Integer> survivors = cluster.others(primary).stream().map(RealServer::port).toList();
+        try (RedissonRounds maps = new RedissonRounds(survivors.get(0), database);
+                RespRounds redisson = new RespRounds("order", survivors, maps);
+                RespRounds sessions = new RespRounds("user", survivors, new SessionRounds(database));
+                RespRounds queue = new RespRounds("job", survivors, new QueueRounds(database))) {
+            List<RespRounds> all = List.of(redisson, sessions, queue);
+            all.forEach(rounds -> rounds.awaitMore(5));
+            primary.kill9();
+            all.forEach(rounds -> rounds.awaitMore(5));
+            for (RespRounds rounds : all) {
+                rounds.close();
+                rounds.check(survivors.get(1));
+            }
+        }
+    }
+
+    private static RealServer primaryOfDatabase(int database) throws IOException {
+        return cluster.primaryOf("--db=" + database + " key");
     }
 
     private static RespRounds owner(String name, RealServer node, AtomicLong heldUntil) {

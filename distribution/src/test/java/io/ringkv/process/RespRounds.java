@@ -22,7 +22,7 @@ final class RespRounds implements AutoCloseable {
 
     /** A connected client. */
     interface Client extends AutoCloseable {
-        /** Runs one round, which includes setting the key {@code id} to {@code id}. */
+        /** Runs one round, which includes setting the key {@code id} to {@code id}, except in a {@link Program}. */
         void round(String id) throws Interrupted;
 
         @Override
@@ -32,6 +32,12 @@ final class RespRounds implements AutoCloseable {
     /** Creates a client, which connects at the latest in its first round. */
     interface Connector {
         Client connect(int port) throws Interrupted;
+    }
+
+    /** A connector whose rounds write keys of their own choice, and that therefore checks them itself. */
+    interface Program extends Connector {
+        /** Checks that no acknowledged write is lost. The rounds must have ended. */
+        void check(int port);
     }
 
     /** The connection broke, or an error says that the cluster is temporarily unavailable. */
@@ -103,6 +109,10 @@ final class RespRounds implements AutoCloseable {
     /** Checks that the value of every acknowledged round is present. */
     void check(int port) throws IOException {
         assertThat(failure).isNull();
+        if (connector instanceof Program program) {
+            program.check(port);
+            return;
+        }
         try (RespWire wire = new RespWire(port)) {
             for (String id : done) {
                 assertThat(wire.call("GET", id))

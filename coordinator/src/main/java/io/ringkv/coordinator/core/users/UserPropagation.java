@@ -68,7 +68,7 @@ public final class UserPropagation {
         return metadata.view().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)
                 .filter(member -> nodeStates.of(member.id()).usersVersion < change.version)
-.filter(member -> !change.ofLibraries || member.state() != MemberState.DOWN)
+.filter(member -> !change.ofLibraries || member.state().isUp())
                 .map(Member::id)
                 .toList();
     }

@@ -1,0 +1,96 @@
+package io.ringkv.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lettuce.core.RedisCommandExecutionException;
+
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.RedisTemplate;
+import org.springframework.data.redis.serializer.RedisSerializer;
+import org.springframework.session.Session;
+import org.springframework.session.SessionRepository;
+import org.springframework.session.data.redis.RedisSessionRepository;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Logs users in with Spring Session: each round saves a session, changes it, and gives it a new id. */
+final class SessionRounds implements RespRounds.Program {
+    private record Login(String formerId, String id) {}
+
+    private final int database;
+    private final Map<String, Login> logins = new HashMap<>();
+
+    SessionRounds(int database) {
+        this.database = database;
+    }
+
+    private LettuceConnectionFactory factory(int port) {
+        RedisStandaloneConfiguration where = new RedisStandaloneConfiguration("127.0.0.1", port);
+        where.setDatabase(database);
+        return RedisProgramsTest.connect(where);
+    }
+
+    private static SessionRepository<?> repository(LettuceConnectionFactory factory) {
+        RedisTemplate<String, Object> template = new RedisTemplate<>();
+        template.setConnectionFactory(factory);
+        template.setKeySerializer(RedisSerializer.string());
+        template.setHashKeySerializer(RedisSerializer.string());
+        template.afterPropertiesSet();
+        return new RedisSessionRepository(template);
+    }
+
+    @Override
+    public RespRounds.Client connect(int port) {
+        LettuceConnectionFactory factory = factory(port);
+        SessionRepository<?> sessions = repository(factory);
+        return new RespRounds.Client() {
+            @Override
+            public void round(String user) throws RespRounds.Interrupted {
+                try {
+                    logins.put(user, logIn(sessions, user));
+                } catch (DataAccessException e) {
+                    throw NestedExceptionUtils.getMostSpecificCause(e) instanceof RedisCommandExecutionException reply
+                            ? RespRounds.Interrupted.ifTransient(reply)
+                            : new RespRounds.Interrupted(e);
+                }
+            }
+
+            @Override
+            public void close() {
+                factory.destroy();
+            }
+        };
+    }
+
+    private static <S extends Session> Login logIn(SessionRepository<S> sessions, String user) {
+        S created = sessions.createSession();
+        created.setAttribute("cart", "cart of " + user);
+        sessions.save(created);
+        S found = sessions.findById(created.getId());
+        found.setAttribute("user", user);
+        found.changeSessionId();
+        sessions.save(found);
+        return new Login(created.getId(), found.getId());
+    }
+
+    @Override
+    public void check(int port) {
+        LettuceConnectionFactory factory = factory(port);
+        try {
+            SessionRepository<?> sessions = repository(factory);
+            logins.forEach((user, login) -> {
+                Session session = sessions.findById(login.id);
+                assertThat(session).as("the session of %s", user).isNotNull();
+                assertThat(session.<String>getAttribute("user")).isEqualTo(user);
+                assertThat(session.<String>getAttribute("cart")).isEqualTo("cart of " + user);
+                assertThat(sessions.findById(login.formerId)).isNull();
+            });
+        } finally {
+            factory.destroy();
+        }
+    }
+}
