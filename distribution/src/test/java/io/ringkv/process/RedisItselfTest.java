@@ -111,6 +111,7 @@ class RedisItselfTest extends SharedClusterTestBase {
     @ValueSource(ints = {2, 3})
     void theTableHasWhatRedisAnswers(int version) throws IOException {
         RespTable.check(redis.port(), "commands", version);
+        RespTable.check(redis.port(), "functions", version);
     }
 
     @Test

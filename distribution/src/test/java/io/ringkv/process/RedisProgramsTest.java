@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Java libraries built on Redis, and a job queue, keep working while a node is killed. */
+/** Java libraries built on Redis, such as caches, locks and sessions, keep working while a node is killed. */
 @Tag("process")
 @Tag("machine")
 class RedisProgramsTest extends SharedClusterTestBase {
@@ -132,7 +132,7 @@ class RedisProgramsTest extends SharedClusterTestBase {
     @Test
     void sessionsMapsPermitsAndJobsOfOneDatabaseSurviveItsPrimary() throws Exception {
         int database = 1;
-        RealServer primary = primaryOfDatabase(database);
+        RealServer primary = cluster.primaryOf("--db=" + database + " key");
         List<Integer> survivors = cluster.others(primary).stream().map(RealServer::port).toList();
         try (RedissonRounds maps = new RedissonRounds(survivors.get(0), database);
                 RespRounds redisson = new RespRounds("order", survivors, maps);
@@ -147,10 +147,6 @@ class RedisProgramsTest extends SharedClusterTestBase {
                 rounds.check(survivors.get(1));
             }
         }
-    }
-
-    private static RealServer primaryOfDatabase(int database) throws IOException {
-        return cluster.primaryOf("--db=" + database + " key");
     }
 
     private static RespRounds owner(String name, RealServer node, AtomicLong heldUntil) {

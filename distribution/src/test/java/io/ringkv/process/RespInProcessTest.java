@@ -44,6 +44,12 @@ class RespInProcessTest {
         RespTable.check(PORT, "commands", version, mode);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void functions_get_the_replies_of_redis(int version) throws IOException {
+        RespTable.check(PORT, "functions", version);
+    }
+
     @Test
     void commands_that_differ_from_redis_say_so() throws IOException {
         RespTable.check(PORT, "here", 2);
