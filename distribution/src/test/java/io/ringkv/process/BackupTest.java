@@ -26,7 +26,8 @@ import java.util.stream.IntStream;
 @Tag("process")
 class BackupTest {
     private static final int KEYS = 2_000;
-    private static final String LIBRARY = "#!lua name=greetings\nserver.register_function('greet', function() return 7 end)";
+    private static final String LIBRARY =
+            "#!lua name=greetings\nserver.register_function('greet', function() return 7 end)";
     private static final WriteOptions LONG_TIMEOUT =
             WriteOptions.DEFAULT.withTimeout(Duration.ofSeconds(30));
 
@@ -80,14 +81,17 @@ class BackupTest {
         try (RealCluster cluster = RealCluster.embedded(3, rocksDb);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
             fill(client);
-            try (SeededCollections keys = new SeededCollections(cluster.nodes().get(0).port(), 2)) {
+            try (SeededCollections keys =
+                    new SeededCollections(cluster.nodes().get(0).port(), 2)) {
                 keys.fill();
                 collections = keys.content();
             }
             assertThat(Tool.kv(dir, address(cluster), "", "users", "set", "app", "on", "nopass")
                             .exitCode())
                     .isZero();
-            assertThat(Tool.kv(dir, address(cluster), "", "function", "load", LIBRARY).out()).contains("greetings");
+            assertThat(Tool.kv(dir, address(cluster), "", "function", "load", LIBRARY)
+                            .out())
+                    .contains("greetings");
             for (RealServer node : cluster.nodes()) {
                 assertFunctionRuns(node);
             }
@@ -125,8 +129,9 @@ class BackupTest {
             assertThat(client.get("key0").join().orElseThrow().version().term())
                     .isGreaterThan(afterBackup.term() + 1_000_000_000);
             assertThat(client.count().join()).isEqualTo(KEYS + 4);
-assertFunctionRuns(cluster.nodes().get(0));
-            try (SeededCollections keys = new SeededCollections(cluster.nodes().get(0).port(), 2)) {
+            assertFunctionRuns(cluster.nodes().get(0));
+            try (SeededCollections keys =
+                    new SeededCollections(cluster.nodes().get(0).port(), 2)) {
                 assertThat(keys.content()).isEqualTo(collections);
             }
             assertThat(client.database(1).count().join()).isEqualTo(KEYS);

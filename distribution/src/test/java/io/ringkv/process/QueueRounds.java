@@ -17,7 +17,8 @@ import java.util.Set;
  * jobs and works on one, so that a backlog exists when a node dies. Time is counted in rounds.
  */
 final class QueueRounds implements RespRounds.Program {
-    private static final List<String> KEYS = List.of("queues:mail", "queues:mail:delayed", "queues:mail:reserved");
+    private static final List<String> KEYS =
+            List.of("queues:mail", "queues:mail:delayed", "queues:mail:reserved");
     private static final int DELAY = 3;
     private static final String RESERVE = """
             for i = 2, 3 do
@@ -50,8 +51,12 @@ final class QueueRounds implements RespRounds.Program {
     }
 
     private Jedis open(int port) {
-        return new Jedis(new HostAndPort("127.0.0.1", port),
-                DefaultJedisClientConfig.builder().database(database).timeoutMillis(10_000).build());
+        return new Jedis(
+                new HostAndPort("127.0.0.1", port),
+                DefaultJedisClientConfig.builder()
+                        .database(database)
+                        .timeoutMillis(10_000)
+                        .build());
     }
 
     @Override
@@ -105,7 +110,9 @@ final class QueueRounds implements RespRounds.Program {
     @Override
     public void check(int port) {
         try (Jedis redis = open(port)) {
-            for (int left = 4 * (pushed.size() + DELAY); left > 0 && redis.exists(KEYS.toArray(String[]::new)) > 0; left--) {
+            for (int left = 4 * (pushed.size() + DELAY);
+                    left > 0 && redis.exists(KEYS.toArray(String[]::new)) > 0;
+                    left--) {
                 work(redis);
             }
             assertThat(redis.exists(KEYS.toArray(String[]::new))).isZero();

@@ -1,6 +1,5 @@
 package io.ringkv.process;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lettuce.core.RedisCommandExecutionException;
@@ -133,10 +132,12 @@ class RedisProgramsTest extends SharedClusterTestBase {
     void sessionsMapsPermitsAndJobsOfOneDatabaseSurviveItsPrimary() throws Exception {
         int database = 1;
         RealServer primary = cluster.primaryOf("--db=" + database + " key");
-        List<Integer> survivors = cluster.others(primary).stream().map(RealServer::port).toList();
+        List<Integer> survivors =
+                cluster.others(primary).stream().map(RealServer::port).toList();
         try (RedissonRounds maps = new RedissonRounds(survivors.get(0), database);
                 RespRounds redisson = new RespRounds("order", survivors, maps);
-                RespRounds sessions = new RespRounds("user", survivors, new SessionRounds(database));
+                RespRounds sessions =
+                        new RespRounds("user", survivors, new SessionRounds(database));
                 RespRounds queue = new RespRounds("job", survivors, new QueueRounds(database))) {
             List<RespRounds> all = List.of(redisson, sessions, queue);
             all.forEach(rounds -> rounds.awaitMore(5));

@@ -28,7 +28,8 @@ final class RedissonRounds implements RespRounds.Program, AutoCloseable {
     private int started;
 
     RedissonRounds(int port, int database) {
-        Config config = new Config().setCodec(StringCodec.INSTANCE).setThreads(1).setNettyThreads(2);
+        Config config =
+                new Config().setCodec(StringCodec.INSTANCE).setThreads(1).setNettyThreads(2);
         config.useSingleServer()
                 .setAddress("redis://127.0.0.1:" + port)
                 .setDatabase(database)
@@ -40,7 +41,8 @@ final class RedissonRounds implements RespRounds.Program, AutoCloseable {
         redisson = Redisson.create(config);
         map = redisson.getMap("orders");
         limiter = redisson.getRateLimiter("requests");
-        assertThat(limiter.trySetRate(RateType.OVERALL, PERMITS, Duration.ofHours(1))).isTrue();
+        assertThat(limiter.trySetRate(RateType.OVERALL, PERMITS, Duration.ofHours(1)))
+                .isTrue();
     }
 
     @Override
@@ -55,7 +57,8 @@ final class RedissonRounds implements RespRounds.Program, AutoCloseable {
                     assertThat(limiter.tryAcquire()).isTrue();
                     acknowledged.add(id);
                 } catch (RedisException e) {
-                    // Its subclasses are for broken connections and for the errors that Redisson knows.
+                    // Its subclasses are for broken connections and for the errors that Redisson
+                    // knows.
                     throw e.getClass() == RedisException.class
                             ? RespRounds.Interrupted.ifTransient(e)
                             : new RespRounds.Interrupted(e);
@@ -74,7 +77,8 @@ final class RedissonRounds implements RespRounds.Program, AutoCloseable {
         assertThat(map.readAllMap()).containsKeys(acknowledged.toArray(String[]::new));
         acknowledged.forEach(id -> assertThat(map.get(id)).isEqualTo("paid"));
         long left = limiter.availablePermits();
-        assertThat(PERMITS - left).as("permits taken").isBetween((long) acknowledged.size(), (long) started);
+        assertThat(PERMITS - left).as("permits taken").isBetween((long) acknowledged.size(), (long)
+                started);
         assertThat(limiter.tryAcquire(left + 1)).isFalse();
         assertThat(limiter.tryAcquire(left)).isTrue();
         assertThat(limiter.tryAcquire()).isFalse();

@@ -53,7 +53,8 @@ final class SessionRounds implements RespRounds.Program {
                 try {
                     logins.put(user, logIn(sessions, user));
                 } catch (DataAccessException e) {
-                    throw NestedExceptionUtils.getMostSpecificCause(e) instanceof RedisCommandExecutionException reply
+                    throw NestedExceptionUtils.getMostSpecificCause(e)
+                                    instanceof RedisCommandExecutionException reply
                             ? RespRounds.Interrupted.ifTransient(reply)
                             : new RespRounds.Interrupted(e);
                 }

@@ -102,7 +102,13 @@ public enum Verb {
 
     /** A Redis command. Whether it reads or writes depends on the command; see {@link Request#writes}. */
     CALL(CLIENT, STORAGE, WRITES, Shape.message(Integer.MAX_VALUE), OptionSet.CALL, NOW),
-    LIBRARIES(CLIENT, COORDINATOR, CHANGES, new Shape(1, 2, false, false, true, false), OptionSet.NONE, NOW);
+    LIBRARIES(
+            CLIENT,
+            COORDINATOR,
+            CHANGES,
+            new Shape(1, 2, false, false, true, false),
+            OptionSet.NONE,
+            NOW);
 
     /** Who may send a verb. NODE needs a connection that opened with {@code HELLO --role=node} and the secret. */
     public enum Role {

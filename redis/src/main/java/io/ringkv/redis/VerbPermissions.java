@@ -1,6 +1,5 @@
 package io.ringkv.redis;
 
-import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -8,6 +7,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.AclCommand;
 import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
 import io.ringkv.redis.command.Args;
@@ -134,7 +134,9 @@ public final class VerbPermissions {
             case LIBRARIES ->
                 !request.changes()
                         ? "function|dump"
-                        : LibraryChange.is(request, "DELETE") ? "function|delete" : "function|restore";
+                        : LibraryChange.is(request, "DELETE")
+                                ? "function|delete"
+                                : "function|restore";
             case COUNT -> request.has(Option.SAMPLE) ? "randomkey" : "dbsize";
             case BACKUP -> "backup";
             case FOLLOW -> "follow";

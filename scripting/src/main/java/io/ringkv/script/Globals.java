@@ -29,7 +29,7 @@ final class Globals {
         Table textMetatable = new Library(memory).set("__index", strings).table();
         machine.operations().setStringMetatable(textMetatable);
         BaseLibrary.addTo(globals);
-Table server = redis.make(new Library(memory));
+        Table server = redis.make(new Library(memory));
         globals.set("string", strings)
                 .set("table", TableLibrary.make(new Library(memory)))
                 .set("math", MathLibrary.make(new Library(memory), random))
@@ -39,7 +39,7 @@ Table server = redis.make(new Library(memory));
                 .set("cjson", JsonLibrary.make(new Library(memory), json))
                 .set("cmsgpack", MessagePackLibrary.make(new Library(memory)))
                 .set("redis", server)
-.set("server", server)
+                .set("server", server)
                 .set("KEYS", new Table(memory))
                 .set("ARGV", new Table(memory))
                 .set("_G", globals.table());

@@ -24,7 +24,12 @@ import java.util.Set;
 final class LibraryScope {
     private static final String REGISTER = "redis.register_function";
     private static final List<String> CONSTANTS = List.of(
-            "LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING", "REDIS_VERSION", "REDIS_VERSION_NUM");
+            "LOG_DEBUG",
+            "LOG_VERBOSE",
+            "LOG_NOTICE",
+            "LOG_WARNING",
+            "REDIS_VERSION",
+            "REDIS_VERSION_NUM");
 
     private final Memory memory;
     private final Table scriptGlobals;
@@ -39,16 +44,25 @@ final class LibraryScope {
     LibraryScope(Memory memory, Table scriptGlobals) {
         this.memory = memory;
         this.scriptGlobals = scriptGlobals;
-        Library redis = new Library(memory).add("register_function", this::register).add("log", call -> Call.nothing());
+        Library redis = new Library(memory)
+                .add("register_function", this::register)
+                .add("log", call -> Call.nothing());
         CONSTANTS.forEach(name -> redis.set(name, ((Table) scriptGlobals.get("redis")).get(name)));
-        Table visible = new Library(memory).set("redis", redis.table()).set("server", redis.table()).table();
+        Table visible = new Library(memory)
+                .set("redis", redis.table())
+                .set("server", redis.table())
+                .table();
         for (Table table : List.of(redis.table(), visible)) {
             table.setMetatable(scriptGlobals.metatable());
             table.setReadOnly(true);
         }
         callbacks = new Table(memory);
-        // The callbacks are reachable from the globals, so that they count towards the memory limit.
-        metatable = new Library(memory).set("__index", visible).set("callbacks", callbacks).table();
+        // The callbacks are reachable from the globals, so that they count towards the memory
+        // limit.
+        metatable = new Library(memory)
+                .set("__index", visible)
+                .set("callbacks", callbacks)
+                .table();
         globals = new Table(memory);
         globals.setMetatable(metatable);
         globals.setReadOnly(true);
@@ -79,13 +93,16 @@ final class LibraryScope {
         }
         if (call.count() == 2) {
             String name = text(call.get(1), "first argument to " + REGISTER + " must be a string");
-            add(new RegisteredFunction(name, null, List.of()), callback(call.get(2), "second argument to "));
+            add(
+                    new RegisteredFunction(name, null, List.of()),
+                    callback(call.get(2), "second argument to "));
         } else if (call.count() != 1) {
             throw error("wrong number of arguments to " + REGISTER);
         } else if (call.get(1) instanceof Table named) {
             registerNamed(call, named);
         } else {
-            throw error("calling " + REGISTER + " with a single argument is only applicable to Lua table"
+            throw error("calling " + REGISTER
+                    + " with a single argument is only applicable to Lua table"
                     + " (representing named arguments).");
         }
         return Call.nothing();
@@ -97,7 +114,9 @@ final class LibraryScope {
         Function callback = null;
         List<String> flags = List.of();
         for (int i = named.next(0); i > 0; i = named.next(i)) {
-            String key = text(named.keyAt(i), "named argument key given to " + REGISTER + " is not a string")
+            String key = text(
+                            named.keyAt(i),
+                            "named argument key given to " + REGISTER + " is not a string")
                     .toLowerCase(Locale.ROOT);
             String notText = key + " argument given to " + REGISTER + " must be a string";
             Object value = named.valueAt(i);
@@ -111,14 +130,16 @@ final class LibraryScope {
             call.machine().work(value instanceof Text text ? text.length() / 16 : 1);
         }
         if (name == null || callback == null) {
-            throw error(REGISTER + " must get a " + (name == null ? "function name" : "callback") + " argument");
+            throw error(REGISTER + " must get a " + (name == null ? "function name" : "callback")
+                    + " argument");
         }
         add(new RegisteredFunction(name, description, flags), callback);
     }
 
     private List<String> flags(Call call, Object value) {
         if (!(value instanceof Table table)) {
-            throw error("flags argument to " + REGISTER + " must be a table representing function flags");
+            throw error("flags argument to " + REGISTER
+                    + " must be a table representing function flags");
         }
         Set<String> given = new HashSet<>();
         for (int i = 1; table.get(i) != NIL; i++) {

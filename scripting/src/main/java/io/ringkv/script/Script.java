@@ -1,7 +1,8 @@
 package io.ringkv.script;
 
-import org.jspecify.annotations.Nullable;
 import io.ringkv.script.lua.Function;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -13,8 +14,13 @@ public final class Script {
     private final Function function;
     private final @Nullable String library;
 
-    Script(byte[] source, String sha1, List<String> flags, Function function, @Nullable String library) {
-this.library = library;
+    Script(
+            byte[] source,
+            String sha1,
+            List<String> flags,
+            Function function,
+            @Nullable String library) {
+        this.library = library;
         this.source = source;
         this.sha1 = sha1;
         this.flags = flags;

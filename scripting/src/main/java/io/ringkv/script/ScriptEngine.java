@@ -1,13 +1,12 @@
 package io.ringkv.script;
 
-import io.ringkv.script.lua.Nil;
-import java.util.function.Supplier;
 import io.ringkv.script.library.JsonOptions;
 import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.lua.Function;
 import io.ringkv.script.lua.LuaError;
 import io.ringkv.script.lua.Machine;
 import io.ringkv.script.lua.Memory;
+import io.ringkv.script.lua.Nil;
 import io.ringkv.script.lua.Stop;
 import io.ringkv.script.lua.Table;
 import io.ringkv.script.lua.Text;
@@ -16,6 +15,7 @@ import io.ringkv.script.lua.Values;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Compiles scripts and runs them, one at a time. No script's state is visible to the next. */
 public final class ScriptEngine {
@@ -24,7 +24,6 @@ public final class ScriptEngine {
     private static final String REGISTRATION_FAILED = "ERR Error registering functions: ";
     /** About a million instructions. The body of a library runs again before each call of a function. */
     private static final int REGISTRATION_POLLS_MAX = 200;
-
 
     private final Memory memory;
     private final Machine machine;
@@ -54,7 +53,8 @@ public final class ScriptEngine {
     }
 
     /** Compiles the source of {@code FUNCTION LOAD}, like {@link #compile}. */
-    public Script compileLibrary(byte[] source, BooleanSupplier stop) throws ScriptException, StoppedException {
+    public Script compileLibrary(byte[] source, BooleanSupplier stop)
+            throws ScriptException, StoppedException {
         return compile(source, true, stop);
     }
 
@@ -66,11 +66,12 @@ public final class ScriptEngine {
         List<String> flags = isLibrary ? List.of() : Shebang.flags(text);
         String library = isLibrary ? Shebang.libraryName(text) : null;
         try {
-            Function function = machine.load(Shebang.strip(copy), isLibrary ? LIBRARY_CHUNK : CHUNK, globals);
+            Function function =
+                    machine.load(Shebang.strip(copy), isLibrary ? LIBRARY_CHUNK : CHUNK, globals);
             return new Script(copy, Sha1.of(copy), flags, function, library);
         } catch (LuaError e) {
-            throw new ScriptException(
-                    "ERR Error compiling " + (isLibrary ? "function: " : "script (new function): ") + e.getMessage());
+            throw new ScriptException("ERR Error compiling "
+                    + (isLibrary ? "function: " : "script (new function): ") + e.getMessage());
         } catch (Stop e) {
             throw new StoppedException();
         } finally {
@@ -84,7 +85,8 @@ public final class ScriptEngine {
                 script.source(),
                 script.sha1(),
                 script.flags(),
-                machine.adopt(script.function(), globals), script.library());
+                machine.adopt(script.function(), globals),
+                script.library());
     }
 
     /** Runs the body of a library, and returns the functions that it registers. */
@@ -120,8 +122,15 @@ public final class ScriptEngine {
      * Calls a function of a library, like {@link #run}. The library's body runs first, so its variables start anew, and the
      * result is the same on every node.
      */
-    public byte[] call(Script library, String function, List<byte[]> keys, List<byte[]> arguments,
-            Commands commands, BooleanSupplier stop, boolean resp3) throws StoppedException {
+    public byte[] call(
+            Script library,
+            String function,
+            List<byte[]> keys,
+            List<byte[]> arguments,
+            Commands commands,
+            BooleanSupplier stop,
+            boolean resp3)
+            throws StoppedException {
         return execute(function, commands, stop, resp3, () -> {
             globals.set("KEYS", Nil.NIL);
             globals.set("ARGV", Nil.NIL);
@@ -152,7 +161,12 @@ public final class ScriptEngine {
     }
 
     /** @param name what error replies call the script */
-    private byte[] execute(String name, Commands commands, BooleanSupplier stop, boolean resp3, Supplier<Object[]> body) {
+    private byte[] execute(
+            String name,
+            Commands commands,
+            BooleanSupplier stop,
+            boolean resp3,
+            Supplier<Object[]> body) {
         memory.begin(globals);
         redis.begin(commands);
         random.begin();
@@ -169,7 +183,8 @@ public final class ScriptEngine {
         }
     }
 
-    private byte[] reply(String name, BooleanSupplier stop, boolean resp3, Supplier<Object[]> body) {
+    private byte[] reply(
+            String name, BooleanSupplier stop, boolean resp3, Supplier<Object[]> body) {
         try {
             machine.begin(stop);
             Object result = Values.first(body.get());

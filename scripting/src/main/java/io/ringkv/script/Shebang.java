@@ -50,7 +50,8 @@ final class Shebang {
                 throw new ScriptException("ERR Invalid metadata value given: " + words[i]);
             }
             if (name != null) {
-                throw new ScriptException("ERR Invalid metadata value, name argument was given multiple times");
+                throw new ScriptException(
+                        "ERR Invalid metadata value, name argument was given multiple times");
             }
             name = words[i].substring(NAME.length());
         }
@@ -61,7 +62,8 @@ final class Shebang {
             throw new ScriptException("ERR " + BAD_NAME);
         }
         if (!words[0].equalsIgnoreCase("#!lua")) {
-            throw new ScriptException("ERR Engine '" + words[0].substring(START.length()) + "' not found");
+            throw new ScriptException(
+                    "ERR Engine '" + words[0].substring(START.length()) + "' not found");
         }
         return name;
     }

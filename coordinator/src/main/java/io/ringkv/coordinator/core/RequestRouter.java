@@ -84,7 +84,9 @@ final class RequestRouter {
                         reply -> parts.network.sendReply(connection, sequence, reply));
             case LIBRARIES ->
                 parts.userChanges.changeLibraries(
-                        parts.now, request, reply -> parts.network.sendReply(connection, sequence, reply));
+                        parts.now,
+                        request,
+                        reply -> parts.network.sendReply(connection, sequence, reply));
             case SET_USER, DELETE_USER ->
                 parts.userChanges.change(
                         parts.now,

@@ -67,8 +67,9 @@ public final class Libraries {
 
     private static String requireName(String name) {
         if (!isName(name)) {
-            throw new IllegalArgumentException("ERR the name of a library or function has at most "
-                    + NAME_CHARACTERS_MAX + " letters, numbers or underscores; nothing was changed");
+            throw new IllegalArgumentException(
+                    "ERR the name of a library or function has at most " + NAME_CHARACTERS_MAX
+                            + " letters, numbers or underscores; nothing was changed");
         }
         return name;
     }

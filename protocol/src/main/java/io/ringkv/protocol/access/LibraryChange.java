@@ -12,7 +12,11 @@ public final class LibraryChange {
     private LibraryChange() {}
 
     public static Request restore(byte[] payload, Libraries.Policy policy) {
-        return Request.builder(Verb.LIBRARIES).argument("RESTORE").argument(policy.name()).value(payload).build();
+        return Request.builder(Verb.LIBRARIES)
+                .argument("RESTORE")
+                .argument(policy.name())
+                .value(payload)
+                .build();
     }
 
     /** Whether the request has this subcommand, and a second argument. */
@@ -24,13 +28,16 @@ public final class LibraryChange {
         return Arrays.stream(Libraries.Policy.values())
                 .filter(policy -> policy.name().equalsIgnoreCase(request.argument(1)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE."));
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE."));
     }
 
     /** Throws if the change is invalid whatever the libraries are. A valid one fits the limits of a coordinator. */
     public static void validate(Request request) {
-        if (!is(request, "DELETE") || request.value() != null || !Libraries.isName(request.argument(1))) {
+        if (!is(request, "DELETE")
+                || request.value() != null
+                || !Libraries.isName(request.argument(1))) {
             Libraries unused = apply(Libraries.NONE, request);
         }
     }
@@ -44,8 +51,9 @@ public final class LibraryChange {
             Libraries.Policy policy = policy(request);
             return before.with(Libraries.decode(payload), policy);
         }
-        throw new IllegalArgumentException("ERR expected DUMP, DELETE, RESTORE or, at a storage node, LOAD;"
-                + " nothing was changed. See HELP LIBRARIES");
+        throw new IllegalArgumentException(
+                "ERR expected DUMP, DELETE, RESTORE or, at a storage node, LOAD;"
+                        + " nothing was changed. See HELP LIBRARIES");
     }
 
     public static Reply refusal(RuntimeException cause) {

@@ -40,8 +40,9 @@ final class LibraryPayload {
 
     private static void write(ByteBuf out, String text) {
         if (out.readableBytes() + (long) text.length() > Libraries.BYTES_MAX) {
-            throw new IllegalArgumentException("ERR all libraries together may have at most "
-                    + (Libraries.BYTES_MAX >> 10) + " KiB; nothing was changed. Shorten or delete one");
+            throw new IllegalArgumentException(
+                    "ERR all libraries together may have at most " + (Libraries.BYTES_MAX >> 10)
+                            + " KiB; nothing was changed. Shorten or delete one");
         }
         out.writeInt(text.length()).writeCharSequence(text, ISO_8859_1);
     }

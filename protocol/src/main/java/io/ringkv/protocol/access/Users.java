@@ -145,7 +145,9 @@ public final class Users {
                         .append(user.secretRules())
                         .append('\n'));
         if (!libraries.isEmpty()) {
-            text.append(LIBRARIES_LINE).append(new String(libraries.encode(), StandardCharsets.US_ASCII)).append('\n');
+            text.append(LIBRARIES_LINE)
+                    .append(new String(libraries.encode(), StandardCharsets.US_ASCII))
+                    .append('\n');
         }
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
@@ -160,7 +162,8 @@ public final class Users {
         Libraries libraries = Libraries.NONE;
         for (int i = 1; i < lines.length - 1; i++) {
             if (lines[i].startsWith(LIBRARIES_LINE)) {
-                libraries = Libraries.decode(lines[i].substring(LIBRARIES_LINE.length()).getBytes(StandardCharsets.US_ASCII));
+                libraries = Libraries.decode(lines[i].substring(LIBRARIES_LINE.length())
+                        .getBytes(StandardCharsets.US_ASCII));
                 continue;
             }
             List<String> words = List.of(lines[i].split(" ", -1));

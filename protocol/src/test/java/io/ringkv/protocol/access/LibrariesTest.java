@@ -13,7 +13,9 @@ import java.util.List;
 class LibrariesTest {
     private static Libraries one(String name, String function, int bytes) {
         return new Libraries(List.of(new Library(
-                name, new byte[bytes], List.of(new Library.Function(function, "", List.of("no-writes"))))));
+                name,
+                new byte[bytes],
+                List.of(new Library.Function(function, "", List.of("no-writes"))))));
     }
 
     private static Libraries restore(Libraries before, Libraries added, Policy policy) {
@@ -33,7 +35,8 @@ class LibrariesTest {
     void the_policy_decides_about_existing_libraries() {
         Libraries two = restore(one("a", "f", 1), one("b", "g", 1), Policy.APPEND);
         Libraries added = one("a", "h", 1);
-        assertThatThrownBy(() -> restore(two, added, Policy.APPEND)).hasMessage("ERR Library a already exists");
+        assertThatThrownBy(() -> restore(two, added, Policy.APPEND))
+                .hasMessage("ERR Library a already exists");
         assertThat(restore(two, added, Policy.REPLACE).find("f")).isNull();
         assertThat(restore(two, added, Policy.REPLACE).find("G")).isNotNull();
         assertThat(restore(two, added, Policy.FLUSH).find("g")).isNull();
@@ -43,7 +46,8 @@ class LibrariesTest {
     void the_total_size_is_bounded() {
         Libraries first = one("a", "f", Libraries.BYTES_MAX / 2);
         Libraries second = one("b", "g", Libraries.BYTES_MAX / 2);
-        assertThatThrownBy(() -> restore(first, second, Policy.APPEND)).hasMessageContaining("at most 512 KiB");
+        assertThatThrownBy(() -> restore(first, second, Policy.APPEND))
+                .hasMessageContaining("at most 512 KiB");
     }
 
     @Test
@@ -51,7 +55,8 @@ class LibrariesTest {
         byte[] payload = one("a", "f", 3).encode();
         for (int length = 0; length < payload.length - 2; length++) {
             byte[] truncated = Arrays.copyOf(payload, length);
-            assertThatThrownBy(() -> Libraries.decode(truncated)).hasMessageContaining("checksum are wrong");
+            assertThatThrownBy(() -> Libraries.decode(truncated))
+                    .hasMessageContaining("checksum are wrong");
         }
     }
 }

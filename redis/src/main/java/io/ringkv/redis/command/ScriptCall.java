@@ -1,9 +1,10 @@
 package io.ringkv.redis.command;
 
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.wire.CommandReader;
+
+import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,8 +16,13 @@ import java.util.List;
  * @param digest whether {@code script} is the SHA-1 of the source, as for {@code EVALSHA}
  * @param function the function of {@code FCALL}; {@code script} is then its library, or empty until a node has looked it up
  */
-public record ScriptCall(boolean digest, byte[] script, List<byte[]> keys, List<byte[]> arguments, @Nullable String function) {
-private static final String FCALL = "fcall ";
+public record ScriptCall(
+        boolean digest,
+        byte[] script,
+        List<byte[]> keys,
+        List<byte[]> arguments,
+        @Nullable String function) {
+    private static final String FCALL = "fcall ";
     private static final byte[] EVAL = "eval".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] EVALSHA = "evalsha".getBytes(StandardCharsets.US_ASCII);
 
@@ -30,9 +36,10 @@ private static final String FCALL = "fcall ";
     }
 
     public byte[] encode() {
-        byte[] name = function != null ? (FCALL + function).getBytes(StandardCharsets.UTF_8) : digest ? EVALSHA : EVAL;
-List<byte[]> words = new ArrayList<>(
-                List.of(name, script, WholeNumber.text(keys.size())));
+        byte[] name = function != null
+                ? (FCALL + function).getBytes(StandardCharsets.UTF_8)
+                : digest ? EVALSHA : EVAL;
+        List<byte[]> words = new ArrayList<>(List.of(name, script, WholeNumber.text(keys.size())));
         words.addAll(keys);
         words.addAll(arguments);
         return RespArray.encode(words);
@@ -49,12 +56,13 @@ List<byte[]> words = new ArrayList<>(
                     "the block needs EVAL, a script, the number of keys and these keys");
         }
         int keysEnd = 3 + (int) count;
-String name = new String(words.get(0), StandardCharsets.UTF_8);
-String function = name.startsWith(FCALL) ? name.substring(FCALL.length()) : null;
+        String name = new String(words.get(0), StandardCharsets.UTF_8);
+        String function = name.startsWith(FCALL) ? name.substring(FCALL.length()) : null;
         return new ScriptCall(
                 function == null && words.get(0).length == EVALSHA.length,
                 words.get(1),
                 List.copyOf(words.subList(3, keysEnd)),
-                List.copyOf(words.subList(keysEnd, words.size())), function);
+                List.copyOf(words.subList(keysEnd, words.size())),
+                function);
     }
 }

@@ -1,16 +1,5 @@
 package io.ringkv.redis.server;
 
-import java.util.function.BiConsumer;
-import java.util.Objects;
-import java.util.Locale;
-import io.ringkv.redis.command.Flag;
-import io.ringkv.protocol.value.WholeNumber;
-import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.protocol.keys.Glob;
-import io.ringkv.protocol.access.LibraryChange;
-import io.ringkv.protocol.access.Library;
-import io.ringkv.protocol.access.Libraries;
-import org.jspecify.annotations.Nullable;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.MAY_REPLICATE;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
@@ -18,18 +7,27 @@ import static io.ringkv.redis.command.Flag.READONLY;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.session.SessionHandler.session;
-import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
+
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.access.Library;
+import io.ringkv.protocol.access.LibraryChange;
+import io.ringkv.protocol.keys.Glob;
+import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 
 /** The commands that call functions and manage their libraries. */
 public final class FunctionCommands {
@@ -42,23 +40,43 @@ public final class FunctionCommands {
                     .countedKeys(2, READ)
                     .flags(NOSCRIPT, READONLY)
                     .summary("Runs a function that has the flag no-writes."),
-            container("FUNCTION",
-                    session("LOAD [REPLACE] library", -3, FunctionCommands::load)
-                            .flags(Flag.WRITE).summary("Stores a library of functions."),
-                    session("DELETE name", 3, call -> call.send(request("DELETE").argument(call.bytes(2)), ReplyHandlers.OK))
-                            .flags(Flag.WRITE).summary("Deletes a library."),
-                    session("FLUSH [ASYNC|SYNC]", -2, FunctionCommands::flush)
-                            .flags(Flag.WRITE).summary("Deletes all libraries."),
-                    session("LIST [LIBRARYNAME pattern] [WITHCODE]", -2, FunctionCommands::list)
-                            .summary("Lists the libraries and their functions."),
-                    session("DUMP", 2, call -> call.send(request("DUMP"), ReplyHandlers.VALUE))
-                            .summary("Returns all libraries as a payload for FUNCTION RESTORE."),
-                    session("RESTORE payload [FLUSH|APPEND|REPLACE]", -3, FunctionCommands::restore)
-                            .flags(Flag.WRITE).summary("Stores the libraries of a payload."),
-                    session("STATS", 2, call -> read(call, FunctionCommands::writeStats))
-                            .summary("Counts the libraries and functions."),
-                    session("KILL", 2, ScriptCommands::kill)
-                            .summary("Stops the long-running functions and scripts."))
+            container(
+                            "FUNCTION",
+                            session("LOAD [REPLACE] library", -3, FunctionCommands::load)
+                                    .flags(Flag.WRITE)
+                                    .summary("Stores a library of functions."),
+                            session(
+                                            "DELETE name",
+                                            3,
+                                            call -> call.send(
+                                                    request("DELETE").argument(call.bytes(2)),
+                                                    ReplyHandlers.OK))
+                                    .flags(Flag.WRITE)
+                                    .summary("Deletes a library."),
+                            session("FLUSH [ASYNC|SYNC]", -2, FunctionCommands::flush)
+                                    .flags(Flag.WRITE)
+                                    .summary("Deletes all libraries."),
+                            session(
+                                            "LIST [LIBRARYNAME pattern] [WITHCODE]",
+                                            -2,
+                                            FunctionCommands::list)
+                                    .summary("Lists the libraries and their functions."),
+                            session(
+                                            "DUMP",
+                                            2,
+                                            call -> call.send(request("DUMP"), ReplyHandlers.VALUE))
+                                    .summary(
+                                            "Returns all libraries as a payload for FUNCTION RESTORE."),
+                            session(
+                                            "RESTORE payload [FLUSH|APPEND|REPLACE]",
+                                            -3,
+                                            FunctionCommands::restore)
+                                    .flags(Flag.WRITE)
+                                    .summary("Stores the libraries of a payload."),
+                            session("STATS", 2, call -> read(call, FunctionCommands::writeStats))
+                                    .summary("Counts the libraries and functions."),
+                            session("KILL", 2, ScriptCommands::kill)
+                                    .summary("Stops the long-running functions and scripts."))
                     .flags(NOSCRIPT)
                     .summary("Manages the libraries of functions."));
 
@@ -85,7 +103,8 @@ public final class FunctionCommands {
         Libraries.Policy policy = last > 2 ? Libraries.Policy.REPLACE : Libraries.Policy.NEW;
         call.send(
                 request("LOAD").argument(policy.name()).value(call.bytes(last)),
-                ReplyHandlers.single((reply, out) -> out.bulk(String.valueOf(reply.field("library")))));
+                ReplyHandlers.single(
+                        (reply, out) -> out.bulk(String.valueOf(reply.field("library")))));
     }
 
     private static void flush(Call call) throws RespException {
@@ -93,7 +112,9 @@ public final class FunctionCommands {
         if (call.count() == 3 && !List.of("async", "sync").contains(call.option(2))) {
             throw new RespException("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
         }
-        call.send(LibraryChange.restore(Libraries.NONE.encode(), Libraries.Policy.FLUSH).toBuilder(), ReplyHandlers.OK);
+        call.send(
+                LibraryChange.restore(Libraries.NONE.encode(), Libraries.Policy.FLUSH).toBuilder(),
+                ReplyHandlers.OK);
     }
 
     private static void restore(Call call) throws RespException {
@@ -104,8 +125,8 @@ public final class FunctionCommands {
 
     private static void requireAtMost(int count, Call call) throws RespException {
         if (call.count() > count) {
-            throw new RespException("ERR unknown subcommand or wrong number of arguments for '" + call.text(1)
-                    + "'. Try FUNCTION HELP.");
+            throw new RespException("ERR unknown subcommand or wrong number of arguments for '"
+                    + call.text(1) + "'. Try FUNCTION HELP.");
         }
     }
 
@@ -120,7 +141,8 @@ public final class FunctionCommands {
             } else if (++i == call.count()) {
                 throw new RespException("ERR library name argument was not given");
             } else if (call.bytes(i).length > PATTERN_BYTES_MAX) {
-                throw new RespException("ERR the pattern may have at most " + PATTERN_BYTES_MAX + " bytes");
+                throw new RespException(
+                        "ERR the pattern may have at most " + PATTERN_BYTES_MAX + " bytes");
             } else {
                 pattern = call.option(i);
             }
@@ -171,8 +193,10 @@ public final class FunctionCommands {
 
     /** Asks the node, which keeps the order with the connection's earlier and later changes. */
     private static void read(Call call, BiConsumer<Libraries, RespWriter> writer) {
-        call.send(request("DUMP"), ReplyHandlers.single((reply, out) ->
-                writer.accept(Libraries.decode(Objects.requireNonNull(reply.block())), out)));
+        call.send(
+                request("DUMP"),
+                ReplyHandlers.single((reply, out) -> writer.accept(
+                        Libraries.decode(Objects.requireNonNull(reply.block())), out)));
     }
 
     private static byte[] bytes(String text) {

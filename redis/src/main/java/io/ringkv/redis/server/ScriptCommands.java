@@ -1,6 +1,5 @@
 package io.ringkv.redis.server;
 
-import org.jspecify.annotations.Nullable;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.MAY_REPLICATE;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
@@ -19,6 +18,8 @@ import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -67,7 +68,8 @@ public final class ScriptCommands {
         send(call, bySha1, script, null);
     }
 
-    static void send(Call call, boolean bySha1, byte[] script, @Nullable String function) throws RespException {
+    static void send(Call call, boolean bySha1, byte[] script, @Nullable String function)
+            throws RespException {
         long keyCount = call.integer(2);
         if (keyCount > call.count() - 3) {
             throw new RespException("ERR Number of keys can't be greater than number of args");

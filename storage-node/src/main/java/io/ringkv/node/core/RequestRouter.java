@@ -41,7 +41,13 @@ final class RequestRouter {
                                     reply -> parts.network.sendReply(connection, sequence, reply));
                 }
             }
-            case LIBRARIES -> parts.data.scripts().functions().request(request, reply -> parts.network.sendReply(connection, sequence, reply));
+            case LIBRARIES ->
+                parts.data
+                        .scripts()
+                        .functions()
+                        .request(
+                                request,
+                                reply -> parts.network.sendReply(connection, sequence, reply));
             case SCAN, COUNT, DELETE_ALL -> parts.scans.request(now, connection, sequence, request);
             case BACKUP -> parts.backups.request(now, connection, sequence, request);
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);

@@ -1,12 +1,12 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.transport.process.FileProblem;
 import io.ringkv.transport.process.Version;
@@ -137,7 +137,11 @@ final class BackupWriter implements AutoCloseable {
             digests.forEach((number, digest) ->
                     databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
             Manifest manifest = new Manifest(
-                    hasCollections || users != null && !Users.decode(users).libraries().isEmpty() ? Manifest.FORMAT_OF_COLLECTIONS : Manifest.FORMAT_OF_STRINGS,
+                    hasCollections
+                                    || users != null
+                                            && !Users.decode(users).libraries().isEmpty()
+                            ? Manifest.FORMAT_OF_COLLECTIONS
+                            : Manifest.FORMAT_OF_STRINGS,
                     Version.number(),
                     cluster,
                     beginReply.longField("epoch", 0),

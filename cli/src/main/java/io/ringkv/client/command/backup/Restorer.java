@@ -1,16 +1,11 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.protocol.access.LibraryChange;
-import io.ringkv.protocol.access.Libraries;
-import io.ringkv.protocol.access.Users;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import io.ringkv.client.command.content.PartRequests;
-import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.bulk.RequestPipeline;
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.content.ContentDigest;
+import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -22,13 +17,17 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.access.LibraryChange;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.transport.process.FileProblem;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,7 +79,7 @@ final class Restorer {
                             end(ExitCode.of(reply), reply.text());
                         }
                         written[0] += endsKey.remove() ? 1 : 0;
- transfer.show(written[0]);
+                        transfer.show(written[0]);
                     }
 
                     @Override
@@ -99,21 +98,25 @@ final class Restorer {
             Objects.requireNonNull(interruption);
             for (Manifest.DataFile file : files.dataFiles()) {
                 RingKvClient database = client.database(file.database());
-                files.forEach(file, entry -> {
-                    if (BackupFiles.isLive(BackupFiles.expiryMs(entry), now)) {
-                        endsKey.add(true);
-                        pipeline.send(database, entry);
-                    }
-                }, part -> {
-                    if (BackupFiles.isLive(part.expiryMs(), now)) {
-                        endsKey.add(!part.more());
-                        pipeline.send(database, PartRequests.write(part));
-                    } else if (part.isFirst() && part.more()) {
-                        // An interrupted restore may have left the first parts, which have no expiry.
-                        endsKey.add(false);
-                        pipeline.send(database, Request.of(Verb.DELETE, part.key(), null));
-                    }
-                });
+                files.forEach(
+                        file,
+                        entry -> {
+                            if (BackupFiles.isLive(BackupFiles.expiryMs(entry), now)) {
+                                endsKey.add(true);
+                                pipeline.send(database, entry);
+                            }
+                        },
+                        part -> {
+                            if (BackupFiles.isLive(part.expiryMs(), now)) {
+                                endsKey.add(!part.more());
+                                pipeline.send(database, PartRequests.write(part));
+                            } else if (part.isFirst() && part.more()) {
+                                // An interrupted restore may have left the first parts, which have
+                                // no expiry.
+                                endsKey.add(false);
+                                pipeline.send(database, Request.of(Verb.DELETE, part.key(), null));
+                            }
+                        });
             }
             pipeline.finish();
         } catch (IOException e) {
@@ -137,7 +140,7 @@ final class Restorer {
             snapshot.forEach((database, strings, parts) -> {
                 ContentDigest digest = found.computeIfAbsent(database, any -> new ContentDigest());
                 strings.forEach(digest::add);
- parts.forEach(digest::add);
+                parts.forEach(digest::add);
             });
         }
         Map<Integer, ContentDigest> saved;
@@ -163,18 +166,21 @@ final class Restorer {
 
     /** Restores the backup's function libraries, which are in the file of its users. */
     void setLibraries(Cluster cluster, Manifest manifest, boolean replace) {
-        if (manifest.files().stream().noneMatch(file -> file.database() == Manifest.DataFile.USERS)) {
+        if (manifest.files().stream()
+                .noneMatch(file -> file.database() == Manifest.DataFile.USERS)) {
             return;
         }
         Libraries libraries;
         try {
-            libraries = Users.decode(Files.readAllBytes(folder.resolve("users"))).libraries();
+            libraries =
+                    Users.decode(Files.readAllBytes(folder.resolve("users"))).libraries();
         } catch (IOException e) {
             throw unreadable(e);
         }
         if (!libraries.isEmpty()) {
             Reply unused = cluster.sendChecked(LibraryChange.restore(
-                    libraries.encode(), replace ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND));
+                    libraries.encode(),
+                    replace ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND));
             options.printMessage("restored " + libraries.all().size() + " function libraries");
         }
     }
@@ -191,7 +197,10 @@ final class Restorer {
                     "the keys are restored, but no users: " + file + " cannot be read: "
                             + FileProblem.why(e) + "; leave --users out if there were none");
         }
-        List<String> users = lines.stream().skip(1).filter(line -> !line.startsWith(Users.LIBRARIES_LINE)).toList();
+        List<String> users = lines.stream()
+                .skip(1)
+                .filter(line -> !line.startsWith(Users.LIBRARIES_LINE))
+                .toList();
         users.stream().filter(user -> !isDefault(user)).forEach(user -> set(cluster, user));
         users.stream().filter(Restorer::isDefault).forEach(user -> set(cluster, user));
         options.printMessage("restored " + users.size() + " users");

@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.core.users;
 
-import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -11,6 +10,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
 
@@ -75,9 +75,11 @@ public final class UserChanges {
             return upgradePending("functions");
         }
         try {
-            Users next = metadata.users().with(LibraryChange.apply(metadata.users().libraries(), request));
+            Users next = metadata.users()
+                    .with(LibraryChange.apply(metadata.users().libraries(), request));
             return new Decision(
-                    List.of(new MetadataRecord.UsersChanged(next)), Reply.ok().with("users", next.version()));
+                    List.of(new MetadataRecord.UsersChanged(next)),
+                    Reply.ok().with("users", next.version()));
         } catch (IllegalArgumentException e) {
             return Decision.replyOnly(LibraryChange.refusal(e));
         }

@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.core.users;
 
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -22,7 +22,12 @@ public final class UserPropagation {
     /** Shorter than the timeouts of the servers that forward the change. */
     private static final long LIBRARIES_TIMEOUT_NANOS = 2_700_000_000L;
 
-    private record Waiting(long version, Reply reply, Consumer<Reply> onReply, long deadline, boolean ofLibraries) {}
+    private record Waiting(
+            long version,
+            Reply reply,
+            Consumer<Reply> onReply,
+            long deadline,
+            boolean ofLibraries) {}
 
     private final Metadata metadata;
     private final NodeStates nodeStates;
@@ -53,9 +58,13 @@ public final class UserPropagation {
                 change.onReply.accept(change.reply);
             } else if (change.deadline <= now) {
                 String names = String.join(",", missing);
-                change.onReply.accept(change.ofLibraries
-                        ? Reply.error(ErrorCode.TIMEOUT, "the libraries were changed, but these nodes have not confirmed it yet: " + names)
-                        : change.reply.with("missing", names));
+                change.onReply.accept(
+                        change.ofLibraries
+                                ? Reply.error(
+                                        ErrorCode.TIMEOUT,
+                                        "the libraries were changed, but these nodes have not confirmed it yet: "
+                                                + names)
+                                : change.reply.with("missing", names));
             } else {
                 stillPending.add(change);
             }
@@ -68,7 +77,7 @@ public final class UserPropagation {
         return metadata.view().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)
                 .filter(member -> nodeStates.of(member.id()).usersVersion < change.version)
-.filter(member -> !change.ofLibraries || member.state().isUp())
+                .filter(member -> !change.ofLibraries || member.state().isUp())
                 .map(Member::id)
                 .toList();
     }

@@ -1,11 +1,8 @@
 package io.ringkv.node.core.coordinator;
 
-import java.util.function.Consumer;
-import java.util.List;
-import io.ringkv.node.core.script.Functions;
-import io.ringkv.protocol.access.Libraries;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.script.Functions;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
@@ -13,12 +10,15 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Tags;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RequestEncoder;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The users that this node enforces, and the function libraries.
@@ -39,8 +39,8 @@ public final class UserSync implements Functions.Store {
     private Users users = Users.NONE;
     private long fetchedVersion;
     private long lastChangeId;
-private long reportedVersion = Long.MAX_VALUE;
-private long lastTick;
+    private long reportedVersion = Long.MAX_VALUE;
+    private long lastTick;
 
     public UserSync(Network network, NodeDisk disk, CoordinatorLink coordinator) {
         this.network = network;
@@ -80,7 +80,7 @@ private long lastTick;
 
     /** Handles the version that the leading coordinator reports, and fetches the users if it is newer. */
     public void onVersion(long version) {
-reportedVersion = version;
+        reportedVersion = version;
         if (version <= fetchedVersion) {
             return;
         }
@@ -134,16 +134,17 @@ reportedVersion = version;
 
     private void forward(long now, Request request, Consumer<Reply> respond) {
         if (pending.size() >= PENDING_MAX) {
-            respond.accept(Reply.error(
+            respond.accept(
+                    Reply.error(
                             ErrorCode.OVERLOADED,
                             "too many changes of users wait for the coordinator; nothing was changed. Try again soon"));
             return;
         }
         if (!coordinator.registered()) {
             respond.accept(Reply.error(
-                            ErrorCode.UNAVAILABLE,
-                            "this node cannot reach a coordinator, which stores the users and libraries; nothing was"
-                                    + " changed. Try again soon"));
+                    ErrorCode.UNAVAILABLE,
+                    "this node cannot reach a coordinator, which stores the users and libraries; nothing was"
+                            + " changed. Try again soon"));
             return;
         }
         long number = ++lastChangeId;
@@ -162,7 +163,9 @@ reportedVersion = version;
             return;
         }
         // A reply may start the next change, so remove these first.
-        List<Change> late = pending.values().stream().filter(change -> change.deadline <= now).toList();
+        List<Change> late = pending.values().stream()
+                .filter(change -> change.deadline <= now)
+                .toList();
         pending.values().removeAll(late);
         late.forEach(change -> change.respond.accept(timeoutError()));
     }

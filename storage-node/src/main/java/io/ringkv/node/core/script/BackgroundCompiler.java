@@ -1,11 +1,9 @@
 package io.ringkv.node.core.script;
 
-import java.util.function.BiFunction;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.script.Script;
 import io.ringkv.script.ScriptException;
 import io.ringkv.script.StoppedException;
 
@@ -13,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BiFunction;
 
 /** Compiles scripts that are too long for one event loop turn in the background, one after the other. */
 final class BackgroundCompiler {

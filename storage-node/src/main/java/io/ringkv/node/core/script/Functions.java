@@ -1,11 +1,11 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.wire.RespException;
@@ -61,32 +61,46 @@ public final class Functions {
     Request resolve(Request eval, ScriptCall call, String function) throws RespException {
         Libraries.Match match = store().libraries().find(function);
         if (match == null && !store().isCurrent()) {
-            throw new RespException("TRYAGAIN this node lacks the function, but may not have the newest libraries yet;"
-                    + " nothing was applied");
+            throw new RespException(
+                    "TRYAGAIN this node lacks the function, but may not have the newest libraries yet;"
+                            + " nothing was applied");
         }
         if (match == null) {
             return failing(eval, call, "ERR Function not found");
         }
         boolean readOnly = match.function().flags().contains("no-writes");
         if (!readOnly && eval.has(Option.READ_ONLY)) {
-            return failing(eval, call, "ERR Can not execute a script with write flag using *_ro command.");
+            return failing(
+                    eval, call, "ERR Can not execute a script with write flag using *_ro command.");
         }
         Request.Builder resolved = eval.toBuilder()
-                .value(new ScriptCall(false, match.library().source(), call.keys(), call.arguments(), match.function().name())
+                .value(new ScriptCall(
+                                false,
+                                match.library().source(),
+                                call.keys(),
+                                call.arguments(),
+                                match.function().name())
                         .encode());
-        return (readOnly && !eval.has(Option.READ_ONLY) ? resolved.option(Option.READ_ONLY) : resolved).build();
+        return (readOnly && !eval.has(Option.READ_ONLY)
+                        ? resolved.option(Option.READ_ONLY)
+                        : resolved)
+                .build();
     }
 
     /** Returns a script that replies with the error, so that the rest of a transaction still runs. */
     private static Request failing(Request eval, ScriptCall call, String error) {
         byte[] script = ("return {err='" + error + "'}").getBytes(StandardCharsets.US_ASCII);
-        return eval.toBuilder().value(new ScriptCall(false, script, call.keys(), List.of()).encode()).build();
+        return eval.toBuilder()
+                .value(new ScriptCall(false, script, call.keys(), List.of()).encode())
+                .build();
     }
 
     public void request(Request request, Consumer<Reply> respond) {
         if (waiting.size() == WAITING_MAX) {
-            respond.accept(Reply.error(
-                    ErrorCode.OVERLOADED, "too many FUNCTION commands wait on this node; nothing was changed. Try again soon"));
+            respond.accept(
+                    Reply.error(
+                            ErrorCode.OVERLOADED,
+                            "too many FUNCTION commands wait on this node; nothing was changed. Try again soon"));
             return;
         }
         waiting.add(new Waiting(request, respond));
@@ -126,24 +140,35 @@ public final class Functions {
     }
 
     private void load(byte[] source, Libraries.Policy policy) {
-        compiler.compile((scripts, budget) -> scripts.library(source, budget), new BackgroundCompiler.CompileCallback<Library>() {
-            @Override
-            public void compiled(Library library) {
-                Request change;
-                try {
-                    change = LibraryChange.restore(new Libraries(List.of(library)).encode(), policy);
-                } catch (IllegalArgumentException e) {
-                    finish(LibraryChange.refusal(e));
-                    return;
-                }
-                store().change(change, reply -> finish(reply.isOk() ? reply.with("library", library.name()) : reply));
-            }
+        compiler.compile(
+                (scripts, budget) -> scripts.library(source, budget),
+                new BackgroundCompiler.CompileCallback<Library>() {
+                    @Override
+                    public void compiled(Library library) {
+                        Request change;
+                        try {
+                            change = LibraryChange.restore(
+                                    new Libraries(List.of(library)).encode(), policy);
+                        } catch (IllegalArgumentException e) {
+                            finish(LibraryChange.refusal(e));
+                            return;
+                        }
+                        store().change(
+                                        change,
+                                        reply -> finish(
+                                                reply.isOk()
+                                                        ? reply.with("library", library.name())
+                                                        : reply));
+                    }
 
-            @Override
-            public void failed(Reply error) {
-                // The text of a compilation error has its code already.
-                finish(error.isError(ErrorCode.BAD_ARGUMENT) ? Reply.error(ErrorCode.COMMAND_FAILED, error.text()) : error);
-            }
-        });
+                    @Override
+                    public void failed(Reply error) {
+                        // The text of a compilation error has its code already.
+                        finish(
+                                error.isError(ErrorCode.BAD_ARGUMENT)
+                                        ? Reply.error(ErrorCode.COMMAND_FAILED, error.text())
+                                        : error);
+                    }
+                });
     }
 }

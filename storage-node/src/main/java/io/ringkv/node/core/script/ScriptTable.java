@@ -1,6 +1,5 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
@@ -11,6 +10,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptException;
 import io.ringkv.script.StoppedException;
@@ -38,7 +38,7 @@ public final class ScriptTable implements Peers.Listener {
     private final Peers peers;
     private final Scripts scripts;
     private final BackgroundCompiler compiler;
-private final Functions functions;
+    private final Functions functions;
     /** The sources by digest, oldest first. */
     private final Map<String, byte[]> sources = new LinkedHashMap<>();
 
@@ -48,7 +48,7 @@ private final Functions functions;
         this.peers = peers;
         this.scripts = scripts;
         this.compiler = new BackgroundCompiler(background, bounds);
-this.functions = new Functions(compiler);
+        this.functions = new Functions(compiler);
     }
 
     public Functions functions() {
@@ -68,7 +68,9 @@ this.functions = new Functions(compiler);
             return request;
         }
         List<Request> parts = new ArrayList<>();
-for (Request part : request.parts()) { parts.add(withSources(part)); }
+        for (Request part : request.parts()) {
+            parts.add(withSources(part));
+        }
         return request.toBuilder().parts(parts).build();
     }
 
@@ -128,22 +130,24 @@ for (Request part : request.parts()) { parts.add(withSources(part)); }
             // Broadcast it only once it has compiled.
             boolean isNew = !sources.containsKey(Script.digest(source));
             cache(source, false);
-            compiler.compile((own, budget) -> own.compile(source, budget), new BackgroundCompiler.CompileCallback<Script>() {
-                @Override
-                public void compiled(Script script) {
-                    scripts.adopt(script);
-                    broadcast(peerRequest(source));
-                    respond.accept(loadedReply(script));
-                }
+            compiler.compile(
+                    (own, budget) -> own.compile(source, budget),
+                    new BackgroundCompiler.CompileCallback<Script>() {
+                        @Override
+                        public void compiled(Script script) {
+                            scripts.adopt(script);
+                            broadcast(peerRequest(source));
+                            respond.accept(loadedReply(script));
+                        }
 
-                @Override
-                public void failed(Reply cause) {
-                    if (isNew && sources.remove(Script.digest(source)) != null) {
-                        bytes -= source.length;
-                    }
-                    respond.accept(cause);
-                }
-            });
+                        @Override
+                        public void failed(Reply cause) {
+                            if (isNew && sources.remove(Script.digest(source)) != null) {
+                                bytes -= source.length;
+                            }
+                            respond.accept(cause);
+                        }
+                    });
         }
     }
 

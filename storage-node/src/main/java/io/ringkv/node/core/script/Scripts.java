@@ -1,13 +1,12 @@
 package io.ringkv.node.core.script;
 
-import java.util.Objects;
-import io.ringkv.protocol.access.Library;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.User;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Args;
@@ -29,6 +28,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Runs Lua scripts, each as part of one multi-key operation on the rows of its slot (rule G2). A compiled script is
@@ -65,17 +65,22 @@ public final class Scripts {
     /** Compiles a library and runs its body. Throws like {@link #compile}. */
     Library library(byte[] source, ScriptBudget budget) {
         Script script = compile(source, true, budget);
-        return new Library(Objects.requireNonNull(script.library()), source,
+        return new Library(
+                Objects.requireNonNull(script.library()),
+                source,
                 engine().functions(script).stream()
-                        .map(function -> new Library.Function(function.name(), function.description(), function.flags()))
+                        .map(function -> new Library.Function(
+                                function.name(), function.description(), function.flags()))
                         .toList());
     }
 
     private Script compile(byte[] source, boolean isLibrary, ScriptBudget budget) {
         Script known = compiled.get(ByteBuffer.wrap(source));
         // No source is valid as both kinds, so the other kind fails to compile.
-if (known == null || isLibrary != (known.library() != null)) {
-            known = isLibrary ? engine().compileLibrary(source, budget::isExhausted) : engine().compile(source, budget::isExhausted);
+        if (known == null || isLibrary != (known.library() != null)) {
+            known = isLibrary
+                    ? engine().compileLibrary(source, budget::isExhausted)
+                    : engine().compile(source, budget::isExhausted);
             cache(source, known);
         }
         return known;
@@ -101,8 +106,7 @@ if (known == null || isLibrary != (known.library() != null)) {
 
     /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
     public Reply call(Request request, KeyStore store) {
-        return Reply.ok()
-                .withBlock(executor.execute(Args.of(request), store, isResp3(request)));
+        return Reply.ok().withBlock(executor.execute(Args.of(request), store, isResp3(request)));
     }
 
     /** Like {@link #call}, for a reply of any length. */
@@ -135,23 +139,28 @@ if (known == null || isLibrary != (known.library() != null)) {
         try {
             User user = userOf(request);
             String function = call.function();
-Script script = compile(call.script(), function != null, budget);
+            Script script = compile(call.script(), function != null, budget);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             CommandBridge bridge = new CommandBridge(
-                    new ScriptExecutor(
-                            RedisCommands.TABLE,
-                            executor,
-                            store,
-                            readOnly,
-                            user),
+                    new ScriptExecutor(RedisCommands.TABLE, executor, store, readOnly, user),
                     budget);
-            byte[] reply = function != null ? engine().call(script, function, call.keys(), call.arguments(), bridge, budget::isExhausted, isResp3(request)) : engine().run(
-                            script,
-                            call.keys(),
-                            call.arguments(),
-                            bridge,
-                            budget::isExhausted, isResp3(request));
+            byte[] reply = function != null
+                    ? engine().call(
+                                    script,
+                                    function,
+                                    call.keys(),
+                                    call.arguments(),
+                                    bridge,
+                                    budget::isExhausted,
+                                    isResp3(request))
+                    : engine().run(
+                                    script,
+                                    call.keys(),
+                                    call.arguments(),
+                                    bridge,
+                                    budget::isExhausted,
+                                    isResp3(request));
             return Reply.ok().withBlock(reply);
         } catch (ScriptException e) {
             return Reply.ok().withBlock(error(String.valueOf(e.getMessage())));
