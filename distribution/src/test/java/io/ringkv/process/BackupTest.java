@@ -150,10 +150,6 @@ class BackupTest {
                     "--timeout=60s");
             assertThat(again.exitCode()).as(again.err()).isEqualTo(9);
             assertThat(again.err()).contains("restored 2 users", "differ");
-            cluster.killAll();
-            cluster.startAll();
-            cluster.awaitHealthy();
-            assertFunctionRuns(cluster.nodes().get(0));
             assertLargestValueIsBackedUp(client, address(cluster));
         }
     }

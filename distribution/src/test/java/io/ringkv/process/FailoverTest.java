@@ -70,11 +70,20 @@ class FailoverTest {
     void everyAcknowledgedWriteIsThereRightAfterAllProcessesAreKilled() throws IOException {
         Writers writers = new Writers(cluster.nodes(), 4, 400);
         writers.awaitMore(1_000);
+        try (RespWire wire = new RespWire(cluster.nodes().get(0).port())) {
+            String library = "#!lua name=l\nredis.register_function('f', function() return 7 end)";
+            assertThat(wire.call("FUNCTION", "LOAD", library)).isEqualTo("$1\r\nl\r\n");
+        }
         cluster.killAll();
         writers.close();
         cluster.startAll();
         cluster.awaitHealthy();
         assertThat(writers.check()).isEqualTo(400);
+        for (RealServer node : cluster.nodes()) {
+            try (RespWire wire = new RespWire(node.port())) {
+                assertThat(wire.call("FCALL", "f", "0")).isEqualTo(":7\r\n");
+            }
+        }
     }
 
     @Test
