@@ -2,7 +2,6 @@ package io.ringkv.node.core.coordinator;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.ringkv.node.core.script.Functions;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
@@ -26,7 +25,7 @@ import java.util.function.Consumer;
  * before enforcing them, so that a restart without a coordinator enforces the same users. Changes that clients send
  * here are forwarded to the coordinator.
  */
-public final class UserSync implements Functions.Store {
+public final class UserSync {
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
     private static final int PENDING_MAX = 100;
 
@@ -63,12 +62,11 @@ public final class UserSync implements Functions.Store {
         }
     }
 
-    @Override
     public Libraries libraries() {
         return users.libraries();
     }
 
-    @Override
+    /** Whether this copy is as new as the coordinator last reported. */
     public boolean isCurrent() {
         return coordinator.registered() && users.version() >= reportedVersion;
     }
@@ -127,7 +125,7 @@ public final class UserSync implements Functions.Store {
         forward(now, request, reply -> network.sendReply(connection, sequence, reply));
     }
 
-    @Override
+    /** Forwards a validated change of the libraries. */
     public void change(Request request, Consumer<Reply> respond) {
         forward(lastTick, request, respond);
     }

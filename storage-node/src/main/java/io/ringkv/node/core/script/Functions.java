@@ -1,5 +1,6 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.node.core.coordinator.UserSync;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -26,34 +27,23 @@ import java.util.function.Consumer;
 public final class Functions {
     private static final int WAITING_MAX = 64;
 
-    /** This node's copy of the libraries, which the coordinators own. */
-    public interface Store {
-        Libraries libraries();
-
-        /** Whether the copy is as new as the coordinator last reported. */
-        boolean isCurrent();
-
-        /** Sends a change to the coordinator. */
-        void change(Request request, Consumer<Reply> respond);
-    }
-
     private record Waiting(Request request, Consumer<Reply> respond) {}
 
     private final BackgroundCompiler compiler;
     /** The first one is running. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    private @Nullable Store store;
+    private @Nullable UserSync store;
 
     Functions(BackgroundCompiler compiler) {
         this.compiler = compiler;
     }
 
-    public void use(Store libraries) {
+    public void use(UserSync libraries) {
         store = libraries;
     }
 
-    private Store store() {
+    private UserSync store() {
         return Objects.requireNonNull(store);
     }
 
