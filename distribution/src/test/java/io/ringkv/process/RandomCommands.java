@@ -37,7 +37,7 @@ final class RandomCommands {
         List<String> tokens = TOKEN.matcher(template).results().map(MatchResult::group).toList();
         List<String> words = new ArrayList<>();
         expand(tokens, words);
-        if (random.nextInt(25) == 0 && words.size() > 2 && !template.matches(".*(RAND|SCAN|SPOP|NAMES|EXPIREAT|SETBIT|BITFIELD|SETID).*")) {
+        if (random.nextInt(25) == 0 && words.size() > 2 && !template.matches(".*(RAND|SCAN|SPOP|NAMES|ASCENDING|EXPIREAT|SETBIT|BITFIELD|SETID).*")) {
             int at = 2 + random.nextInt(words.size() - 2);
             switch (random.nextInt(3)) {
                 case 0 -> words.remove(at);

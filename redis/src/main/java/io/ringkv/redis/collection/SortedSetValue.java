@@ -92,6 +92,25 @@ public final class SortedSetValue {
         return byScore.rank(key);
     }
 
+    /** Returns the number of members that sort before this name. As in Redis, names must ascend with the scores. */
+    public long countNamesBelow(byte[] name) {
+        double lowest = at(0).score();
+        if (lowest == at(size() - 1).score()) {
+            return rank(lowest, name);
+        }
+        long low = 0;
+        long high = size();
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (Arrays.compareUnsigned(at(middle).member(), name) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
     public ScoredMember at(long rank) {
         return decode(byScore.at(rank));
     }

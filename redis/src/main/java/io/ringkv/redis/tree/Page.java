@@ -22,6 +22,8 @@ public final class Page {
     static final byte[] EMPTY = {};
 
     private static final int SPARE_BYTES = 64;
+    private static final int ENTRY_BYTES_EXPECTED = 12;
+    private static final int ENTRIES_EXPECTED_MAX = 128;
 
     /** Null for a root, and for a new page until it is linked into its tree. */
     @Nullable
@@ -43,14 +45,17 @@ public final class Page {
 
     Page(byte[] content) {
         bytes = content;
-        offsets = new int[Math.min(64, content.length / 2) + 2];
+        int[] starts = new int[Math.min(ENTRIES_EXPECTED_MAX, content.length / ENTRY_BYTES_EXPECTED) + 2];
+        int count = 0;
         int at = 1;
         while (at < content.length) {
-            growOffsets(size + 1);
-            offsets[size++] = at;
-            at = skip(skip(at));
+            starts = count + 2 < starts.length ? starts : Arrays.copyOf(starts, 4 * starts.length);
+            starts[count++] = at;
+            at = skip(content, skip(content, at));
         }
-        offsets[size] = at;
+        starts[count] = at;
+        offsets = starts;
+        size = count;
     }
 
     /** Returns the pages that a stored page refers to; none for a leaf. */
@@ -164,13 +169,20 @@ public final class Page {
 
     /** Makes an entry refer to a child. Returns false if it did so already, with the same count. */
     boolean link(int index, PageId child, long count) {
-        byte[] value = new byte[Integer.BYTES + child.length()];
-        Bytes.putInt(value, 0, (int) count);
-        child.encode(value, Integer.BYTES);
-        if (Arrays.equals(bytes, valueAt(index), offsets[index + 1], value, 0, value.length)) {
+        int at = valueAt(index);
+        boolean isSameChild = at < offsets[index + 1] && child.equals(PageId.decode(bytes, at + Integer.BYTES));
+        if (isSameChild && childCount(index) == count) {
             return false;
         }
-        setValue(index, value);
+        if (!isSameChild) {
+            byte[] value = new byte[Integer.BYTES + child.length()];
+            child.encode(value, Integer.BYTES);
+            setValue(index, value);
+        } else if (isShared) {
+            bytes = bytes.clone();
+            isShared = false;
+        }
+        Bytes.putInt(bytes, valueAt(index), (int) count);
         return true;
     }
 
@@ -277,6 +289,10 @@ public final class Page {
 
     /** Returns the position after the key or value whose length is stored here. */
     private int skip(int at) {
+        return skip(bytes, at);
+    }
+
+    private static int skip(byte[] bytes, int at) {
         int first = bytes[at];
         return first >= 0 ? at + 1 + first : Varints.skip(bytes, at) + (int) Varints.get(bytes, at);
     }

@@ -2,6 +2,8 @@ package io.ringkv.redis.tree;
 
 import io.ringkv.protocol.record.PageKeys;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Identifies a page within its slot. An id is never used again: it consists of the log position after which its
  * operation was written, and a number within that operation.
@@ -37,5 +39,16 @@ public record PageId(long term, long sequence, long number) {
 
     public PageId withNumber(long other) {
         return new PageId(term, sequence, other);
+    }
+
+    /** Ids are looked up several times per page, and the generated methods of a record are much slower. */
+    @Override
+    public int hashCode() {
+        return (int) (sequence * 8_191 + number);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PageId that && sequence == that.sequence && number == that.number && term == that.term;
     }
 }

@@ -49,8 +49,7 @@ enum RangeBy {
         if (first != '(' && first != '[') {
             throw new RespException("ERR min or max not valid string range item");
         }
-        // As in Redis, the result is defined only if all members have the same score.
         byte[] member = countsEqual ? Arrays.copyOf(rest, rest.length + 1) : rest;
-        return set -> set.rank(set.at(0).score(), member);
+        return set -> set.countNamesBelow(member);
     }
 }
