@@ -50,7 +50,8 @@ final class NodeMetrics implements MetricSource {
                     "forwarded", true, "forwarded_requests", "Requests forwarded to another node."),
             new StatMetric(
                     "expired", true, "expired_keys", "Keys deleted because their TTL expired."),
-            new StatMetric("evicted", true, "evicted_keys", "Keys evicted to free space."));
+            new StatMetric("evicted", true, "evicted_keys", "Keys evicted to free space."),
+ new StatMetric("pages", false, "pages", "Pages of large collections on this node, including those that are yet to be freed."));
 
     private final ActorLoop loop;
     private final OpenStore store;

@@ -1,0 +1,91 @@
+#!/usr/bin/env bash
+# redis-benchmark on collections against one address, with 50 connections and a pipeline depth of 16, in interleaved runs:
+# a standalone kv server beside one Valkey and Kvrocks, or with "cluster" three nodes beside a Valkey with two replicas.
+# Then single commands on sorted sets of several sizes. Prints medians as tables; CPU is that of all servers.
+# Usage: benchmarks/collections.sh standalone|cluster [runs] [requests a run] [sizes]
+# Needs valkey-server, valkey-benchmark and kvrocks (conda-forge has them), and a built checkout.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+setup=${1:?standalone or cluster} runs=${2:-3} requests=${3:-200000} sizes=${4:-10 10000 10000000}
+work=$(mktemp -d)
+names=() ports=() pids=()
+finish() {
+    [ "$setup" = standalone ] || bin/kv quickstart stop --dir "$work/ringkv" >/dev/null
+    # shellcheck disable=SC2046
+    kill $(jobs -p)
+    wait
+    rm -rf "$work"
+}
+trap finish EXIT
+
+add() {
+    names+=("$1") ports+=("$2") pids+=("$3")
+    until [ "$(valkey-cli -p "$2" set ready yes 2>/dev/null)" = OK ]; do kill -0 "${3%% *}" && sleep 1; done
+}
+valkey() {
+    mkdir "$work/valkey$1"
+    valkey-server --bind 127.0.0.1 --port "$1" --dir "$work/valkey$1" --appendonly yes --save '' "${@:2}" >/dev/null &
+}
+if [ "$setup" = standalone ]; then
+    bin/kv server --port 5700 --data-dir "$work/ringkv" >"$work/ringkv.log" 2>&1 &
+    add RingKV 5700 $!
+    valkey 6390
+    add Valkey 6390 $!
+    kvrocks --bind 127.0.0.1 --port 6395 --dir "$work/kvrocks" >"$work/kvrocks.log" 2>&1 &
+    add Kvrocks 6395 $!
+else
+    bin/kv quickstart start --dir "$work/ringkv" --base-port 5700 >/dev/null
+    # Each command has one key. This node is the primary of a third of them.
+    add RingKV "$(bin/kv nodes --server 127.0.0.1:5700 --output raw | awk '/n1/ {print $2}' | sed 's/.*://')" \
+        "$(pgrep -f "$work/ringkv" | paste -sd ' ' -)"
+    valkey 6390
+    valkey 6391 --replicaof 127.0.0.1 6390
+    valkey 6392 --replicaof 127.0.0.1 6390
+    add Valkey 6390 "$(jobs -p | paste -sd ' ' -)"
+fi
+
+ticks() {
+    local pid
+    for pid in $1; do sed 's/.*) //' "/proc/$pid/stat"; done | awk '{sum += $12 + $13} END {print sum}'
+}
+
+# Prints ops/s and the microseconds of CPU per request. Arguments: the server's index, requests, options of the benchmark.
+run() {
+    local before rate
+    before=$(ticks "${pids[$1]}")
+    rate=$(valkey-benchmark -p "${ports[$1]}" -n "$2" --csv "${@:3}" 2>/dev/null | awk -F'","' 'END {print $2}')
+    echo "$rate $(($(ticks "${pids[$1]}") - before))" |
+        awk -v n="$2" -v hz="$(getconf CLK_TCK)" '{printf "%d %.1f\n", $1, $2 * 1000000 / hz / n}'
+}
+median() { cut -d ' ' -f "$2" "$work/$1" | sort -n | awk '{v[NR]=$1} END {print v[int((NR+1)/2)]}'; }
+
+# Prints one row. Arguments: its title, requests, options of the benchmark.
+row() {
+    local server line="| $1 |" count options
+    rm -f "$work"/result*
+    run 0 "$2" -P 16 "${@:3}" >/dev/null
+    for _ in $(seq "$runs"); do
+        for server in "${!names[@]}"; do
+            count=$2 options=(-P 16)
+            # Kvrocks counts the members before the one whose rank it returns.
+            [[ "${names[$server]} $1" != Kvrocks*ZRANK*0000* ]] || count=20 options=(-c 2)
+            run "$server" "$count" "${options[@]}" "${@:3}" >>"$work/result$server"
+        done
+    done
+    for server in "${!names[@]}"; do line+=" $(median "result$server" 1) ($(median "result$server" 2)) |"; done
+    echo "$line"
+}
+
+echo "| ops/s (CPU, µs) |$(printf ' %s |' "${names[@]}")"
+echo "|---|$(printf -- '---|%.0s' "${names[@]}")"
+for test in set hset lpush rpop sadd zadd; do row "\`$test\`" "$requests" -t $test -r 100000; done
+row '`lrange_100`' $((requests / 4)) -t lrange_100
+for size in $sizes; do
+    for port in "${ports[@]}"; do
+        seq 0 $((size - 1)) | awk -v key="z$size" '
+            NR % 200 == 1 { printf "%sZADD %s", (NR > 1 ? "\n" : ""), key } { printf " %d m%012d", $1, $1 } END { print "" }' |
+            valkey-cli -p "$port" >/dev/null
+    done
+    row "\`ZRANK\`, $size members" "$requests" -r "$size" zrank "z$size" m__rand_int__
+    row "\`ZADD\`, new score, $size members" $((requests / 4)) -r "$size" zadd "z$size" __rand_int__ m__rand_int__
+done
