@@ -30,11 +30,25 @@ class DifferentialTest {
     private static final int COMMANDS = Integer.getInteger("ringkv.differential.commands", 12_000);
     private static final int PIPELINE_DEPTH = 50;
     private static final Set<String> UNORDERED = Set.of(
-            "HKEYS", "HVALS", "HGETALL", "HRANDFIELD", "SMEMBERS", "SRANDMEMBER", "SPOP", "SINTER", "SUNION", "SDIFF",
-            "ZRANDMEMBER", "HSCAN", "SSCAN", "ZSCAN");
+            "HKEYS",
+            "HVALS",
+            "HGETALL",
+            "HRANDFIELD",
+            "SMEMBERS",
+            "SRANDMEMBER",
+            "SPOP",
+            "SINTER",
+            "SUNION",
+            "SDIFF",
+            "ZRANDMEMBER",
+            "HSCAN",
+            "SSCAN",
+            "ZSCAN");
 
-    private static final Pattern LONG_FRACTION = Pattern.compile("(?:\\$\\d+\r\n|(,))(-?(?=[\\d.]{15})\\d+\\.\\d+(?:e[-+]\\d+)?)\r\n");
-    private static final Pattern ANY_FRACTION = Pattern.compile("(\\$)\\d+\r\n(-?\\d[-+.e\\d]*)\r\n");
+    private static final Pattern LONG_FRACTION =
+            Pattern.compile("(?:\\$\\d+\r\n|(,))(-?(?=[\\d.]{15})\\d+\\.\\d+(?:e[-+]\\d+)?)\r\n");
+    private static final Pattern ANY_FRACTION =
+            Pattern.compile("(\\$)\\d+\r\n(-?\\d[-+.e\\d]*)\r\n");
 
     private static RealRedis redis;
     private static RealServer server;
@@ -42,7 +56,8 @@ class DifferentialTest {
     @BeforeAll
     static void start(@TempDir Path dir) throws IOException {
         redis = RealRedis.version72();
-        server = RealServer.standaloneEmbedded(dir, Tool.freePort(), Tool.freePort(), "--page-bytes=64");
+        server = RealServer.standaloneEmbedded(
+                dir, Tool.freePort(), Tool.freePort(), "--page-bytes=64");
     }
 
     @AfterAll
@@ -53,8 +68,10 @@ class DifferentialTest {
 
     @ParameterizedTest
     @CsvSource({"1, 2", "2, 3"})
-    void generated_commands_get_the_replies_of_redis_and_leak_no_page(long seed, String protocol) throws IOException {
-        RandomCommands commands = new RandomCommands(seed + Long.getLong("ringkv.differential.seed", 0));
+    void generated_commands_get_the_replies_of_redis_and_leak_no_page(long seed, String protocol)
+            throws IOException {
+        RandomCommands commands =
+                new RandomCommands(seed + Long.getLong("ringkv.differential.seed", 0));
         try (RespWire ringKv = new RespWire(server.port());
                 RespWire reference = new RespWire(redis.port())) {
             for (RespWire wire : List.of(ringKv, reference)) {
@@ -64,7 +81,10 @@ class DifferentialTest {
             }
             List<String> mismatches = new ArrayList<>();
             for (int sent = 0; sent < COMMANDS && mismatches.size() < 10; sent += PIPELINE_DEPTH) {
-                mismatches.addAll(mismatches(Stream.generate(commands::next).limit(PIPELINE_DEPTH).toList(), ringKv, reference));
+                mismatches.addAll(mismatches(
+                        Stream.generate(commands::next).limit(PIPELINE_DEPTH).toList(),
+                        ringKv,
+                        reference));
             }
             assertThat(mismatches).isEmpty();
             assertThat(server.counter("pages")).isGreaterThan(100);
@@ -73,7 +93,8 @@ class DifferentialTest {
         }
     }
 
-    private static List<String> mismatches(List<List<String>> commands, RespWire ringKv, RespWire reference) throws IOException {
+    private static List<String> mismatches(
+            List<List<String>> commands, RespWire ringKv, RespWire reference) throws IOException {
         String pipeline = commands.stream().map(RespWire::command).collect(Collectors.joining());
         ringKv.send(pipeline);
         reference.send(pipeline);
@@ -82,8 +103,10 @@ class DifferentialTest {
             String actual = normalized(command, ringKv.readReply());
             String expected = normalized(command, reference.readReply());
             if (!actual.equals(expected)) {
-                int from = Math.max(0, Arrays.mismatch(actual.toCharArray(), expected.toCharArray()) - 60);
-                mismatches.add("\n" + cut(String.join(" ", command), 0) + ": " + cut(actual, from) + " INSTEAD OF " + cut(expected, from));
+                int from = Math.max(
+                        0, Arrays.mismatch(actual.toCharArray(), expected.toCharArray()) - 60);
+                mismatches.add("\n" + cut(String.join(" ", command), 0) + ": " + cut(actual, from)
+                        + " INSTEAD OF " + cut(expected, from));
             }
         }
         return mismatches;
@@ -99,16 +122,20 @@ class DifferentialTest {
         // ZSCAN prints scores in another way than the other commands, depending on the encoding.
         String text = (name.equals("ZSCAN") ? ANY_FRACTION : LONG_FRACTION)
                 .matcher(reply)
-                .replaceAll(number -> String.format(Locale.ROOT, "%s%.11g\r\n", ",".equals(number.group(1)) ? "," : "", Double.valueOf(number.group(2))))
+                .replaceAll(number -> String.format(
+                        Locale.ROOT,
+                        "%s%.11g\r\n",
+                        ",".equals(number.group(1)) ? "," : "",
+                        Double.valueOf(number.group(2))))
                 .replace("$2\r\n-0\r\n", "$1\r\n0\r\n")
                 .replace(",-0\r\n", ",0\r\n");
         if (name.equals("XINFO") || name.equals("XPENDING")) {
             text = text.replaceAll(":\\d{13}\r\n", ":time\r\n")
-                    .replaceAll("((?:idle|inactive|radix-tree-keys|radix-tree-nodes)\r\n):\\d+", "$1:n")
+                    .replaceAll(
+                            "((?:idle|inactive|radix-tree-keys|radix-tree-nodes)\r\n):\\d+", "$1:n")
                     .replaceAll("(\r\nC\\d\r\n):\\d+", "$1:time");
         }
         Stream<String> lines = text.lines();
         return (UNORDERED.contains(name) ? lines.sorted() : lines).collect(Collectors.joining(" "));
     }
-
 }

@@ -27,23 +27,31 @@ class LargeCollectionsTest extends SharedClusterTestBase {
     }
 
     @Test
-    void aReplyAbove16MiBArrivesWholeFromOneSnapshotAndKeepsItsPlaceInThePipeline() throws IOException {
+    void aReplyAbove16MiBArrivesWholeFromOneSnapshotAndKeepsItsPlaceInThePipeline()
+            throws IOException {
         RealServer primary = cluster.primaryOf("long");
         try (RespWire wire = new RespWire(cluster.others(primary).get(0).port(), Tool.TIMEOUT)) {
             StringBuilder expected = new StringBuilder("*" + ELEMENTS + "\r\n");
             for (int first = 0; first < ELEMENTS; first += 20) {
-                List<String> elements = IntStream.range(first, first + 20).mapToObj(LargeCollectionsTest::element).toList();
-                assertThat(wire.call(Stream.concat(Stream.of("RPUSH", "long"), elements.stream()).toList())).startsWith(":");
+                List<String> elements = IntStream.range(first, first + 20)
+                        .mapToObj(LargeCollectionsTest::element)
+                        .toList();
+                assertThat(wire.call(Stream.concat(Stream.of("RPUSH", "long"), elements.stream())
+                                .toList()))
+                        .startsWith(":");
                 expected.append(RespWire.command(elements).substring("*20\r\n".length()));
             }
             try (Wire typed = primary.wire()) {
-                assertThat(typed.call("LRANGE long 0 -1").text()).contains("too many for one message");
+                assertThat(typed.call("LRANGE long 0 -1").text())
+                        .contains("too many for one message");
             }
             // The reply that nobody has read must not be in the way.
             wire.send(RespWire.command(List.of("LRANGE", "long", "0", "-1"))
                     + RespWire.command(List.of("DEL", "long"))
                     + RespWire.command(List.of("PING")));
-            assertThat(wire.readReply().contentEquals(expected)).as("the reply has all elements").isTrue();
+            assertThat(wire.readReply().contentEquals(expected))
+                    .as("the reply has all elements")
+                    .isTrue();
             assertThat(wire.readReply() + wire.readReply()).isEqualTo(":1\r\n+PONG\r\n");
             assertThat(wire.call("LLEN", "long")).isEqualTo(":0\r\n");
         }

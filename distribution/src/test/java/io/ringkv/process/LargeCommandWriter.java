@@ -66,12 +66,21 @@ final class LargeCommandWriter implements AutoCloseable {
                 + " return {tonumber(first), redis.call('ZCOUNT', KEYS[1], first, first), redis.call('ZCARD', KEYS[1]),"
                 + " redis.call('ZINTERCARD', 2, KEYS[1], KEYS[1])}";
         List<RespValue> found = Await.result("the scores", TIMEOUT, () -> {
-            RespValue reply = RespValue.parse(call(nodes.indexOf(node), List.of("EVAL", scores, "1", KEY)).getBytes(StandardCharsets.ISO_8859_1));
-            return Optional.of(reply.elements()).filter(elements -> !elements.isEmpty()).orElseThrow(() -> new IOException(reply.text()));
+            RespValue reply =
+                    RespValue.parse(call(nodes.indexOf(node), List.of("EVAL", scores, "1", KEY))
+                            .getBytes(StandardCharsets.ISO_8859_1));
+            return Optional.of(reply.elements())
+                    .filter(elements -> !elements.isEmpty())
+                    .orElseThrow(() -> new IOException(reply.text()));
         });
         assertThat(Integer.parseInt(found.get(0).text())).isBetween(acknowledged, sent);
-        assertThat(found.subList(1, 4)).extracting(RespValue::text).containsOnly(Integer.toString(MEMBERS));
-        Await.until("the key is deleted", TIMEOUT, () -> call(nodes.indexOf(node), List.of("DEL", KEY)).startsWith(":"));
+        assertThat(found.subList(1, 4))
+                .extracting(RespValue::text)
+                .containsOnly(Integer.toString(MEMBERS));
+        Await.until(
+                "the key is deleted",
+                TIMEOUT,
+                () -> call(nodes.indexOf(node), List.of("DEL", KEY)).startsWith(":"));
         for (RealServer each : nodes) {
             Await.until(each.name() + " has no pages", TIMEOUT, () -> each.counter("pages") == 0);
         }

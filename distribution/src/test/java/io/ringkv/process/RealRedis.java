@@ -28,12 +28,7 @@ final class RealRedis implements AutoCloseable {
 
     private RealRedis(String program, List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                program, "--bind",
-                "127.0.0.1",
-                "--port",
-                Integer.toString(port),
-                "--save",
-                ""));
+                program, "--bind", "127.0.0.1", "--port", Integer.toString(port), "--save", ""));
         command.addAll(options);
         process = Tool.builder(dir, command)
                 .redirectErrorStream(true)

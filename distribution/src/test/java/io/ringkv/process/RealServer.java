@@ -47,8 +47,15 @@ public final class RealServer {
 
     /** Starts a standalone server in the test's JVM, and waits until it serves all databases. */
     static RealServer standaloneEmbedded(Path dir, int port, int coordinatorPort, String option) {
-        List<String> command = List.of(Tool.KV, "server", "--data-dir=" + dir.resolve("data"), "--port=" + port,
-                "--coordinator-port=" + coordinatorPort, "--log-port=" + Tool.freePort(), "--cluster-port=0", option);
+        List<String> command = List.of(
+                Tool.KV,
+                "server",
+                "--data-dir=" + dir.resolve("data"),
+                "--port=" + port,
+                "--coordinator-port=" + coordinatorPort,
+                "--log-port=" + Tool.freePort(),
+                "--cluster-port=0",
+                option);
         RealServer server = new RealServer("s1", port, dir, command).embedded(true);
         server.start();
         Await.until("all databases are served", Tool.TIMEOUT, () -> {

@@ -23,7 +23,8 @@ class RespInProcessTest {
 
     @BeforeAll
     static void start(@TempDir Path dir) {
-        server = RealServer.standaloneEmbedded(dir, PORT, COORDINATOR_PORT, "--redis-port=" + REDIS_PORT);
+        server = RealServer.standaloneEmbedded(
+                dir, PORT, COORDINATOR_PORT, "--redis-port=" + REDIS_PORT);
     }
 
     @AfterAll

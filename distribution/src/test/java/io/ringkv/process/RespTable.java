@@ -41,18 +41,18 @@ final class RespTable {
         List<Row> rows = new ArrayList<>();
         boolean inside = false;
         for (String line : resource("replies.txt").split("\n")) {
-                if (line.startsWith("[")) {
-                    inside = line.equals("[" + section + "]");
-                } else if (inside && !line.isEmpty() && !line.startsWith("#")) {
-                    String[] parts = line.split(ARROW);
-                    String version2 = unescaped(parts[1]);
-                    rows.add(new Row(
-                            line,
-                            parts[0],
-                            version2,
-                            parts.length == 3 ? unescaped(parts[2]) : version2));
-                }
+            if (line.startsWith("[")) {
+                inside = line.equals("[" + section + "]");
+            } else if (inside && !line.isEmpty() && !line.startsWith("#")) {
+                String[] parts = line.split(ARROW);
+                String version2 = unescaped(parts[1]);
+                rows.add(new Row(
+                        line,
+                        parts[0],
+                        version2,
+                        parts.length == 3 ? unescaped(parts[2]) : version2));
             }
+        }
         return rows;
     }
 

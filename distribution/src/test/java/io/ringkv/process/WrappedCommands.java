@@ -100,7 +100,8 @@ final class WrappedCommands {
             throws IOException {
         // In RESP3 a nil ends a Lua table, so the script uses RESP3 only for the types that need
         // it.
-        int scriptRespVersion = version == 3 && expected.matches("(?s)[%~=].*|(.*\r\n)?,.*") ? 3 : 2;
+        int scriptRespVersion =
+                version == 3 && expected.matches("(?s)[%~=].*|(.*\r\n)?,.*") ? 3 : 2;
         List<String> eval = new ArrayList<>(List.of(
                 "EVAL",
                 "redis.setresp(" + scriptRespVersion + ") return redis.pcall(unpack(ARGV))",

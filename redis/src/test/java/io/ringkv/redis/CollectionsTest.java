@@ -30,14 +30,16 @@ class CollectionsTest {
     private final CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
 
     private RespValue run(String command) throws RespException {
-        return RespValue.parse(executor.execute(RedisCommands.TABLE.parse(MapKeyStore.words(command)), store, false));
+        return RespValue.parse(executor.execute(
+                RedisCommands.TABLE.parse(MapKeyStore.words(command)), store, false));
     }
 
     /** Runs a command with this many elements, in which # stands for their numbers. */
     private void fill(String command, String element, int count) throws RespException {
-        run(command + IntStream.range(0, count)
-                .mapToObj(i -> " " + element.replace("#", Integer.toString(i)))
-                .collect(Collectors.joining()));
+        run(command
+                + IntStream.range(0, count)
+                        .mapToObj(i -> " " + element.replace("#", Integer.toString(i)))
+                        .collect(Collectors.joining()));
     }
 
     @ParameterizedTest
@@ -49,7 +51,8 @@ class CollectionsTest {
         "ZADD k, # member:#, 9, ZADD k 5.5 new; ZADD k 9 member:50000; ZRANK k member:40000; ZRANGE k 30000 30009; ZCOUNT k 9 50000",
         "ZADD k, # member:#, 0, RENAME k other; EXPIRE other 100; DEL other"
     })
-    void a_command_on_a_large_collection_touches_a_few_pages(String command, String element, int pagesMax, String commands) throws RespException {
+    void a_command_on_a_large_collection_touches_a_few_pages(
+            String command, String element, int pagesMax, String commands) throws RespException {
         fill(command, element, SIZE);
         for (String each : commands.split("; ")) {
             int read = store.pagesRead();
@@ -83,7 +86,8 @@ class CollectionsTest {
         String cursor = "0";
         int calls = 0;
         do {
-            List<RespValue> page = run("SSCAN k " + cursor + " MATCH stays:* COUNT 20").elements();
+            List<RespValue> page =
+                    run("SSCAN k " + cursor + " MATCH stays:* COUNT 20").elements();
             cursor = page.get(0).text();
             page.get(1).elements().forEach(member -> found.add(member.text()));
             fill("SREM k", "goes:" + calls + "#", 10);
@@ -99,7 +103,10 @@ class CollectionsTest {
         Map<String, Long> counts = run("SRANDMEMBER k -40000").elements().stream()
                 .collect(Collectors.groupingBy(RespValue::text, Collectors.counting()));
         assertThat(counts.values()).hasSize(400).allMatch(count -> count > 55 && count < 150);
-        assertThat(run("SPOP k 150").elements()).extracting(RespValue::text).hasSize(150).doesNotHaveDuplicates();
+        assertThat(run("SPOP k 150").elements())
+                .extracting(RespValue::text)
+                .hasSize(150)
+                .doesNotHaveDuplicates();
         assertThat(run("SCARD k").text()).isEqualTo("250");
     }
 
@@ -114,7 +121,8 @@ class CollectionsTest {
 
     @Test
     void the_keys_of_pages_cannot_be_named() throws RespException {
-        Args args = RedisCommands.TABLE.parse(List.of(MapKeyStore.words("DEL").get(0), new PageId(1, 1, 1).rowKey(store.slot())));
+        Args args = RedisCommands.TABLE.parse(
+                List.of(MapKeyStore.words("DEL").get(0), new PageId(1, 1, 1).rowKey(store.slot())));
         assertThat(executor.execute(args, store, false)).asString().contains("are reserved");
     }
 
@@ -130,7 +138,8 @@ class CollectionsTest {
         "XREAD COUNT 1 STREAMS own other 0 0, false",
         "XINFO STREAM other, false"
     })
-    void every_key_that_a_command_reaches_needs_permission(String command, boolean isAllowed) throws RespException, BadRuleException {
+    void every_key_that_a_command_reaches_needs_permission(String command, boolean isAllowed)
+            throws RespException, BadRuleException {
         Args args = RedisCommands.TABLE.parse(MapKeyStore.words(command));
         assertThat(args.denial(User.forScript("~own +@all")) == null).isEqualTo(isAllowed);
     }

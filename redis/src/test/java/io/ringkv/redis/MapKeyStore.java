@@ -30,7 +30,9 @@ final class MapKeyStore implements KeyStore {
     private int pagesWritten;
 
     static List<byte[]> words(String command) {
-        return Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
+        return Stream.of(command.split(" "))
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList();
     }
 
     /** Returns how often a key or a page was written or deleted. */

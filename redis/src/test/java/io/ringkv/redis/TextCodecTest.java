@@ -69,7 +69,10 @@ class TextCodecTest {
                         ? Reply.value(keys.find(request.key()).value())
                         : Reply.notFound();
             case PUT -> {
-                keys.put(request.key(), StoredValue.ofString(request.requiredValue()), Keyspace.NO_EXPIRY);
+                keys.put(
+                        request.key(),
+                        StoredValue.ofString(request.requiredValue()),
+                        Keyspace.NO_EXPIRY);
                 yield Reply.ok();
             }
             default -> Reply.ok().with("place", "1.1");

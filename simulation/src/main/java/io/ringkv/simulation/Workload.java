@@ -109,7 +109,8 @@ final class Workload {
                 : new SimCounterPair(
                         world, counterSender, cluster.coordinators().slots());
         counterHost.boot(counterSender);
-        collections = evicts || !settings.usesCollections() ? null : collectionClient(network, cluster);
+        collections =
+                evicts || !settings.usesCollections() ? null : collectionClient(network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
@@ -147,7 +148,8 @@ final class Workload {
 
     private SimCollectionClient collectionClient(SimNetwork network, SimCluster cluster) {
         SimHost host = new SimHost(world, "collector", 1, settings.cluster().driftPpm());
-        RequestSender sender = new RandomNodeSender(host, network, cluster, 0, world.stream("collector"));
+        RequestSender sender =
+                new RandomNodeSender(host, network, cluster, 0, world.stream("collector"));
         host.boot(sender);
         return new SimCollectionClient(world, sender);
     }

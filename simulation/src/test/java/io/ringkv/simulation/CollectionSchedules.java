@@ -19,7 +19,9 @@ final class CollectionSchedules {
 
     /** Returns a command whose last arguments are the numbers below a count. */
     static Request call(String command, int count) {
-        List<byte[]> words = Stream.concat(Stream.of(command.split(" ")), IntStream.range(0, count).mapToObj(Integer::toString))
+        List<byte[]> words = Stream.concat(
+                        Stream.of(command.split(" ")),
+                        IntStream.range(0, count).mapToObj(Integer::toString))
                 .map(word -> word.getBytes(StandardCharsets.UTF_8))
                 .toList();
         return Request.builder(Verb.CALL).value(RespArray.encode(words)).build();
@@ -39,12 +41,17 @@ final class CollectionSchedules {
         script.seconds(0.1);
         long position = fixture.cluster().core(fixture.successor).position(slot);
         script.begin(fixture.primary, call("SADD " + RuleFixture.KEY, 5_000));
-        for (int i = 0; i < 100_000 && fixture.cluster().core(fixture.successor).position(slot) == position; i++) {
+        for (int i = 0;
+                i < 100_000 && fixture.cluster().core(fixture.successor).position(slot) == position;
+                i++) {
             script.seconds(0.00002);
         }
         fixture.cluster().kill(fixture.primary);
         fixture.waitForPrimaryOtherThan(fixture.primary);
-        assertThat(script.call(script.primaryOf(RuleFixture.KEY), call("SCARD " + RuleFixture.KEY, 0)).block())
+        assertThat(script.call(
+                                script.primaryOf(RuleFixture.KEY),
+                                call("SCARD " + RuleFixture.KEY, 0))
+                        .block())
                 .asString()
                 .isEqualTo(":50\r\n");
         audit(script);

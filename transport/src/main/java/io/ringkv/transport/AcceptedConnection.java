@@ -326,7 +326,8 @@ final class AcceptedConnection extends PausableConnection {
         if (to != null && !negotiator.tryWrite(reply, out(to))) {
             closeNow("its reply could not be encoded");
         } else if (negotiator.codec().isInReply()) {
-            // Resuming asks the codec for the next chunk's request, once the client has read enough.
+            // Resuming asks the codec for the next chunk's request, once the client has read
+            // enough.
             pause(true);
         }
     }

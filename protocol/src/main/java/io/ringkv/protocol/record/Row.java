@@ -68,7 +68,12 @@ public final class Row {
 
     /** A row that holds a value of any type. */
     public static Row withValue(
-            int slot, byte[] key, Version version, @Nullable RequestId id, long expiryMs, StoredValue value) {
+            int slot,
+            byte[] key,
+            Version version,
+            @Nullable RequestId id,
+            long expiryMs,
+            StoredValue value) {
         byte kind = switch (value.type()) {
             case STRING -> PUT;
             case HASH -> HASH;
@@ -77,7 +82,8 @@ public final class Row {
             case ZSET -> ZSET;
             case STREAM -> STREAM;
         };
-        return encode(version, kind, id, expiryMs, value.bytes(), value.hasPages()).sealed(slot, key);
+        return encode(version, kind, id, expiryMs, value.bytes(), value.hasPages())
+                .sealed(slot, key);
     }
 
     /** An internal row, whose key is one of the {@link PageKeys}. */
@@ -144,14 +150,21 @@ public final class Row {
 
     /** Leaves the checksum to {@link #sealed}. */
     private static Row encode(
-            Version version, byte kind, @Nullable RequestId id, long expiryMs, byte[] value, boolean hasPages) {
+            Version version,
+            byte kind,
+            @Nullable RequestId id,
+            long expiryMs,
+            byte[] value,
+            boolean hasPages) {
         int idAt = FIXED_BYTES + (expiryMs == NEVER ? 0 : Long.BYTES);
         int headerBytes = idAt + (id == null ? 0 : RequestId.BYTES);
         byte[] row = new byte[headerBytes + value.length + CHECKSUM_BYTES];
         Bytes.putLong(row, 0, version.term());
         Bytes.putLong(row, 8, version.sequence());
         row[16] = kind;
-        row[17] = (byte) ((id == null ? 0 : HAS_REQUEST_ID) | (expiryMs == NEVER ? 0 : HAS_EXPIRY) | (hasPages ? HAS_PAGES : 0));
+        row[17] = (byte) ((id == null ? 0 : HAS_REQUEST_ID)
+                | (expiryMs == NEVER ? 0 : HAS_EXPIRY)
+                | (hasPages ? HAS_PAGES : 0));
         if (expiryMs != NEVER) {
             Bytes.putLong(row, FIXED_BYTES, expiryMs);
         }

@@ -26,14 +26,24 @@ import java.util.function.IntBinaryOperator;
 public final class BitCommands {
     public static final List<Command> ALL = CommandGroup.BITMAP.of(
             write("SETBIT key offset value", 4, BitCommands::setbit)
-                    .key(1, READ_WRITE).flags(DENYOOM).summary("Sets a bit and returns its old value."),
-            read("GETBIT key offset", 3, BitCommands::getbit).key(1, READ).flags(FAST).summary("Returns a bit."),
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM)
+                    .summary("Sets a bit and returns its old value."),
+            read("GETBIT key offset", 3, BitCommands::getbit)
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns a bit."),
             read("BITCOUNT key [start end [BYTE|BIT]]", -2, BitCommands::bitcount)
-                    .key(1, READ).summary("Counts the set bits."),
+                    .key(1, READ)
+                    .summary("Counts the set bits."),
             read("BITPOS key bit [start [end [BYTE|BIT]]]", -3, BitCommands::bitpos)
-                    .key(1, READ).summary("Returns the position of the first bit with this value."),
+                    .key(1, READ)
+                    .summary("Returns the position of the first bit with this value."),
             write("BITOP (AND|OR|XOR|NOT) destination key...", -4, BitCommands::bitop)
-                    .key(2, WRITE).keysFrom(3, READ).flags(DENYOOM).summary("Stores a bitwise combination of strings."));
+                    .key(2, WRITE)
+                    .keysFrom(3, READ)
+                    .flags(DENYOOM)
+                    .summary("Stores a bitwise combination of strings."));
 
     static final long OFFSET_MAX = (1L << 32) - 1;
     static final String BAD_OFFSET = "bit offset is not an integer or out of range";
@@ -59,7 +69,9 @@ public final class BitCommands {
     }
 
     static int bit(byte[] value, long offset) {
-        return offset / Byte.SIZE >= value.length ? 0 : value[(int) (offset / Byte.SIZE)] >> (7 - offset % Byte.SIZE) & 1;
+        return offset / Byte.SIZE >= value.length
+                ? 0
+                : value[(int) (offset / Byte.SIZE)] >> (7 - offset % Byte.SIZE) & 1;
     }
 
     static void setBit(byte[] value, long offset, long bit) {
@@ -113,13 +125,16 @@ public final class BitCommands {
         if (args.count() == 3 || args.count() > 5) {
             throw RespException.syntax();
         }
-        boolean isReversed = args.count() > 3 && args.integer(2) < 0 && args.integer(3) < args.integer(2);
+        boolean isReversed =
+                args.count() > 3 && args.integer(2) < 0 && args.integer(3) < args.integer(2);
         IndexRange range = isReversed ? IndexRange.EMPTY : range(args, 2, value.length);
         long count = 0;
         long at = range.from();
         while (at < range.to()) {
             boolean isWholeByte = at % Byte.SIZE == 0 && at + Byte.SIZE <= range.to();
-            count += isWholeByte ? Integer.bitCount(value[(int) (at / Byte.SIZE)] & 0xff) : bit(value, at);
+            count += isWholeByte
+                    ? Integer.bitCount(value[(int) (at / Byte.SIZE)] & 0xff)
+                    : bit(value, at);
             at += isWholeByte ? Byte.SIZE : 1;
         }
         out.integer(count);
@@ -137,7 +152,9 @@ public final class BitCommands {
         byte withoutWanted = (byte) (wanted - 1);
         long at = range.from();
         while (at < range.to() && bit(value, at) != wanted) {
-            at += at % Byte.SIZE == 0 && value[(int) (at / Byte.SIZE)] == withoutWanted ? Byte.SIZE : 1;
+            at += at % Byte.SIZE == 0 && value[(int) (at / Byte.SIZE)] == withoutWanted
+                    ? Byte.SIZE
+                    : 1;
         }
         // Without an explicit end, the string counts as followed by zeros.
         boolean isPadding = wanted == 0 && args.count() < 5 && range.size() > 0;

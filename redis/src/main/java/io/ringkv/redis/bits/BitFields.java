@@ -25,10 +25,17 @@ import java.util.regex.Pattern;
 /** {@code BITFIELD}: integers of any width at any bit offset of a string. */
 public final class BitFields {
     public static final List<Command> ALL = CommandGroup.BITMAP.of(
-            write("BITFIELD key [GET encoding offset|SET encoding offset value|INCRBY encoding offset increment|OVERFLOW (WRAP|SAT|FAIL)]...", -2, BitFields::run)
-                    .key(1, READ_WRITE).flags(DENYOOM).summary("Reads and changes integers such as u8 or i16 within a string."),
+            write(
+                            "BITFIELD key [GET encoding offset|SET encoding offset value|INCRBY encoding offset increment|OVERFLOW (WRAP|SAT|FAIL)]...",
+                            -2,
+                            BitFields::run)
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM)
+                    .summary("Reads and changes integers such as u8 or i16 within a string."),
             read("BITFIELD_RO key [GET encoding offset]...", -2, BitFields::run)
-                    .key(1, READ).flags(FAST).summary("Reads integers within a string."));
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Reads integers within a string."));
 
     private static final Pattern ENCODING = Pattern.compile("[iu][1-9][0-9]?");
     private static final int STEPS_PER_FIELD = 3;
@@ -37,7 +44,8 @@ public final class BitFields {
      * @param action {@code get}, {@code set} or {@code incrby}
      * @param overflow {@code wrap}, {@code sat} or {@code fail}
      */
-    private record Field(String action, boolean isSigned, int bits, long offset, long operand, String overflow) {
+    private record Field(
+            String action, boolean isSigned, int bits, long offset, long operand, String overflow) {
         long read(byte[] value) {
             long number = 0;
             for (int i = 0; i < bits; i++) {
@@ -65,10 +73,13 @@ public final class BitFields {
                 if (overflow.equals("fail")) {
                     return null;
                 }
-                // Redis reads the operand of an unsigned SET as unsigned, so that a negative one is too large.
+                // Redis reads the operand of an unsigned SET as unsigned, so that a negative one is
+                // too large.
                 boolean isTooLarge = operand > 0 || sets && !isSigned;
                 long max = isSigned ? ~(-1L << bits - 1) : ~(-1L << bits);
-                number = overflow.equals("wrap") ? wrapped(number) : isTooLarge ? max : isSigned ? ~max : 0;
+                number = overflow.equals("wrap")
+                        ? wrapped(number)
+                        : isTooLarge ? max : isSigned ? ~max : 0;
             }
             for (int i = 0; i < bits; i++) {
                 BitCommands.setBit(value, offset + i, number >> bits - 1 - i & 1);
@@ -124,18 +135,29 @@ public final class BitFields {
     private static Field parseField(Args args, int at, String overflow) throws RespException {
         String encoding = args.text(at + 1);
         boolean isSigned = encoding.startsWith("i");
-        int bits = ENCODING.matcher(encoding).matches() ? Integer.parseInt(encoding.substring(1)) : Integer.MAX_VALUE;
+        int bits = ENCODING.matcher(encoding).matches()
+                ? Integer.parseInt(encoding.substring(1))
+                : Integer.MAX_VALUE;
         if (bits > (isSigned ? Long.SIZE : Long.SIZE - 1)) {
-            throw new RespException("ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.");
+            throw new RespException(
+                    "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.");
         }
         byte[] text = args.bytes(at + 2);
         int first = text.length > 0 && text[0] == '#' ? 1 : 0;
-        long number = WholeNumber.isNumber(text, first, text.length) ? WholeNumber.parse(text, first, text.length) : -1;
+        long number = WholeNumber.isNumber(text, first, text.length)
+                ? WholeNumber.parse(text, first, text.length)
+                : -1;
         int unit = first == 1 ? bits : 1;
         if (number < 0 || number > BitCommands.OFFSET_MAX / unit) {
             throw new RespException("ERR " + BitCommands.BAD_OFFSET);
         }
         String action = args.option(at);
-        return new Field(action, isSigned, bits, number * unit, action.equals("get") ? 0 : args.integer(at + 3), overflow);
+        return new Field(
+                action,
+                isSigned,
+                bits,
+                number * unit,
+                action.equals("get") ? 0 : args.integer(at + 3),
+                overflow);
     }
 }

@@ -46,7 +46,9 @@ final class HyperLogLog {
     private void mergeDense(byte[] stored) {
         isDense = true;
         for (int index = 0, at = HEADER_BYTES; index < REGISTERS; index += 4, at += 3) {
-            int four = stored[at] & 0xff | (stored[at + 1] & 0xff) << 8 | (stored[at + 2] & 0xff) << 16;
+            int four = stored[at] & 0xff
+                    | (stored[at + 1] & 0xff) << 8
+                    | (stored[at + 2] & 0xff) << 16;
             for (int i = 0; i < 4; i++) {
                 raise(index + i, four >> 6 * i & 0x3f);
             }
@@ -66,7 +68,9 @@ final class HyperLogLog {
             } else if (code < 0x40) {
                 index += code + 1;
             } else {
-                index += at < stored.length ? ((code & 0x3f) << 8 | stored[at++] & 0xff) + 1 : REGISTERS + 1;
+                index += at < stored.length
+                        ? ((code & 0x3f) << 8 | stored[at++] & 0xff) + 1
+                        : REGISTERS + 1;
             }
         }
         return index == REGISTERS;
@@ -81,7 +85,9 @@ final class HyperLogLog {
     /** Returns whether a register has changed. */
     boolean add(byte[] element) {
         long hash = murmur64a(element);
-        return raise((int) hash & REGISTERS - 1, Long.numberOfTrailingZeros(hash >>> INDEX_BITS | 1L << RANK_MAX - 1) + 1);
+        return raise(
+                (int) hash & REGISTERS - 1,
+                Long.numberOfTrailingZeros(hash >>> INDEX_BITS | 1L << RANK_MAX - 1) + 1);
     }
 
     /** Estimates the cardinality with the improved estimator of Otmar Ertl (arXiv:1702.01284). */
@@ -137,7 +143,10 @@ final class HyperLogLog {
         }
         stored.put(4, (byte) 0).position(HEADER_BYTES);
         for (int i = 0; i < REGISTERS; i += 4) {
-            int four = registers[i] | registers[i + 1] << 6 | registers[i + 2] << 12 | registers[i + 3] << 18;
+            int four = registers[i]
+                    | registers[i + 1] << 6
+                    | registers[i + 2] << 12
+                    | registers[i + 3] << 18;
             stored.put((byte) four).put((byte) (four >> 8)).put((byte) (four >> 16));
         }
         return stored.array();
@@ -146,10 +155,14 @@ final class HyperLogLog {
     /** Returns false if the registers need the dense form. */
     private boolean encodeSparse(ByteBuffer stored) {
         int index = 0;
-        while (index < REGISTERS && stored.position() <= SPARSE_BYTES_MAX && registers[index] <= SPARSE_VALUE_MAX) {
+        while (index < REGISTERS
+                && stored.position() <= SPARSE_BYTES_MAX
+                && registers[index] <= SPARSE_VALUE_MAX) {
             int value = registers[index];
             int run = 1;
-            while (index + run < REGISTERS && registers[index + run] == value && (value == 0 || run < 4)) {
+            while (index + run < REGISTERS
+                    && registers[index + run] == value
+                    && (value == 0 || run < 4)) {
                 run++;
             }
             if (value > 0) {

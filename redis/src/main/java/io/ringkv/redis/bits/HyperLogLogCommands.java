@@ -21,11 +21,20 @@ import java.util.List;
 public final class HyperLogLogCommands {
     public static final List<Command> ALL = CommandGroup.HYPERLOGLOG.of(
             write("PFADD key [element...]", -2, HyperLogLogCommands::pfadd)
-                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Adds elements and returns whether the estimate may have changed."),
-            read("PFCOUNT key...", -2, (args, keys, out) -> out.integer(union(args, keys).count()))
-                    .keys(1, READ).summary("Estimates the number of distinct elements in the union."),
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Adds elements and returns whether the estimate may have changed."),
+            read(
+                            "PFCOUNT key...",
+                            -2,
+                            (args, keys, out) -> out.integer(union(args, keys).count()))
+                    .keys(1, READ)
+                    .summary("Estimates the number of distinct elements in the union."),
             write("PFMERGE destination [source...]", -2, HyperLogLogCommands::pfmerge)
-                    .key(1, READ_WRITE).keysFrom(2, READ).flags(DENYOOM).summary("Merges HyperLogLogs into the first one."));
+                    .key(1, READ_WRITE)
+                    .keysFrom(2, READ)
+                    .flags(DENYOOM)
+                    .summary("Merges HyperLogLogs into the first one."));
 
     private static final int STEPS_PER_KEY = 100;
 
@@ -57,7 +66,8 @@ public final class HyperLogLogCommands {
         out.ok();
     }
 
-    private static void store(byte[] key, HyperLogLog registers, Keyspace keys) throws RespException {
+    private static void store(byte[] key, HyperLogLog registers, Keyspace keys)
+            throws RespException {
         byte[] value = registers.encode();
         if (value.length > keys.valueBytesMax()) {
             throw RespException.valueTooLong();

@@ -48,11 +48,14 @@ public final class CollectionDump {
         if (type == ValueType.ZSET) {
             SortedSetValue set = new SortedSetValue(head);
             return Iterables.map(
-                    set.range(0, set.size(), false), each -> List.of(Doubles.text(each.score()), each.member()));
+                    set.range(0, set.size(), false),
+                    each -> List.of(Doubles.text(each.score()), each.member()));
         }
         return Iterables.map(
                 new HashValue(head).entries(),
-                entry -> type == ValueType.HASH ? List.of(entry.key(), entry.value()) : List.of(entry.key()));
+                entry -> type == ValueType.HASH
+                        ? List.of(entry.key(), entry.value())
+                        : List.of(entry.key()));
     }
 
     public boolean hasNext() {
@@ -64,7 +67,8 @@ public final class CollectionDump {
         if (command.isEmpty()) {
             return elements.next();
         }
-        List<byte[]> words = new ArrayList<>(List.of(command.getBytes(StandardCharsets.US_ASCII), key));
+        List<byte[]> words =
+                new ArrayList<>(List.of(command.getBytes(StandardCharsets.US_ASCII), key));
         long bytes = 0;
         int count = 0;
         do {

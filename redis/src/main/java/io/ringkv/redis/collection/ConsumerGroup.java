@@ -67,8 +67,10 @@ public final class ConsumerGroup {
         return value == null ? null : decode(stream, tree, name, value);
     }
 
-    static void create(StreamValue stream, Tree tree, byte[] name, StreamId lastDelivered, long entriesRead) {
-        new ConsumerGroup(stream, tree, name, stream.nextNumber()).setPosition(lastDelivered, entriesRead);
+    static void create(
+            StreamValue stream, Tree tree, byte[] name, StreamId lastDelivered, long entriesRead) {
+        new ConsumerGroup(stream, tree, name, stream.nextNumber())
+                .setPosition(lastDelivered, entriesRead);
     }
 
     static long count(Tree tree) {
@@ -77,7 +79,8 @@ public final class ConsumerGroup {
 
     static Iterable<ConsumerGroup> all(StreamValue stream, Tree tree) {
         return Iterables.map(
-                tree.range(0, count(tree), false), entry -> decode(stream, tree, rest(entry.key(), 1), entry.value()));
+                tree.range(0, count(tree), false),
+                entry -> decode(stream, tree, rest(entry.key(), 1), entry.value()));
     }
 
     public byte[] name() {
@@ -102,14 +105,17 @@ public final class ConsumerGroup {
 
     /** Moves the group's position to the stream's next entry. */
     public void advanceTo(StreamId id) {
-        boolean isCounted = entriesRead != StreamValue.UNKNOWN && !stream.firstId().isAfter(lastDelivered) && !stream.hasGapFrom(lastDelivered);
+        boolean isCounted = entriesRead != StreamValue.UNKNOWN
+                && !stream.firstId().isAfter(lastDelivered)
+                && !stream.hasGapFrom(lastDelivered);
         setPosition(id, isCounted ? entriesRead + 1 : stream.entriesAddedThrough(id));
     }
 
     /** Returns the number of entries that the group has yet to read; null if deletions have made that unknown. */
     public @Nullable Long lag() {
         StreamId first = stream.firstId();
-        if (stream.size() == 0 || first.isAfter(lastDelivered) && first.isAfter(stream.maxDeletedId())) {
+        if (stream.size() == 0
+                || first.isAfter(lastDelivered) && first.isAfter(stream.maxDeletedId())) {
             return stream.size();
         }
         boolean isCounted = entriesRead != StreamValue.UNKNOWN && !stream.hasGapFrom(lastDelivered);
@@ -149,7 +155,12 @@ public final class ConsumerGroup {
                 nowMs,
                 isActive ? nowMs : old == null ? -1 : old.activeMs);
         ByteBuffer stored = ByteBuffer.allocate(3 * Long.BYTES);
-        tree.put(consumerKey(consumer), stored.putLong(member.number).putLong(nowMs).putLong(member.activeMs).array());
+        tree.put(
+                consumerKey(consumer),
+                stored.putLong(member.number)
+                        .putLong(nowMs)
+                        .putLong(member.activeMs)
+                        .array());
         return member;
     }
 
@@ -206,7 +217,9 @@ public final class ConsumerGroup {
     /** Makes an entry pending for a consumer, and for no other. */
     public void assign(StreamId id, Member owner, long deliveredMs, long deliveries) {
         ByteBuffer stored = ByteBuffer.allocate(2 * Long.BYTES + owner.name.length);
-        byte[] old = tree.put(pendingKey(id), stored.putLong(deliveredMs).putLong(deliveries).put(owner.name).array());
+        byte[] old = tree.put(
+                pendingKey(id),
+                stored.putLong(deliveredMs).putLong(deliveries).put(owner.name).array());
         disown(id, old);
         tree.put(ownedKey(owner, id), Entry.empty());
     }
@@ -220,12 +233,14 @@ public final class ConsumerGroup {
 
     private void disown(StreamId id, byte @Nullable [] pendingValue) {
         if (pendingValue != null) {
-            tree.remove(ownedKey(Objects.requireNonNull(consumer(pending(id, pendingValue).consumer)), id));
+            tree.remove(ownedKey(
+                    Objects.requireNonNull(consumer(pending(id, pendingValue).consumer)), id));
         }
     }
 
     private long start(byte kind, long group) {
-        return tree.rank(ByteBuffer.allocate(PREFIX_BYTES).put(kind).putLong(group).array());
+        return tree.rank(
+                ByteBuffer.allocate(PREFIX_BYTES).put(kind).putLong(group).array());
     }
 
     private ByteBuffer key(byte kind, int restBytes) {
@@ -245,11 +260,13 @@ public final class ConsumerGroup {
     }
 
     private byte[] ownedKey(Member owner, StreamId id) {
-        return id.writeTo(key(OWNED, Long.BYTES + StreamId.BYTES).putLong(owner.number)).array();
+        return id.writeTo(key(OWNED, Long.BYTES + StreamId.BYTES).putLong(owner.number))
+                .array();
     }
 
     private static StreamId idOf(Entry entry) {
-        return StreamId.read(ByteBuffer.wrap(entry.key(), entry.key().length - StreamId.BYTES, StreamId.BYTES));
+        return StreamId.read(
+                ByteBuffer.wrap(entry.key(), entry.key().length - StreamId.BYTES, StreamId.BYTES));
     }
 
     private static Member member(byte[] name, byte[] value) {

@@ -48,7 +48,8 @@ record HashIndex(Tree tree) {
     }
 
     static Entry withoutHash(Entry entry) {
-        return new Entry(Arrays.copyOfRange(entry.key(), Integer.BYTES, entry.key().length), entry.value());
+        return new Entry(
+                Arrays.copyOfRange(entry.key(), Integer.BYTES, entry.key().length), entry.value());
     }
 
     private static byte[] withHash(byte[] key) {

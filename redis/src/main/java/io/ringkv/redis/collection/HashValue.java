@@ -58,7 +58,8 @@ public final class HashValue {
             small.setValueAt(rank, value);
         }
         if (small.rootPages() >= SMALL_PAGES_MAX) {
-            small.range(0, small.size(), false).forEach(entry -> index.put(entry.key(), entry.value()));
+            small.range(0, small.size(), false)
+                    .forEach(entry -> index.put(entry.key(), entry.value()));
             small.removeRange(0, small.size());
         }
         return rank < 0;

@@ -123,7 +123,10 @@ public final class SortedSetValue {
     public long scan(long cursor, long count, Consumer<ScoredMember> visitor) {
         if (isIndexed()) {
             return byMember.scan(
-                    cursor, count, entry -> visitor.accept(new ScoredMember(entry.key(), decodeScore(entry.value()))));
+                    cursor,
+                    count,
+                    entry -> visitor.accept(
+                            new ScoredMember(entry.key(), decodeScore(entry.value()))));
         }
         range(0, size(), false).forEach(visitor);
         return 0;
@@ -145,6 +148,7 @@ public final class SortedSetValue {
 
     private static ScoredMember decode(Entry entry) {
         return new ScoredMember(
-                Arrays.copyOfRange(entry.key(), SCORE_BYTES, entry.key().length), decodeScore(entry.key()));
+                Arrays.copyOfRange(entry.key(), SCORE_BYTES, entry.key().length),
+                decodeScore(entry.key()));
     }
 }

@@ -35,7 +35,12 @@ final class StreamDump implements Iterator<List<byte[]>> {
             add(Iterables.map(allPending(group), pending -> deletePlaceholder(pending.id())));
         }
         add(List.of(words(
-                "XSETID", key, stream.lastId(), "ENTRIESADDED", stream.entriesAdded(), "MAXDELETEDID",
+                "XSETID",
+                key,
+                stream.lastId(),
+                "ENTRIESADDED",
+                stream.entriesAdded(),
+                "MAXDELETEDID",
                 stream.maxDeletedId())));
     }
 
@@ -46,13 +51,32 @@ final class StreamDump implements Iterator<List<byte[]>> {
     private void addGroup(ConsumerGroup group) {
         byte[] name = group.name();
         add(List.of(words(
-                "XGROUP", "CREATE", key, name, group.lastDelivered(), "MKSTREAM", "ENTRIESREAD", group.entriesRead())));
-        add(Iterables.map(group.consumers(), member -> words("XGROUP", "CREATECONSUMER", key, name, member.name())));
+                "XGROUP",
+                "CREATE",
+                key,
+                name,
+                group.lastDelivered(),
+                "MKSTREAM",
+                "ENTRIESREAD",
+                group.entriesRead())));
+        add(Iterables.map(
+                group.consumers(),
+                member -> words("XGROUP", "CREATECONSUMER", key, name, member.name())));
         add(Iterables.map(
                 allPending(group),
                 pending -> words(
-                        "XCLAIM", key, name, pending.consumer(), 0, pending.id(), "TIME", pending.deliveredMs(),
-                        "RETRYCOUNT", pending.deliveries(), "FORCE", "JUSTID")));
+                        "XCLAIM",
+                        key,
+                        name,
+                        pending.consumer(),
+                        0,
+                        pending.id(),
+                        "TIME",
+                        pending.deliveredMs(),
+                        "RETRYCOUNT",
+                        pending.deliveries(),
+                        "FORCE",
+                        "JUSTID")));
     }
 
     private static Iterable<ConsumerGroup.Pending> allPending(ConsumerGroup group) {
@@ -71,7 +95,8 @@ final class StreamDump implements Iterator<List<byte[]>> {
 
     /** Merges the stream's entries with the pending ids of all groups. */
     private final class EntriesAndPlaceholders implements Iterator<List<byte[]>> {
-        private final Iterator<StreamEntry> entries = stream.range(0, stream.size(), false).iterator();
+        private final Iterator<StreamEntry> entries =
+                stream.range(0, stream.size(), false).iterator();
         private @Nullable StreamEntry entry = entries.hasNext() ? entries.next() : null;
         private @Nullable StreamId pending = firstPendingFrom(StreamId.MIN);
 
@@ -89,7 +114,9 @@ final class StreamDump implements Iterator<List<byte[]>> {
                 added = new StreamEntry(Objects.requireNonNull(pending), words("", ""));
             }
             if (added.id().equals(pending)) {
-                pending = added.id().equals(StreamId.MAX) ? null : firstPendingFrom(added.id().next());
+                pending = added.id().equals(StreamId.MAX)
+                        ? null
+                        : firstPendingFrom(added.id().next());
             }
             List<byte[]> command = words("XADD", key, added.id());
             command.addAll(added.fields());
@@ -128,7 +155,10 @@ final class StreamDump implements Iterator<List<byte[]>> {
     private static List<byte[]> words(Object... words) {
         List<byte[]> encoded = new ArrayList<>(words.length);
         for (Object word : words) {
-            encoded.add(word instanceof byte[] bytes ? bytes : word.toString().getBytes(StandardCharsets.US_ASCII));
+            encoded.add(
+                    word instanceof byte[] bytes
+                            ? bytes
+                            : word.toString().getBytes(StandardCharsets.US_ASCII));
         }
         return encoded;
     }

@@ -75,7 +75,9 @@ public final class StreamValue {
 
     /** Returns the id of the first entry; 0-0 if there is none. */
     public StreamId firstId() {
-        return size() == 0 ? StreamId.MIN : StreamId.read(ByteBuffer.wrap(entries.at(0).key()));
+        return size() == 0
+                ? StreamId.MIN
+                : StreamId.read(ByteBuffer.wrap(entries.at(0).key()));
     }
 
     public StreamId maxDeletedId() {
@@ -132,7 +134,8 @@ public final class StreamValue {
     public Iterable<StreamEntry> range(long from, long to, boolean backwards) {
         return Iterables.map(
                 entries.range(from, to, backwards),
-                entry -> new StreamEntry(StreamId.read(ByteBuffer.wrap(entry.key())), fields(entry.value())));
+                entry -> new StreamEntry(
+                        StreamId.read(ByteBuffer.wrap(entry.key())), fields(entry.value())));
     }
 
     public @Nullable ConsumerGroup group(byte[] name) {
@@ -155,9 +158,7 @@ public final class StreamValue {
 
     /** Whether {@code XDEL} may have left a gap at or after this id. */
     boolean hasGapFrom(StreamId id) {
-        return size() > 0
-                && !maxDeletedId.equals(StreamId.MIN)
-                && !id.isAfter(maxDeletedId);
+        return size() > 0 && !maxDeletedId.equals(StreamId.MIN) && !id.isAfter(maxDeletedId);
     }
 
     /** Returns how many entries were ever added up to this id, or {@link #UNKNOWN}. */
@@ -169,7 +170,8 @@ public final class StreamValue {
             return UNKNOWN;
         }
         StreamId first = firstId();
-        if (id.isAfter(first) || !first.isAfter(maxDeletedId) && !maxDeletedId.equals(StreamId.MIN)) {
+        if (id.isAfter(first)
+                || !first.isAfter(maxDeletedId) && !maxDeletedId.equals(StreamId.MIN)) {
             return UNKNOWN;
         }
         return entriesAdded - size() + (id.equals(first) ? 1 : 0);

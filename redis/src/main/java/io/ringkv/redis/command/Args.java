@@ -94,7 +94,9 @@ public final class Args implements Invocation {
     /** Parses an integer within bounds. Any other argument gets this error, without its {@code ERR}. */
     public long integer(int i, long min, long max, String error) throws RespException {
         byte[] text = words.get(i);
-        if (!WholeNumber.isNumber(text) || WholeNumber.parse(text) < min || WholeNumber.parse(text) > max) {
+        if (!WholeNumber.isNumber(text)
+                || WholeNumber.parse(text) < min
+                || WholeNumber.parse(text) > max) {
             throw new RespException("ERR " + error);
         }
         return WholeNumber.parse(text);
@@ -109,7 +111,8 @@ public final class Args implements Invocation {
     public long negatable(int i) throws RespException {
         long number = integer(i);
         if (number == Long.MIN_VALUE) {
-            throw new RespException("ERR value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
+            throw new RespException("ERR value is out of range, value must between "
+                    + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
         }
         return number;
     }
@@ -124,7 +127,9 @@ public final class Args implements Invocation {
 
     /** Whether an argument is this option, given in lower case, and at least this many arguments follow it. */
     public boolean is(int i, String option, int followers) {
-        return i + followers < words.size() && words.get(i).length == option.length() && option(i).equals(option);
+        return i + followers < words.size()
+                && words.get(i).length == option.length()
+                && option(i).equals(option);
     }
 
     /** Parses the number of a database. */

@@ -132,7 +132,9 @@ public final class Command {
     }
 
     List<byte[]> keysIn(List<byte[]> words) {
-        if (keySpecs.size() == 1 && keySpecs.get(0).last() == keySpecs.get(0).first() && !keySpecs.get(0).isMovable()) {
+        if (keySpecs.size() == 1
+                && keySpecs.get(0).last() == keySpecs.get(0).first()
+                && !keySpecs.get(0).isMovable()) {
             return List.of(words.get(keySpecs.get(0).first()));
         }
         List<byte[]> keys = new ArrayList<>();

@@ -38,7 +38,13 @@ public final class CommandExecutor {
     /** Executes a command with a {@link Handler.Data} or {@link Handler.Local} function, and returns its reply in RESP. */
     public byte[] execute(Args args, KeyStore store, boolean resp3) {
         // A command that was stopped has left a part of its reply.
-        run(args, new Keyspace(store), store.nowMs(), writer.to(buffer.clear(), resp3), limits, limits.operationBytesMax());
+        run(
+                args,
+                new Keyspace(store),
+                store.nowMs(),
+                writer.to(buffer.clear(), resp3),
+                limits,
+                limits.operationBytesMax());
         return takeReply();
     }
 
@@ -78,7 +84,12 @@ public final class CommandExecutor {
 
     /** Returns false if the reply is an error. */
     private static boolean run(
-            Args args, @Nullable Keyspace keys, long nowMs, RespWriter out, Limits limits, long bytesMax) {
+            Args args,
+            @Nullable Keyspace keys,
+            long nowMs,
+            RespWriter out,
+            Limits limits,
+            long bytesMax) {
         int start = out.position();
         out.limit(start + bytesMax);
         String error = null;

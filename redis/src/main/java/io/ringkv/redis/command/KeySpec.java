@@ -13,7 +13,12 @@ import java.util.List;
  * @param last the index of the last key, {@link #TO_END}, {@link #COUNTED} or {@link #FIRST_HALF}
  * @param keyword in lower case, if the keys follow one; it is searched from {@code first} on
  */
-public record KeySpec(int first, int last, int step, Access access, @Nullable String keyword) {
+public record KeySpec(
+        int first,
+        int last,
+        int step,
+        Access access,
+        @Nullable String keyword) {
     /** The keys are the first half of the arguments after the keyword. */
     public static final int FIRST_HALF = -3;
 
@@ -54,7 +59,8 @@ public record KeySpec(int first, int last, int step, Access access, @Nullable St
         long end = last == TO_END ? words.size() : last + 1L;
         if (last == COUNTED) {
             byte[] count = words.get(first - 1);
-            boolean isValid = WholeNumber.isNumber(count) && WholeNumber.parse(count) <= words.size() - first;
+            boolean isValid =
+                    WholeNumber.isNumber(count) && WholeNumber.parse(count) <= words.size() - first;
             end = isValid ? first + WholeNumber.parse(count) : first;
         }
         for (int i = first; i < end && i < words.size(); i += step) {
@@ -66,7 +72,8 @@ public record KeySpec(int first, int last, int step, Access access, @Nullable St
     private void addKeysAfter(String option, List<byte[]> words, List<byte[]> keys) {
         for (int i = first; i < words.size() - 1; i++) {
             byte[] word = words.get(i);
-            if (word.length == option.length() && option.equalsIgnoreCase(new String(word, StandardCharsets.US_ASCII))) {
+            if (word.length == option.length()
+                    && option.equalsIgnoreCase(new String(word, StandardCharsets.US_ASCII))) {
                 if (last == FIRST_HALF) {
                     keys.addAll(words.subList(i + 1, i + 1 + (words.size() - i - 1) / 2));
                     return;

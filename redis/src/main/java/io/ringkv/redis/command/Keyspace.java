@@ -206,7 +206,9 @@ public final class Keyspace {
         spend(stored.length / 64);
         reserve(stored.length);
         Head head = new Head(pages(), stored);
-        opened.put(ByteBuffer.wrap(key), new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false));
+        opened.put(
+                ByteBuffer.wrap(key),
+                new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false));
         return head;
     }
 

@@ -6,7 +6,9 @@ record Cell(long column, long row, int steps) {
 
     static Cell of(Position position, int steps, double latitudeMax) {
         return new Cell(
-                index(position.longitude(), Position.LONGITUDE_MAX, steps), index(position.latitude(), latitudeMax, steps), steps);
+                index(position.longitude(), Position.LONGITUDE_MAX, steps),
+                index(position.latitude(), latitudeMax, steps),
+                steps);
     }
 
     private static long index(double degrees, double max, int steps) {
@@ -40,7 +42,9 @@ record Cell(long column, long row, int steps) {
     /** The grid wraps around at its edges. */
     Cell neighbour(int east, int north) {
         long mask = (1L << steps) - 1;
-        return east == 0 && north == 0 ? this : new Cell(column + east & mask, row + north & mask, steps);
+        return east == 0 && north == 0
+                ? this
+                : new Cell(column + east & mask, row + north & mask, steps);
     }
 
     /** @param edge 0 for the western one, 1 for the eastern one */

@@ -30,27 +30,50 @@ public final class GeoCommands {
     private static final String WITH = " [WITHCOORD] [WITHDIST] [WITHHASH]";
     private static final String RADIUS = " radius" + UNIT + WITH + ORDER;
     private static final String STORE = " [STORE key|STOREDIST key]";
-    private static final String SEARCH = " (FROMMEMBER member|FROMLONLAT longitude latitude) (BYRADIUS radius" + UNIT
-            + "|BYBOX width height" + UNIT + ")" + ORDER;
+    private static final String SEARCH =
+            " (FROMMEMBER member|FROMLONLAT longitude latitude) (BYRADIUS radius" + UNIT
+                    + "|BYBOX width height" + UNIT + ")" + ORDER;
 
     public static final List<Command> ALL = CommandGroup.GEO.of(
             write("GEOADD key [NX|XX] [CH] (longitude latitude member)...", -5, GeoCommands::geoadd)
-                    .key(1, WRITE).flags(DENYOOM).summary("Adds members with their positions."),
-            read("GEOPOS key [member...]", -2, GeoCommands::geopos).key(1, READ).summary("Returns the positions of members."),
-            read("GEOHASH key [member...]", -2, GeoCommands::geohash).key(1, READ).summary("Returns the geohashes of members."),
+                    .key(1, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Adds members with their positions."),
+            read("GEOPOS key [member...]", -2, GeoCommands::geopos)
+                    .key(1, READ)
+                    .summary("Returns the positions of members."),
+            read("GEOHASH key [member...]", -2, GeoCommands::geohash)
+                    .key(1, READ)
+                    .summary("Returns the geohashes of members."),
             read("GEODIST key member1 member2 [M|KM|FT|MI]", -4, GeoCommands::geodist)
-                    .key(1, READ).summary("Returns the distance between two members."),
-            read("GEOSEARCH key" + SEARCH + WITH, -7, GeoSearch::run).key(1, READ).summary("Returns the members within a circle or a box."),
+                    .key(1, READ)
+                    .summary("Returns the distance between two members."),
+            read("GEOSEARCH key" + SEARCH + WITH, -7, GeoSearch::run)
+                    .key(1, READ)
+                    .summary("Returns the members within a circle or a box."),
             write("GEOSEARCHSTORE destination source" + SEARCH + " [STOREDIST]", -8, GeoSearch::run)
-                    .key(1, WRITE).key(2, READ).flags(DENYOOM).summary("Stores the members within a circle or a box."),
+                    .key(1, WRITE)
+                    .key(2, READ)
+                    .flags(DENYOOM)
+                    .summary("Stores the members within a circle or a box."),
             write("GEORADIUS key longitude latitude" + RADIUS + STORE, -6, GeoSearch::run)
-                    .key(1, READ).keyAfter("store", 6, WRITE).keyAfter("storedist", 6, WRITE).flags(DENYOOM)
+                    .key(1, READ)
+                    .keyAfter("store", 6, WRITE)
+                    .keyAfter("storedist", 6, WRITE)
+                    .flags(DENYOOM)
                     .summary("Returns or stores the members within a circle."),
             write("GEORADIUSBYMEMBER key member" + RADIUS + STORE, -5, GeoSearch::run)
-                    .key(1, READ).keyAfter("store", 5, WRITE).keyAfter("storedist", 5, WRITE).flags(DENYOOM)
+                    .key(1, READ)
+                    .keyAfter("store", 5, WRITE)
+                    .keyAfter("storedist", 5, WRITE)
+                    .flags(DENYOOM)
                     .summary("Returns or stores the members near another."),
-            read("GEORADIUS_RO key longitude latitude" + RADIUS, -6, GeoSearch::run).key(1, READ).summary("Returns the members within a circle."),
-            read("GEORADIUSBYMEMBER_RO key member" + RADIUS, -5, GeoSearch::run).key(1, READ).summary("Returns the members near another."));
+            read("GEORADIUS_RO key longitude latitude" + RADIUS, -6, GeoSearch::run)
+                    .key(1, READ)
+                    .summary("Returns the members within a circle."),
+            read("GEORADIUSBYMEMBER_RO key member" + RADIUS, -5, GeoSearch::run)
+                    .key(1, READ)
+                    .summary("Returns the members near another."));
 
     private GeoCommands() {}
 
@@ -65,7 +88,8 @@ public final class GeoCommands {
         }
         List<ScoredMember> elements = new ArrayList<>();
         for (int i = first; i < args.count(); i += 3) {
-            elements.add(new ScoredMember(args.bytes(i + 2), Position.parse(args, i).score()));
+            elements.add(
+                    new ScoredMember(args.bytes(i + 2), Position.parse(args, i).score()));
         }
         update.apply(keys.openSortedSet(args.bytes(1)), elements, out);
     }
@@ -93,7 +117,10 @@ public final class GeoCommands {
         out.array(args.count() - 2);
         for (byte[] member : args.from(2)) {
             Position position = positionOf(set, member);
-            out.bulkOrNil(position == null ? null : position.geohash().getBytes(StandardCharsets.US_ASCII));
+            out.bulkOrNil(
+                    position == null
+                            ? null
+                            : position.geohash().getBytes(StandardCharsets.US_ASCII));
         }
     }
 
@@ -118,7 +145,8 @@ public final class GeoCommands {
             case "km" -> 1_000;
             case "ft" -> 0.3048;
             case "mi" -> 1_609.34;
-            default -> throw new RespException("ERR unsupported unit provided. please use M, KM, FT, MI");
+            default ->
+                throw new RespException("ERR unsupported unit provided. please use M, KM, FT, MI");
         };
     }
 

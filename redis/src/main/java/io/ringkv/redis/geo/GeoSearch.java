@@ -68,15 +68,20 @@ final class GeoSearch {
             matches.forEach(match -> search.write(match, out));
             return;
         }
-        SortedSetValue stored = new SortedSetValue(keys.replace(search.destination, ValueType.ZSET));
+        SortedSetValue stored =
+                new SortedSetValue(keys.replace(search.destination, ValueType.ZSET));
         for (Match match : matches) {
-            stored.put(match.element.member(), null, search.storesDistance ? match.distance : match.element.score());
+            stored.put(
+                    match.element.member(),
+                    null,
+                    search.storesDistance ? match.distance : match.element.score());
         }
         out.integer(matches.size());
     }
 
     private int parseCenter(int at, boolean isMember) throws RespException {
-        Position position = isMember ? GeoCommands.positionOf(set, args.bytes(at)) : Position.parse(args, at);
+        Position position =
+                isMember ? GeoCommands.positionOf(set, args.bytes(at)) : Position.parse(args, at);
         if (position == null && set.size() > 0) {
             throw new RespException("ERR could not decode requested zset member");
         }
@@ -88,11 +93,15 @@ final class GeoSearch {
         double width = length(at, isBox ? "width" : "radius");
         double height = isBox ? length(at + 1, "height") : width;
         if (width < 0 || height < 0) {
-            throw new RespException(isBox ? "ERR height or width cannot be negative" : "ERR radius cannot be negative");
+            throw new RespException(
+                    isBox
+                            ? "ERR height or width cannot be negative"
+                            : "ERR radius cannot be negative");
         }
         int unitIndex = isBox ? at + 2 : at + 1;
         unit = GeoCommands.metersPerUnit(args, unitIndex);
-        extent = new Shape(ORIGIN, isBox, width * unit / (isBox ? 2 : 1), height * unit / (isBox ? 2 : 1));
+        extent = new Shape(
+                ORIGIN, isBox, width * unit / (isBox ? 2 : 1), height * unit / (isBox ? 2 : 1));
         return unitIndex + 1;
     }
 
@@ -115,7 +124,9 @@ final class GeoSearch {
             case "asc" -> order = 1;
             case "desc" -> order = -1;
             default -> {
-                return isSearch && !option.equals("count") ? parseSearchOption(at, option) : parseValueOption(at);
+                return isSearch && !option.equals("count")
+                        ? parseSearchOption(at, option)
+                        : parseValueOption(at);
             }
         }
         return at + 1;
@@ -139,7 +150,8 @@ final class GeoSearch {
             storesDistance = true;
             return at + 1;
         }
-        if ((args.is(at, "frommember", 1) || args.is(at, "fromlonlat", 2)) && (from.isEmpty() || from.equals(option))) {
+        if ((args.is(at, "frommember", 1) || args.is(at, "fromlonlat", 2))
+                && (from.isEmpty() || from.equals(option))) {
             from = option;
             return parseCenter(at + 1, option.equals("frommember"));
         }
@@ -152,11 +164,13 @@ final class GeoSearch {
 
     private void validate() throws RespException {
         if (destination != null && (withDistance || withHash || withPosition)) {
-            throw new RespException("ERR " + (isSearch ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
-                    + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
+            throw new RespException(
+                    "ERR " + (isSearch ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
+                            + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
         if (isSearch && (from.isEmpty() || extent == null)) {
-            throw new RespException("ERR exactly one of " + (from.isEmpty() ? "FROMMEMBER or FROMLONLAT" : "BYRADIUS and BYBOX")
+            throw new RespException("ERR exactly one of "
+                    + (from.isEmpty() ? "FROMMEMBER or FROMLONLAT" : "BYRADIUS and BYBOX")
                     + " can be specified for " + args.text(0));
         }
         if (takesAny && count == 0) {
@@ -167,7 +181,8 @@ final class GeoSearch {
     private List<Match> find(Keyspace keys) {
         List<Match> matches = new ArrayList<>();
         if (extent != null) {
-            Shape shape = new Shape(center, extent.isBox(), extent.halfWidth(), extent.halfHeight());
+            Shape shape =
+                    new Shape(center, extent.isBox(), extent.halfWidth(), extent.halfHeight());
             shape.cells().forEach(cell -> collect(shape, cell, matches, keys));
         }
         if (order != 0 || count > 0 && !takesAny) {
@@ -179,7 +194,8 @@ final class GeoSearch {
 
     private void collect(Shape shape, Cell cell, List<Match> matches, Keyspace keys) {
         long first = set.countBelow(cell.firstScore(0), false);
-        for (ScoredMember element : set.range(first, set.countBelow(cell.firstScore(1), false), false)) {
+        for (ScoredMember element :
+                set.range(first, set.countBelow(cell.firstScore(1), false), false)) {
             if (takesAny && matches.size() >= count) {
                 return;
             }

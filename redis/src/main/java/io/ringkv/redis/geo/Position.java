@@ -22,9 +22,13 @@ record Position(double longitude, double latitude) {
 
     static Position parse(Args args, int i) throws RespException {
         Position position = new Position(args.decimal(i), args.decimal(i + 1));
-        if (Math.abs(position.longitude) > LONGITUDE_MAX || Math.abs(position.latitude) > LATITUDE_MAX) {
+        if (Math.abs(position.longitude) > LONGITUDE_MAX
+                || Math.abs(position.latitude) > LATITUDE_MAX) {
             throw new RespException(String.format(
-                    Locale.ROOT, "ERR invalid longitude,latitude pair %f,%f", position.longitude, position.latitude));
+                    Locale.ROOT,
+                    "ERR invalid longitude,latitude pair %f,%f",
+                    position.longitude,
+                    position.latitude));
         }
         return position;
     }
@@ -54,7 +58,11 @@ record Position(double longitude, double latitude) {
             return EARTH_RADIUS_METERS * Math.abs(radians(other.latitude) - radians(latitude));
         }
         double north = StrictMath.sin((radians(other.latitude) - radians(latitude)) / 2);
-        double chord = north * north + StrictMath.cos(radians(latitude)) * StrictMath.cos(radians(other.latitude)) * east * east;
+        double chord = north * north
+                + StrictMath.cos(radians(latitude))
+                        * StrictMath.cos(radians(other.latitude))
+                        * east
+                        * east;
         return 2 * EARTH_RADIUS_METERS * StrictMath.asin(Math.sqrt(chord));
     }
 
@@ -65,7 +73,9 @@ record Position(double longitude, double latitude) {
     void write(RespWriter out) {
         out.array(2);
         for (double degrees : new double[] {longitude, latitude}) {
-            BigDecimal digits = new BigDecimal(degrees).setScale(17, RoundingMode.HALF_EVEN).stripTrailingZeros();
+            BigDecimal digits = new BigDecimal(degrees)
+                    .setScale(17, RoundingMode.HALF_EVEN)
+                    .stripTrailingZeros();
             out.decimal(digits.toPlainString().getBytes(StandardCharsets.US_ASCII));
         }
     }

@@ -14,7 +14,9 @@ record Shape(Position center, boolean isBox, double halfWidth, double halfHeight
     private static final double HALF_EQUATOR_METERS = 20037726.37;
 
     /** The directions of the neighbours, as east and north, in the order in which Redis returns unsorted results. */
-    private static final int[][] DIRECTIONS = {{0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
+    private static final int[][] DIRECTIONS = {
+        {0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}
+    };
 
     /** Returns the distance from the center in meters; null if the position is outside. */
     @Nullable
@@ -24,14 +26,18 @@ record Shape(Position center, boolean isBox, double halfWidth, double halfHeight
             return distance <= halfWidth ? distance : null;
         }
         Position level = new Position(center.longitude(), position.latitude());
-        return level.distanceTo(center) <= halfHeight && position.distanceTo(level) <= halfWidth ? distance : null;
+        return level.distanceTo(center) <= halfHeight && position.distanceTo(level) <= halfWidth
+                ? distance
+                : null;
     }
 
     /** Returns up to nine cells that together cover the shape. */
     Set<Cell> cells() {
         double height = Math.toDegrees(halfHeight / Position.EARTH_RADIUS_METERS);
         double polewards = center.latitude() + (center.latitude() < 0 ? -height : height);
-        double width = Math.toDegrees(halfWidth / Position.EARTH_RADIUS_METERS / StrictMath.cos(Position.radians(polewards)));
+        double width = Math.toDegrees(halfWidth
+                / Position.EARTH_RADIUS_METERS
+                / StrictMath.cos(Position.radians(polewards)));
         Cell middle = Cell.of(center, steps(), Position.LATITUDE_MAX);
         boolean isTooFine = middle.neighbour(0, 1).latitude(1) < center.latitude() + height
                 || middle.neighbour(0, -1).latitude(0) > center.latitude() - height
@@ -61,6 +67,7 @@ record Shape(Position center, boolean isBox, double halfWidth, double halfHeight
             steps++;
         }
         double latitude = Math.abs(center.latitude());
-        return Math.max(1, Math.min(Cell.STEPS_MAX, steps - (latitude > 80 ? 2 : latitude > 66 ? 1 : 0)));
+        return Math.max(
+                1, Math.min(Cell.STEPS_MAX, steps - (latitude > 80 ? 2 : latitude > 66 ? 1 : 0)));
     }
 }

@@ -158,7 +158,12 @@ public final class IntrospectionCommands {
             int lastKey = spec.last() < 0 ? -1 : spec.last() - spec.first();
             int limit = spec.last() == KeySpec.FIRST_HALF ? 2 : 0;
             writeTyped(
-                    "range", List.of("lastkey", "keystep", "limit"), out, lastKey, spec.step(), limit);
+                    "range",
+                    List.of("lastkey", "keystep", "limit"),
+                    out,
+                    lastKey,
+                    spec.step(),
+                    limit);
         }
     }
 

@@ -38,7 +38,8 @@ final class ChunkedReply implements ReplyHandler {
             ReplyHandlers.RAW.accept(reply, out);
         }
         if (cursor != null) {
-            session.fetchChunk(request.toBuilder().option(Option.CURSOR, cursor).tag(TAG).build());
+            session.fetchChunk(
+                    request.toBuilder().option(Option.CURSOR, cursor).tag(TAG).build());
         }
         return cursor == null;
     }

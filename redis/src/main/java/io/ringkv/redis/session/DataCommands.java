@@ -28,7 +28,10 @@ final class DataCommands {
         }
         Request request =
                 args.command().merge() == null ? request(args, session) : call(args, session);
-        if (!args.writes() && merge == null && request.verb() == Verb.CALL && !session.isPreparingExec()) {
+        if (!args.writes()
+                && merge == null
+                && request.verb() == Verb.CALL
+                && !session.isPreparingExec()) {
             session.send(request, new ChunkedReply(request, session));
             return;
         }

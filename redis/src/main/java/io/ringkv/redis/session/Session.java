@@ -320,7 +320,8 @@ public final class Session {
      */
     public boolean mustWait() {
         return outbox.isEmpty()
-                && (awaitsChunk || transaction.blocksNextCommand()
+                && (awaitsChunk
+                        || transaction.blocksNextCommand()
                         || login.waitsForUsers()
                         || pending.heldBytes() > PENDING_BYTES_MAX);
     }

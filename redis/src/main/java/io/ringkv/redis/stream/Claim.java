@@ -57,7 +57,10 @@ final class Claim {
 
     private long number(int i, String what) throws RespException {
         return args.integer(
-                i, Long.MIN_VALUE, Long.MAX_VALUE, "Invalid " + what + " argument for " + args.command().title());
+                i,
+                Long.MIN_VALUE,
+                Long.MAX_VALUE,
+                "Invalid " + what + " argument for " + args.command().title());
     }
 
     private void parseOptions(int first) throws RespException {
@@ -123,7 +126,11 @@ final class Claim {
             return;
         }
         long counted = (pending == null ? 1 : pending.deliveries()) + (onlyIds ? 0 : 1);
-        group.assign(id, group.touch(args.bytes(3), keys.nowMs(), true), deliveredMs, deliveries < 0 ? counted : deliveries);
+        group.assign(
+                id,
+                group.touch(args.bytes(3), keys.nowMs(), true),
+                deliveredMs,
+                deliveries < 0 ? counted : deliveries);
         add(claimed, id);
     }
 

@@ -21,15 +21,28 @@ import java.util.List;
 public final class GroupCommands {
     public static final List<Command> ALL = CommandGroup.STREAM.of(container(
                     "XGROUP",
-                    write("CREATE key group id [MKSTREAM] [ENTRIESREAD count]", -5, GroupCommands::create)
-                            .key(2, WRITE).flags(DENYOOM).summary("Creates a group that starts after an id, or at the end for $."),
+                    write(
+                                    "CREATE key group id [MKSTREAM] [ENTRIESREAD count]",
+                                    -5,
+                                    GroupCommands::create)
+                            .key(2, WRITE)
+                            .flags(DENYOOM)
+                            .summary(
+                                    "Creates a group that starts after an id, or at the end for $."),
                     write("SETID key group id [ENTRIESREAD count]", -5, GroupCommands::setid)
-                            .key(2, WRITE).summary("Sets the last delivered id of a group."),
-                    write("DESTROY key group", 4, GroupCommands::destroy).key(2, WRITE).summary("Deletes a group."),
+                            .key(2, WRITE)
+                            .summary("Sets the last delivered id of a group."),
+                    write("DESTROY key group", 4, GroupCommands::destroy)
+                            .key(2, WRITE)
+                            .summary("Deletes a group."),
                     write("CREATECONSUMER key group consumer", 5, GroupCommands::createConsumer)
-                            .key(2, WRITE).flags(DENYOOM).summary("Creates a consumer."),
+                            .key(2, WRITE)
+                            .flags(DENYOOM)
+                            .summary("Creates a consumer."),
                     write("DELCONSUMER key group consumer", 5, GroupCommands::deleteConsumer)
-                            .key(2, WRITE).summary("Deletes a consumer and returns how many entries it had pending."))
+                            .key(2, WRITE)
+                            .summary(
+                                    "Deletes a consumer and returns how many entries it had pending."))
             .summary("Manages consumer groups."));
 
     private record Options(boolean createsStream, long entriesRead) {
@@ -41,7 +54,8 @@ public final class GroupCommands {
                     createsStream = true;
                 } else if (args.is(i, "entriesread", 1)) {
                     args.integer(++i);
-                    entriesRead = args.integer(i, -1, Long.MAX_VALUE, "value for ENTRIESREAD must be positive or -1");
+                    entriesRead = args.integer(
+                            i, -1, Long.MAX_VALUE, "value for ENTRIESREAD must be positive or -1");
                 } else {
                     throw Streams.subcommandSyntax(args);
                 }
@@ -55,14 +69,16 @@ public final class GroupCommands {
     private static StreamValue existing(Args args, Keyspace keys) throws RespException {
         StreamValue stream = keys.openStream(args.bytes(2));
         if (!stream.exists()) {
-            throw new RespException("ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.");
+            throw new RespException(
+                    "ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.");
         }
         return stream;
     }
 
     private static void create(Args args, Keyspace keys, RespWriter out) throws RespException {
         Options options = Options.parse(args, true);
-        StreamValue stream = options.createsStream ? keys.openStream(args.bytes(2)) : existing(args, keys);
+        StreamValue stream =
+                options.createsStream ? keys.openStream(args.bytes(2)) : existing(args, keys);
         StreamId id = args.is(4, "$", 0) ? stream.lastId() : Streams.id(args, 4);
         if (stream.group(args.bytes(3)) != null) {
             throw new RespException("BUSYGROUP Consumer Group name already exists");
@@ -75,7 +91,11 @@ public final class GroupCommands {
         Options options = Options.parse(args, false);
         StreamValue stream = existing(args, keys);
         Streams.groupOfSubcommand(args, stream)
-                .setPosition(args.is(4, "$", 0) ? stream.lastId() : Streams.parseOrExtreme(args.text(4), 0), options.entriesRead);
+                .setPosition(
+                        args.is(4, "$", 0)
+                                ? stream.lastId()
+                                : Streams.parseOrExtreme(args.text(4), 0),
+                        options.entriesRead);
         out.ok();
     }
 
@@ -87,7 +107,8 @@ public final class GroupCommands {
         out.integer(group != null);
     }
 
-    private static void createConsumer(Args args, Keyspace keys, RespWriter out) throws RespException {
+    private static void createConsumer(Args args, Keyspace keys, RespWriter out)
+            throws RespException {
         ConsumerGroup group = Streams.groupOfSubcommand(args, existing(args, keys));
         boolean isNew = group.consumer(args.bytes(4)) == null;
         if (isNew) {
@@ -96,7 +117,8 @@ public final class GroupCommands {
         out.integer(isNew);
     }
 
-    private static void deleteConsumer(Args args, Keyspace keys, RespWriter out) throws RespException {
+    private static void deleteConsumer(Args args, Keyspace keys, RespWriter out)
+            throws RespException {
         ConsumerGroup group = Streams.groupOfSubcommand(args, existing(args, keys));
         ConsumerGroup.Member consumer = group.consumer(args.bytes(4));
         out.integer(consumer == null ? 0 : group.deleteConsumer(consumer));

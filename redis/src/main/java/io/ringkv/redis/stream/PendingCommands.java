@@ -24,13 +24,29 @@ import java.util.List;
 public final class PendingCommands {
     public static final List<Command> ALL = CommandGroup.STREAM.of(
             write("XACK key group id...", -4, PendingCommands::xack)
-                    .key(1, WRITE).flags(FAST).summary("Acknowledges entries and returns how many were pending."),
-            read("XPENDING key group [[IDLE min-idle-time] start end count [consumer]]", -3, PendingCommands::xpending)
-                    .key(1, READ).summary("Returns a summary of a group's pending entries, or a range of them."),
-            write("XCLAIM key group consumer min-idle-time id... [IDLE ms] [TIME unix-time-ms] [RETRYCOUNT count] [FORCE] [JUSTID] [LASTID id]", -6, Claim::xclaim)
-                    .key(1, READ_WRITE).flags(FAST).summary("Transfers pending entries to a consumer."),
-            write("XAUTOCLAIM key group consumer min-idle-time start [COUNT count] [JUSTID]", -6, Claim::xautoclaim)
-                    .key(1, READ_WRITE).flags(FAST).summary("Transfers pending entries that have been idle for long enough."));
+                    .key(1, WRITE)
+                    .flags(FAST)
+                    .summary("Acknowledges entries and returns how many were pending."),
+            read(
+                            "XPENDING key group [[IDLE min-idle-time] start end count [consumer]]",
+                            -3,
+                            PendingCommands::xpending)
+                    .key(1, READ)
+                    .summary("Returns a summary of a group's pending entries, or a range of them."),
+            write(
+                            "XCLAIM key group consumer min-idle-time id... [IDLE ms] [TIME unix-time-ms] [RETRYCOUNT count] [FORCE] [JUSTID] [LASTID id]",
+                            -6,
+                            Claim::xclaim)
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Transfers pending entries to a consumer."),
+            write(
+                            "XAUTOCLAIM key group consumer min-idle-time start [COUNT count] [JUSTID]",
+                            -6,
+                            Claim::xautoclaim)
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Transfers pending entries that have been idle for long enough."));
 
     private PendingCommands() {}
 
@@ -62,10 +78,12 @@ public final class PendingCommands {
         StreamId start = Streams.bound(args, at, false);
         StreamId end = Streams.bound(args, at + 1, true);
         ConsumerGroup group = Streams.group(args, keys.openStream(args.bytes(1)));
-        ConsumerGroup.Member owner = args.count() > at + 3 ? group.consumer(args.bytes(at + 3)) : null;
+        ConsumerGroup.Member owner =
+                args.count() > at + 3 ? group.consumer(args.bytes(at + 3)) : null;
         boolean isUnknownConsumer = args.count() > at + 3 && owner == null;
         List<ConsumerGroup.Pending> found = new ArrayList<>();
-        Iterator<ConsumerGroup.Pending> all = group.pending(owner, start, end).entries().iterator();
+        Iterator<ConsumerGroup.Pending> all =
+                group.pending(owner, start, end).entries().iterator();
         while (!isUnknownConsumer && found.size() < count && all.hasNext()) {
             ConsumerGroup.Pending pending = all.next();
             if (pending.idleMs(keys.nowMs()) >= idleMin) {

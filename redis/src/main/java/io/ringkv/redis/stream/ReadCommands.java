@@ -30,16 +30,30 @@ import java.util.Set;
 /** {@code XREAD} and {@code XREADGROUP}. */
 public final class ReadCommands {
     public static final List<Command> ALL = CommandGroup.STREAM.of(
-            read("XREAD [COUNT count] STREAMS key... id...", -4, (args, keys, out) -> new ReadCommands(args).run(keys, out))
-                    .streamKeys(1, READ).parsedBy(ReadCommands::new).categories("stream", "blocking")
-                    .summary("Returns the entries after an id from each stream."),
-            write("XREADGROUP GROUP group consumer [COUNT count] [NOACK] STREAMS key... id...", -7,
+            read(
+                            "XREAD [COUNT count] STREAMS key... id...",
+                            -4,
                             (args, keys, out) -> new ReadCommands(args).run(keys, out))
-                    .streamKeys(4, READ_WRITE).parsedBy(ReadCommands::new).categories("stream", "blocking")
-                    .summary("Delivers new entries to a consumer for the id >, and otherwise its pending ones."));
+                    .streamKeys(1, READ)
+                    .parsedBy(ReadCommands::new)
+                    .categories("stream", "blocking")
+                    .summary("Returns the entries after an id from each stream."),
+            write(
+                            "XREADGROUP GROUP group consumer [COUNT count] [NOACK] STREAMS key... id...",
+                            -7,
+                            (args, keys, out) -> new ReadCommands(args).run(keys, out))
+                    .streamKeys(4, READ_WRITE)
+                    .parsedBy(ReadCommands::new)
+                    .categories("stream", "blocking")
+                    .summary(
+                            "Delivers new entries to a consumer for the id >, and otherwise its pending ones."));
 
     /** @param after null for the entries that the group has not delivered yet */
-    private record Source(byte[] key, StreamValue stream, @Nullable ConsumerGroup group, @Nullable StreamId after) {
+    private record Source(
+            byte[] key,
+            StreamValue stream,
+            @Nullable ConsumerGroup group,
+            @Nullable StreamId after) {
         boolean readsHistory() {
             return group != null && after != null;
         }
@@ -61,13 +75,15 @@ public final class ReadCommands {
             at = parseOption(at, needsGroup);
         }
         if ((args.count() - at - 1) % 2 != 0) {
-            throw new RespException("ERR Unbalanced '" + args.name() + "' list of streams: for each stream key an ID or '"
-                    + (needsGroup ? '>' : '$') + "' must be specified.");
+            throw new RespException("ERR Unbalanced '" + args.name()
+                    + "' list of streams: for each stream key an ID or '" + (needsGroup ? '>' : '$')
+                    + "' must be specified.");
         }
         if (needsGroup && groupIndex == 0) {
             throw new RespException("ERR Missing GROUP option for XREADGROUP");
         }
-        // Permissions were checked for the keys that follow the first word STREAMS, which may have been a name.
+        // Permissions were checked for the keys that follow the first word STREAMS, which may have
+        // been a name.
         if (args.count() - at - 1 != 2 * args.keys().size()) {
             throw RespException.syntax();
         }
@@ -79,7 +95,11 @@ public final class ReadCommands {
             return at + 2;
         }
         if (args.is(at, "block", 1)) {
-            args.integer(at + 1, Long.MIN_VALUE, Long.MAX_VALUE, "timeout is not an integer or out of range");
+            args.integer(
+                    at + 1,
+                    Long.MIN_VALUE,
+                    Long.MAX_VALUE,
+                    "timeout is not an integer or out of range");
             args.integer(at + 1, 0, Long.MAX_VALUE, "timeout is negative");
             blocks = true;
             return at + 2;
@@ -100,7 +120,8 @@ public final class ReadCommands {
     private void run(Keyspace keys, RespWriter out) throws RespException {
         List<Source> sources = new ArrayList<>();
         for (int i = 0; i < args.keys().size(); i++) {
-            sources.add(open(args.keys().get(i), args.text(args.count() - args.keys().size() + i), keys));
+            sources.add(open(
+                    args.keys().get(i), args.text(args.count() - args.keys().size() + i), keys));
         }
         List<Source> ready = new ArrayList<>();
         Set<ByteBuffer> delivering = new LinkedHashSet<>();
@@ -108,13 +129,15 @@ public final class ReadCommands {
             if (source.group != null) {
                 source.group.touch(args.bytes(groupIndex + 1), keys.nowMs(), false);
             }
-            boolean isRepeated = source.after == null && !delivering.add(ByteBuffer.wrap(source.key));
+            boolean isRepeated =
+                    source.after == null && !delivering.add(ByteBuffer.wrap(source.key));
             if (source.readsHistory() || !isRepeated && newEntries(source).size() > 0) {
                 ready.add(source);
             }
         }
         if (ready.isEmpty() && blocks) {
-            throw new RespException("ERR there are no entries, and BLOCK is not supported yet; poll without it");
+            throw new RespException(
+                    "ERR there are no entries, and BLOCK is not supported yet; poll without it");
         }
         if (ready.isEmpty()) {
             out.nilArray();
@@ -130,21 +153,31 @@ public final class ReadCommands {
         StreamValue stream = keys.openStream(key);
         ConsumerGroup group = groupIndex == 0 ? null : stream.group(args.bytes(groupIndex));
         if (groupIndex > 0 && group == null) {
-            throw new RespException("NOGROUP No such key '" + new String(key, StandardCharsets.UTF_8)
-                    + "' or consumer group '" + args.text(groupIndex) + "' in XREADGROUP with GROUP option");
+            throw new RespException("NOGROUP No such key '"
+                    + new String(key, StandardCharsets.UTF_8) + "' or consumer group '"
+                    + args.text(groupIndex) + "' in XREADGROUP with GROUP option");
         }
         if (id.equals("$") && group != null) {
-            throw new RespException("ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.");
+            throw new RespException(
+                    "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.");
         }
         if (id.equals(">") && group == null) {
-            throw new RespException("ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.");
+            throw new RespException(
+                    "ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.");
         }
-        return new Source(key, stream, group, id.equals(">") ? null : id.equals("$") ? stream.lastId() : Streams.parse(id, 0));
+        return new Source(
+                key,
+                stream,
+                group,
+                id.equals(">") ? null : id.equals("$") ? stream.lastId() : Streams.parse(id, 0));
     }
 
     private IndexRange newEntries(Source source) {
-        StreamId after = source.after == null ? Objects.requireNonNull(source.group).lastDelivered() : source.after;
-        return new IndexRange(source.stream.countThrough(after), source.stream.size()).limited(0, count, false);
+        StreamId after = source.after == null
+                ? Objects.requireNonNull(source.group).lastDelivered()
+                : source.after;
+        return new IndexRange(source.stream.countThrough(after), source.stream.size())
+                .limited(0, count, false);
     }
 
     private void reply(Source source, Keyspace keys, RespWriter out) {
@@ -162,7 +195,8 @@ public final class ReadCommands {
     }
 
     private void deliver(Source source, ConsumerGroup group, Keyspace keys, RespWriter out) {
-        ConsumerGroup.Member consumer = group.touch(args.bytes(groupIndex + 1), keys.nowMs(), !acknowledges);
+        ConsumerGroup.Member consumer =
+                group.touch(args.bytes(groupIndex + 1), keys.nowMs(), !acknowledges);
         IndexRange range = newEntries(source);
         out.array(range.size());
         for (StreamEntry entry : source.stream.range(range.from(), range.to(), false)) {
@@ -174,11 +208,20 @@ public final class ReadCommands {
         }
     }
 
-    private void redeliver(StreamValue stream, ConsumerGroup group, StreamId after, Keyspace keys, RespWriter out) {
-        ConsumerGroup.Member consumer = Objects.requireNonNull(group.consumer(args.bytes(groupIndex + 1)));
+    private void redeliver(
+            StreamValue stream,
+            ConsumerGroup group,
+            StreamId after,
+            Keyspace keys,
+            RespWriter out) {
+        ConsumerGroup.Member consumer =
+                Objects.requireNonNull(group.consumer(args.bytes(groupIndex + 1)));
         List<ConsumerGroup.Pending> history = after.equals(StreamId.MAX)
                 ? List.of()
-                : Streams.first(group.pending(consumer, after.next(), StreamId.MAX), count < 0 ? Long.MAX_VALUE : count, keys);
+                : Streams.first(
+                        group.pending(consumer, after.next(), StreamId.MAX),
+                        count < 0 ? Long.MAX_VALUE : count,
+                        keys);
         out.array(history.size());
         for (ConsumerGroup.Pending pending : history) {
             StreamEntry entry = stream.get(pending.id());

@@ -28,20 +28,47 @@ public final class StreamCommands {
     private static final String TRIM = "(MAXLEN|MINID) threshold [LIMIT count]";
 
     public static final List<Command> ALL = CommandGroup.STREAM.of(
-            write("XADD key [NOMKSTREAM] [" + TRIM + "] id (field value)...", -5, StreamCommands::xadd)
-                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Appends an entry and returns its id, which is generated for *."),
-            read("XLEN key", 2, (args, keys, out) -> out.integer(keys.openStream(args.bytes(1)).size()))
-                    .key(1, METADATA).flags(FAST).summary("Returns the number of entries."),
-            read("XRANGE key start end [COUNT count]", -4, (args, keys, out) -> range(args, keys, out, false))
-                    .key(1, READ).summary("Returns the entries in a range of ids; - and + are the extremes."),
-            read("XREVRANGE key end start [COUNT count]", -4, (args, keys, out) -> range(args, keys, out, true))
-                    .key(1, READ).summary("Returns the entries in a range of ids, the newest first."),
+            write(
+                            "XADD key [NOMKSTREAM] [" + TRIM + "] id (field value)...",
+                            -5,
+                            StreamCommands::xadd)
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Appends an entry and returns its id, which is generated for *."),
+            read(
+                            "XLEN key",
+                            2,
+                            (args, keys, out) ->
+                                    out.integer(keys.openStream(args.bytes(1)).size()))
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns the number of entries."),
+            read(
+                            "XRANGE key start end [COUNT count]",
+                            -4,
+                            (args, keys, out) -> range(args, keys, out, false))
+                    .key(1, READ)
+                    .summary("Returns the entries in a range of ids; - and + are the extremes."),
+            read(
+                            "XREVRANGE key end start [COUNT count]",
+                            -4,
+                            (args, keys, out) -> range(args, keys, out, true))
+                    .key(1, READ)
+                    .summary("Returns the entries in a range of ids, the newest first."),
             write("XDEL key id...", -3, StreamCommands::xdel)
-                    .key(1, WRITE).flags(FAST).summary("Deletes entries and returns how many existed."),
+                    .key(1, WRITE)
+                    .flags(FAST)
+                    .summary("Deletes entries and returns how many existed."),
             write("XTRIM key " + TRIM, -4, StreamCommands::xtrim)
-                    .key(1, WRITE).summary("Deletes the oldest entries; fewer with ~ before the threshold."),
-            write("XSETID key last-id [ENTRIESADDED count] [MAXDELETEDID id]", -3, StreamCommands::xsetid)
-                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Sets the last id and the counters of a stream."));
+                    .key(1, WRITE)
+                    .summary("Deletes the oldest entries; fewer with ~ before the threshold."),
+            write(
+                            "XSETID key last-id [ENTRIESADDED count] [MAXDELETEDID id]",
+                            -3,
+                            StreamCommands::xsetid)
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Sets the last id and the counters of a stream."));
 
     private StreamCommands() {}
 
@@ -58,7 +85,8 @@ public final class StreamCommands {
         boolean generatesSequence = text.endsWith("-*");
         StreamId given = text.equals("*")
                 ? null
-                : Streams.parse(generatesSequence ? text.substring(0, text.length() - 1) + "0" : text, 0);
+                : Streams.parse(
+                        generatesSequence ? text.substring(0, text.length() - 1) + "0" : text, 0);
         trim.validate(false);
         int fields = args.count() - at - 1;
         if (fields < 2 || fields % 2 != 0) {
@@ -78,23 +106,29 @@ public final class StreamCommands {
         Streams.write(id, out);
     }
 
-    private static StreamId newId(StreamId last, @Nullable StreamId given, boolean generatesSequence, long nowMs)
+    private static StreamId newId(
+            StreamId last, @Nullable StreamId given, boolean generatesSequence, long nowMs)
             throws RespException {
         if (last.equals(StreamId.MAX)) {
-            throw new RespException("ERR The stream has exhausted the last possible ID, unable to add more items");
+            throw new RespException(
+                    "ERR The stream has exhausted the last possible ID, unable to add more items");
         }
         if (given == null) {
             StreamId now = new StreamId(nowMs, 0);
             return now.isAfter(last) ? now : last.next();
         }
-        StreamId id = generatesSequence && given.ms() == last.ms() ? new StreamId(last.ms(), last.sequence() + 1) : given;
+        StreamId id = generatesSequence && given.ms() == last.ms()
+                ? new StreamId(last.ms(), last.sequence() + 1)
+                : given;
         if (!id.isAfter(last)) {
-            throw new RespException("ERR The ID specified in XADD is equal or smaller than the target stream top item");
+            throw new RespException(
+                    "ERR The ID specified in XADD is equal or smaller than the target stream top item");
         }
         return id;
     }
 
-    private static void range(Args args, Keyspace keys, RespWriter out, boolean backwards) throws RespException {
+    private static void range(Args args, Keyspace keys, RespWriter out, boolean backwards)
+            throws RespException {
         StreamId start = Streams.bound(args, backwards ? 3 : 2, false);
         StreamId end = Streams.bound(args, backwards ? 2 : 3, true);
         long count = -1;
@@ -160,14 +194,18 @@ public final class StreamCommands {
             requireNotSmaller(id, top.id(), "the target stream top item");
         }
         if (added >= 0 && added < stream.size()) {
-            throw new RespException("ERR The entries_added specified in XSETID is smaller than the target stream length");
+            throw new RespException(
+                    "ERR The entries_added specified in XSETID is smaller than the target stream length");
         }
         stream.setCounters(
-                id, maxDeleted.equals(StreamId.MIN) ? stream.maxDeletedId() : maxDeleted, added < 0 ? stream.entriesAdded() : added);
+                id,
+                maxDeleted.equals(StreamId.MIN) ? stream.maxDeletedId() : maxDeleted,
+                added < 0 ? stream.entriesAdded() : added);
         out.ok();
     }
 
-    private static void requireNotSmaller(StreamId id, StreamId other, String what) throws RespException {
+    private static void requireNotSmaller(StreamId id, StreamId other, String what)
+            throws RespException {
         if (other.isAfter(id)) {
             throw new RespException("ERR The ID specified in XSETID is smaller than " + what);
         }

@@ -4,7 +4,6 @@ import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 
-import io.ringkv.protocol.view.Member;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
@@ -24,12 +23,27 @@ import java.util.List;
 public final class StreamInfo {
     public static final List<Command> ALL = CommandGroup.STREAM.of(container(
                     "XINFO",
-                    read("STREAM key [FULL [COUNT count]]", -3, (args, keys, out) -> new StreamInfo(args, keys, out).writeStream(args))
-                            .key(2, READ).summary("Describes a stream."),
-                    read("GROUPS key", 3, (args, keys, out) -> new StreamInfo(args, keys, out).writeGroups())
-                            .key(2, READ).summary("Describes the groups of a stream."),
-                    read("CONSUMERS key group", 4, (args, keys, out) -> new StreamInfo(args, keys, out).writeConsumers(args))
-                            .key(2, READ).summary("Describes the consumers of a group."))
+                    read(
+                                    "STREAM key [FULL [COUNT count]]",
+                                    -3,
+                                    (args, keys, out) ->
+                                            new StreamInfo(args, keys, out).writeStream(args))
+                            .key(2, READ)
+                            .summary("Describes a stream."),
+                    read(
+                                    "GROUPS key",
+                                    3,
+                                    (args, keys, out) ->
+                                            new StreamInfo(args, keys, out).writeGroups())
+                            .key(2, READ)
+                            .summary("Describes the groups of a stream."),
+                    read(
+                                    "CONSUMERS key group",
+                                    4,
+                                    (args, keys, out) ->
+                                            new StreamInfo(args, keys, out).writeConsumers(args))
+                            .key(2, READ)
+                            .summary("Describes the consumers of a group."))
             .summary("Inspects a stream."));
 
     /** The fields about Redis' radix tree are estimated with its default node size. */
@@ -50,7 +64,9 @@ public final class StreamInfo {
 
     private void writeStream(Args args) throws RespException {
         boolean isFull = args.count() > 3;
-        if (isFull && !(args.is(3, "full", 0) && (args.count() == 4 || args.count() == 6 && args.is(4, "count", 1)))) {
+        if (isFull
+                && !(args.is(3, "full", 0)
+                        && (args.count() == 4 || args.count() == 6 && args.is(4, "count", 1)))) {
             throw Streams.subcommandSyntax(args);
         }
         long count = args.count() == 6 && args.integer(5) >= 0 ? args.integer(5) : 10;
@@ -104,7 +120,8 @@ public final class StreamInfo {
         }
     }
 
-    private void writePending(ConsumerGroup group, ConsumerGroup.@Nullable Member owner, long count) {
+    private void writePending(
+            ConsumerGroup group, ConsumerGroup.@Nullable Member owner, long count) {
         ConsumerGroup.PendingRange all = group.allPending(owner);
         field("pel-count", all.size());
         out.bulk("pending");
@@ -147,7 +164,9 @@ public final class StreamInfo {
             field("name", consumer.name());
             field("pending", group.allPending(consumer).size());
             field("idle", Math.max(0, keys.nowMs() - consumer.seenMs()));
-            field("inactive", consumer.activeMs() < 0 ? -1 : Math.max(0, keys.nowMs() - consumer.activeMs()));
+            field(
+                    "inactive",
+                    consumer.activeMs() < 0 ? -1 : Math.max(0, keys.nowMs() - consumer.activeMs()));
         }
     }
 

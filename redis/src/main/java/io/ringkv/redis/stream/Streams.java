@@ -64,7 +64,9 @@ final class Streams {
 
     /** Also accepts {@code -} and {@code +}. */
     static StreamId parseOrExtreme(String text, long defaultSequence) throws RespException {
-        return text.equals("-") ? StreamId.MIN : text.equals("+") ? StreamId.MAX : parse(text, defaultSequence);
+        return text.equals("-")
+                ? StreamId.MIN
+                : text.equals("+") ? StreamId.MAX : parse(text, defaultSequence);
     }
 
     /** Parses a bound of a range, which a {@code (} excludes, and returns the id that is included. */
@@ -75,7 +77,8 @@ final class Streams {
         }
         StreamId id = parse(text.substring(1), isEnd ? -1 : 0);
         if (id.equals(isEnd ? StreamId.MIN : StreamId.MAX)) {
-            throw new RespException("ERR invalid " + (isEnd ? "end" : "start") + " ID for the interval");
+            throw new RespException(
+                    "ERR invalid " + (isEnd ? "end" : "start") + " ID for the interval");
         }
         return isEnd ? id.previous() : id.next();
     }
@@ -84,7 +87,8 @@ final class Streams {
     static ConsumerGroup group(Args args, StreamValue stream) throws RespException {
         ConsumerGroup group = stream.group(args.bytes(2));
         if (group == null) {
-            throw new RespException("NOGROUP No such key '" + args.text(1) + "' or consumer group '" + args.text(2) + "'");
+            throw new RespException("NOGROUP No such key '" + args.text(1) + "' or consumer group '"
+                    + args.text(2) + "'");
         }
         return group;
     }
@@ -93,14 +97,15 @@ final class Streams {
     static ConsumerGroup groupOfSubcommand(Args args, StreamValue stream) throws RespException {
         ConsumerGroup group = stream.group(args.bytes(3));
         if (group == null) {
-            throw new RespException("NOGROUP No such consumer group '" + args.text(3) + "' for key name '" + args.text(2) + "'");
+            throw new RespException("NOGROUP No such consumer group '" + args.text(3)
+                    + "' for key name '" + args.text(2) + "'");
         }
         return group;
     }
 
     static RespException subcommandSyntax(Args args) {
-        return new RespException("ERR unknown subcommand or wrong number of arguments for '" + args.text(1) + "'. Try "
-                + args.text(0).toUpperCase(Locale.ROOT) + " HELP.");
+        return new RespException("ERR unknown subcommand or wrong number of arguments for '"
+                + args.text(1) + "'. Try " + args.text(0).toUpperCase(Locale.ROOT) + " HELP.");
     }
 
     static void write(StreamId id, RespWriter out) {
@@ -114,15 +119,18 @@ final class Streams {
         entry.fields().forEach(out::bulk);
     }
 
-    static void writeRange(StreamValue stream, IndexRange range, boolean backwards, RespWriter out) {
+    static void writeRange(
+            StreamValue stream, IndexRange range, boolean backwards, RespWriter out) {
         out.array(range.size());
         stream.range(range.from(), range.to(), backwards).forEach(entry -> write(entry, out));
     }
 
     /** Copies the first pending entries, so that the caller can change the group while it handles them. */
-    static List<ConsumerGroup.Pending> first(ConsumerGroup.PendingRange range, long count, Keyspace keys) {
+    static List<ConsumerGroup.Pending> first(
+            ConsumerGroup.PendingRange range, long count, Keyspace keys) {
         List<ConsumerGroup.Pending> first = new ArrayList<>();
-        for (Iterator<ConsumerGroup.Pending> all = range.entries().iterator(); first.size() < count && all.hasNext(); ) {
+        for (Iterator<ConsumerGroup.Pending> all = range.entries().iterator();
+                first.size() < count && all.hasNext(); ) {
             first.add(reserved(all.next(), keys));
         }
         return first;

@@ -30,7 +30,8 @@ final class Trim {
             return i;
         }
         if (hasStrategy()) {
-            throw new RespException("ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
+            throw new RespException(
+                    "ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
         }
         isApproximate = args.is(i + 1, "~", 1);
         int at = isApproximate || args.is(i + 1, "=", 1) ? i + 2 : i + 1;
@@ -49,19 +50,24 @@ final class Trim {
 
     void validate(boolean needsStrategy) throws RespException {
         if (limit > 0 && !hasStrategy()) {
-            throw new RespException("ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
+            throw new RespException(
+                    "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
         }
         if (needsStrategy && !hasStrategy()) {
-            throw new RespException("ERR syntax error, XTRIM must be called with a trimming strategy");
+            throw new RespException(
+                    "ERR syntax error, XTRIM must be called with a trimming strategy");
         }
         if (limit >= 0 && !isApproximate) {
-            throw new RespException("ERR syntax error, LIMIT cannot be used without the special ~ option");
+            throw new RespException(
+                    "ERR syntax error, LIMIT cannot be used without the special ~ option");
         }
     }
 
     /** Returns the number of removed entries. */
     long apply(StreamValue stream) {
-        long count = minId != null ? stream.countBefore(minId) : maxLength < 0 ? 0 : Math.max(0, stream.size() - maxLength);
+        long count = minId != null
+                ? stream.countBefore(minId)
+                : maxLength < 0 ? 0 : Math.max(0, stream.size() - maxLength);
         if (isApproximate) {
             count = limit == 0 ? count : Math.min(count, limit < 0 ? DEFAULT_LIMIT : limit);
             count -= count == stream.size() ? 0 : count % BLOCK_ENTRIES;

@@ -5,6 +5,7 @@ public final class DamagedCollectionException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     DamagedCollectionException() {
-        super("a part of the collection is lost; nothing was applied. Delete the key, or restore it from a backup");
+        super(
+                "a part of the collection is lost; nothing was applied. Delete the key, or restore it from a backup");
     }
 }

@@ -80,7 +80,8 @@ public final class Head {
         int count = storedTrees();
         int length = 0;
         for (int i = 0; i < count; i++) {
-            length += Varints.length(trees.get(i).root().length()) + trees.get(i).root().length();
+            length += Varints.length(trees.get(i).root().length())
+                    + trees.get(i).root().length();
         }
         byte[] stored = new byte[length];
         int at = 0;

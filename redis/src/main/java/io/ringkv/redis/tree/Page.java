@@ -45,7 +45,8 @@ public final class Page {
 
     Page(byte[] content) {
         bytes = content;
-        int[] starts = new int[Math.min(ENTRIES_EXPECTED_MAX, content.length / ENTRY_BYTES_EXPECTED) + 2];
+        int[] starts =
+                new int[Math.min(ENTRIES_EXPECTED_MAX, content.length / ENTRY_BYTES_EXPECTED) + 2];
         int count = 0;
         int at = 1;
         while (at < content.length) {
@@ -135,7 +136,13 @@ public final class Page {
     boolean keyEndsWith(int index, int prefixLength, byte[] text) {
         int at = offsets[index];
         return Varints.get(bytes, at) == prefixLength + text.length
-                && Arrays.equals(bytes, Varints.skip(bytes, at) + prefixLength, skip(at), text, 0, text.length);
+                && Arrays.equals(
+                        bytes,
+                        Varints.skip(bytes, at) + prefixLength,
+                        skip(at),
+                        text,
+                        0,
+                        text.length);
     }
 
     /** In a leaf, returns the first entry whose key is not smaller. In an inner page, returns the key's child. */
@@ -170,7 +177,8 @@ public final class Page {
     /** Makes an entry refer to a child. Returns false if it did so already, with the same count. */
     boolean link(int index, PageId child, long count) {
         int at = valueAt(index);
-        boolean isSameChild = at < offsets[index + 1] && child.equals(PageId.decode(bytes, at + Integer.BYTES));
+        boolean isSameChild =
+                at < offsets[index + 1] && child.equals(PageId.decode(bytes, at + Integer.BYTES));
         if (isSameChild && childCount(index) == count) {
             return false;
         }
@@ -243,7 +251,10 @@ public final class Page {
     }
 
     private void replace(int from, int to, byte[] key, byte[] value) {
-        int length = Varints.length(key.length) + key.length + Varints.length(value.length) + value.length;
+        int length = Varints.length(key.length)
+                + key.length
+                + Varints.length(value.length)
+                + value.length;
         int at = resize(from, to, 1, length);
         put(put(at, key), value);
     }

@@ -125,7 +125,8 @@ public final class PageBuffer {
     /** Writes all changes to the store. */
     public void flush() {
         cached.clear();
-        for (Iterator<Map.Entry<PageId, Page>> all = changed.entrySet().iterator(); all.hasNext(); ) {
+        for (Iterator<Map.Entry<PageId, Page>> all = changed.entrySet().iterator();
+                all.hasNext(); ) {
             Map.Entry<PageId, Page> next = all.next();
             store().write(next.getKey(), next.getValue().encode());
             all.remove();

@@ -49,6 +49,9 @@ public record PageId(long term, long sequence, long number) {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof PageId that && sequence == that.sequence && number == that.number && term == that.term;
+        return other instanceof PageId that
+                && sequence == that.sequence
+                && number == that.number
+                && term == that.term;
     }
 }

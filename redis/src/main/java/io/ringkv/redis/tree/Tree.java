@@ -96,7 +96,8 @@ public final class Tree {
 
     /** Returns the elements with ranks from {@code from} to before {@code to}. The tree must not change meanwhile. */
     public Iterable<Entry> range(long from, long to, boolean backwards) {
-        return () -> new Cursor(backwards ? to - 1 : from, Math.max(0, to - from), backwards ? -1 : 1);
+        return () ->
+                new Cursor(backwards ? to - 1 : from, Math.max(0, to - from), backwards ? -1 : 1);
     }
 
     private final class Cursor implements Iterator<Entry> {
@@ -192,7 +193,9 @@ public final class Tree {
             TreePath path = TreePath.toRank(pages, root, from, 0);
             int level = 0;
             // Climbs as long as the whole page is to be removed.
-            while (level < root.level() && path.indexes[level] == 0 && path.pages[level].count() <= remaining) {
+            while (level < root.level()
+                    && path.indexes[level] == 0
+                    && path.pages[level].count() <= remaining) {
                 level++;
             }
             long removed = removeFrom(path, level, remaining);
@@ -241,7 +244,8 @@ public final class Tree {
             if (page.size() == 0) {
                 pages.free(page);
                 parent.remove(index, index + 1);
-            } else if (!(hasShrunk && merge(parent, index, page)) && !store(parent, index, page, edge)) {
+            } else if (!(hasShrunk && merge(parent, index, page))
+                    && !store(parent, index, page, edge)) {
                 return;
             }
         }

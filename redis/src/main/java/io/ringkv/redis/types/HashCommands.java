@@ -30,35 +30,71 @@ import java.util.function.Function;
 /** The commands on hashes. */
 public final class HashCommands {
     public static final List<Command> ALL = CommandGroup.HASH.of(
-            write("HSET key (field value)...", -4, (args, keys, out) -> out.integer(setAll(args, keys)))
-                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Sets fields and returns how many are new."),
+            write(
+                            "HSET key (field value)...",
+                            -4,
+                            (args, keys, out) -> out.integer(setAll(args, keys)))
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Sets fields and returns how many are new."),
             write("HMSET key (field value)...", -4, HashCommands::hmset)
-                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Sets fields."),
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Sets fields."),
             write("HSETNX key field value", 4, HashCommands::hsetnx)
-                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Sets a field unless it exists."),
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Sets a field unless it exists."),
             read("HGET key field", 3, (args, keys, out) -> out.bulkOrNil(value(args, keys)))
-                    .key(1, READ).flags(FAST).summary("Returns the value of a field."),
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the value of a field."),
             read("HMGET key field...", -3, HashCommands::hmget)
-                    .key(1, READ).flags(FAST).summary("Returns the values of several fields."),
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the values of several fields."),
             write("HDEL key field...", -3, HashCommands::hdel)
-                    .key(1, WRITE).flags(FAST).summary("Deletes fields and returns how many existed."),
-            read("HLEN key", 2, (args, keys, out) -> out.integer(keys.openHash(args.bytes(1)).size()))
-                    .key(1, METADATA).flags(FAST).summary("Returns the number of fields."),
-            read("HEXISTS key field", 3, (args, keys, out) -> out.integer(value(args, keys) != null))
-                    .key(1, METADATA).flags(FAST).summary("Returns whether a field exists."),
+                    .key(1, WRITE)
+                    .flags(FAST)
+                    .summary("Deletes fields and returns how many existed."),
+            read(
+                            "HLEN key",
+                            2,
+                            (args, keys, out) ->
+                                    out.integer(keys.openHash(args.bytes(1)).size()))
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns the number of fields."),
+            read(
+                            "HEXISTS key field",
+                            3,
+                            (args, keys, out) -> out.integer(value(args, keys) != null))
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns whether a field exists."),
             read("HSTRLEN key field", 3, HashCommands::hstrlen)
-                    .key(1, METADATA).flags(FAST).summary("Returns the length of a field's value."),
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns the length of a field's value."),
             read("HKEYS key", 2, list(Entry::key)).key(1, READ).summary("Returns all fields."),
             read("HVALS key", 2, list(Entry::value)).key(1, READ).summary("Returns all values."),
-            read("HGETALL key", 2, HashCommands::hgetall).key(1, READ).summary("Returns all fields and values."),
+            read("HGETALL key", 2, HashCommands::hgetall)
+                    .key(1, READ)
+                    .summary("Returns all fields and values."),
             write("HINCRBY key field increment", 4, HashCommands::hincrby)
-                    .key(1, READ_WRITE).flags(DENYOOM, FAST).summary("Adds to the integer in a field."),
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Adds to the integer in a field."),
             write("HINCRBYFLOAT key field increment", 4, HashCommands::hincrbyfloat)
-                    .key(1, READ_WRITE).flags(DENYOOM, FAST).summary("Adds to the floating-point number in a field."),
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Adds to the floating-point number in a field."),
             read("HRANDFIELD key [count [WITHVALUES]]", -2, HashCommands::hrandfield)
-                    .key(1, READ).summary("Returns random fields; with a negative count they may repeat."),
+                    .key(1, READ)
+                    .summary("Returns random fields; with a negative count they may repeat."),
             read("HSCAN key cursor [MATCH pattern] [COUNT count]", -3, HashCommands::hscan)
-                    .key(1, READ).summary("Iterates over the fields and values."));
+                    .key(1, READ)
+                    .summary("Iterates over the fields and values."));
 
     private static final byte[] ZERO = {'0'};
 
@@ -134,7 +170,8 @@ public final class HashCommands {
         out.integer(sum);
     }
 
-    private static void hincrbyfloat(Args args, Keyspace keys, RespWriter out) throws RespException {
+    private static void hincrbyfloat(Args args, Keyspace keys, RespWriter out)
+            throws RespException {
         if (!DecimalNumber.isNumber(args.bytes(3))) {
             throw RespException.notAFloat();
         }
@@ -154,7 +191,10 @@ public final class HashCommands {
     private static void hrandfield(Args args, Keyspace keys, RespWriter out) throws RespException {
         if (args.count() == 2) {
             HashValue hash = keys.openHash(args.bytes(1));
-            out.bulkOrNil(hash.size() == 0 ? null : hash.at(keys.random().nextLong(hash.size())).key());
+            out.bulkOrNil(
+                    hash.size() == 0
+                            ? null
+                            : hash.at(keys.random().nextLong(hash.size())).key());
             return;
         }
         Sample sample = Sample.parse(args, "withvalues");
@@ -175,6 +215,9 @@ public final class HashCommands {
         CollectionScan scan = new CollectionScan(args, keys);
         HashValue hash = keys.openHash(args.bytes(1));
         scan.parseOptions(args, hash.size());
-        scan.write(hash.scan(scan.cursor(), scan.count(), entry -> scan.add(entry.key(), entry.value())), out);
+        scan.write(
+                hash.scan(
+                        scan.cursor(), scan.count(), entry -> scan.add(entry.key(), entry.value())),
+                out);
     }
 }

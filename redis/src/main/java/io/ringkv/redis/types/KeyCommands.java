@@ -70,8 +70,12 @@ public final class KeyCommands {
                             read("REFCOUNT key", 3, KeyCommands::refcount)
                                     .key(2, METADATA)
                                     .summary("Returns 1 for an existing key."),
- read("IDLETIME key", 3, KeyCommands::idletime).key(2, METADATA).summary("Returns 0 for an existing key."),
- read("FREQ key", 3, KeyCommands::freq).key(2, METADATA).summary("Fails, because there is no LFU eviction."))
+                            read("IDLETIME key", 3, KeyCommands::idletime)
+                                    .key(2, METADATA)
+                                    .summary("Returns 0 for an existing key."),
+                            read("FREQ key", 3, KeyCommands::freq)
+                                    .key(2, METADATA)
+                                    .summary("Fails, because there is no LFU eviction."))
                     .summary("Inspects a key."));
 
     /** Redis has {@code MEMORY} among the server commands, outside the ACL category {@code @keyspace}. */
@@ -84,7 +88,6 @@ public final class KeyCommands {
 
     /** The approximate size of a row without its key and value. */
     private static final int ROW_OVERHEAD_BYTES = 128;
-
 
     private KeyCommands() {}
 
@@ -160,7 +163,8 @@ public final class KeyCommands {
 
     private static void freq(Args args, Keyspace keys, RespWriter out) throws RespException {
         if (keys.exists(args.bytes(2))) {
-            throw new RespException("ERR An LFU maxmemory policy is not selected, access frequency not tracked.");
+            throw new RespException(
+                    "ERR An LFU maxmemory policy is not selected, access frequency not tracked.");
         }
         out.nil();
     }

@@ -18,9 +18,13 @@ import java.util.Set;
 
 /** {@code LCS}: the longest common subsequence of two strings, by dynamic programming. */
 public final class LcsCommand {
-    public static final List<Command> ALL = CommandGroup.STRING.of(
-            read("LCS key1 key2 [LEN] [IDX] [MINMATCHLEN length] [WITHMATCHLEN]", -3, LcsCommand::run)
-                    .key(1, READ).key(2, READ).summary("Returns the longest common subsequence of two strings."));
+    public static final List<Command> ALL = CommandGroup.STRING.of(read(
+                    "LCS key1 key2 [LEN] [IDX] [MINMATCHLEN length] [WITHMATCHLEN]",
+                    -3,
+                    LcsCommand::run)
+            .key(1, READ)
+            .key(2, READ)
+            .summary("Returns the longest common subsequence of two strings."));
 
     private static final int CELLS_PER_STEP = 64;
 
@@ -44,7 +48,8 @@ public final class LcsCommand {
             }
         }
         if (flags.contains("len") && flags.contains("idx")) {
-            throw new RespException("ERR If you want both the length and indexes, please just use IDX.");
+            throw new RespException(
+                    "ERR If you want both the length and indexes, please just use IDX.");
         }
         List<Match> matches = matches(first, second, keys);
         int length = matches.stream().mapToInt(Match::length).sum();
@@ -107,8 +112,10 @@ public final class LcsCommand {
         return matches;
     }
 
-    private static void writeMatches(List<Match> matches, long lengthMin, boolean withLength, RespWriter out) {
-        List<Match> shown = matches.stream().filter(match -> match.length >= lengthMin).toList();
+    private static void writeMatches(
+            List<Match> matches, long lengthMin, boolean withLength, RespWriter out) {
+        List<Match> shown =
+                matches.stream().filter(match -> match.length >= lengthMin).toList();
         out.array(shown.size());
         for (Match match : shown) {
             out.array(withLength ? 3 : 2);

@@ -32,32 +32,68 @@ public final class ListCommands {
             push("LPUSHX", true, true).summary("Prepends elements if the list exists."),
             push("RPUSHX", false, true).summary("Appends elements if the list exists."),
             write("LPOP key [count]", -2, (args, keys, out) -> pop(args, keys, out, true))
-                    .key(1, READ_WRITE).flags(FAST).summary("Removes and returns the first elements."),
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Removes and returns the first elements."),
             write("RPOP key [count]", -2, (args, keys, out) -> pop(args, keys, out, false))
-                    .key(1, READ_WRITE).flags(FAST).summary("Removes and returns the last elements."),
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Removes and returns the last elements."),
             write("LMPOP numkeys key... (LEFT|RIGHT) [COUNT count]", -4, ListCommands::lmpop)
-                    .countedKeys(1, READ_WRITE).parsedBy(args -> MultiPop.parse(args, "left", "right"))
+                    .countedKeys(1, READ_WRITE)
+                    .parsedBy(args -> MultiPop.parse(args, "left", "right"))
                     .summary("Removes and returns elements of the first list that has any."),
-            write("LMOVE source destination (LEFT|RIGHT) (LEFT|RIGHT)", 5,
-                            (args, keys, out) -> move(args, keys, out, isLeft(args, 3), isLeft(args, 4)))
-                    .key(1, READ_WRITE).key(2, WRITE).flags(DENYOOM)
+            write(
+                            "LMOVE source destination (LEFT|RIGHT) (LEFT|RIGHT)",
+                            5,
+                            (args, keys, out) ->
+                                    move(args, keys, out, isLeft(args, 3), isLeft(args, 4)))
+                    .key(1, READ_WRITE)
+                    .key(2, WRITE)
+                    .flags(DENYOOM)
                     .summary("Moves an element from one list to another, and returns it."),
-            write("RPOPLPUSH source destination", 3, (args, keys, out) -> move(args, keys, out, false, true))
-                    .key(1, READ_WRITE).key(2, WRITE).flags(DENYOOM).summary("Is the same as LMOVE with RIGHT LEFT."),
-            read("LLEN key", 2, (args, keys, out) -> out.integer(keys.openList(args.bytes(1)).size()))
-                    .key(1, METADATA).flags(FAST).summary("Returns the length of a list."),
-            read("LINDEX key index", 3, ListCommands::lindex).key(1, READ).summary("Returns the element at an index."),
-            read("LRANGE key start stop", 4, ListCommands::lrange).key(1, READ).summary("Returns a range of elements."),
-            read("LPOS key element [RANK rank] [COUNT matches] [MAXLEN length]", -3, ListCommands::lpos)
-                    .key(1, READ).summary("Returns the indexes of matching elements."),
+            write(
+                            "RPOPLPUSH source destination",
+                            3,
+                            (args, keys, out) -> move(args, keys, out, false, true))
+                    .key(1, READ_WRITE)
+                    .key(2, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Is the same as LMOVE with RIGHT LEFT."),
+            read(
+                            "LLEN key",
+                            2,
+                            (args, keys, out) ->
+                                    out.integer(keys.openList(args.bytes(1)).size()))
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns the length of a list."),
+            read("LINDEX key index", 3, ListCommands::lindex)
+                    .key(1, READ)
+                    .summary("Returns the element at an index."),
+            read("LRANGE key start stop", 4, ListCommands::lrange)
+                    .key(1, READ)
+                    .summary("Returns a range of elements."),
+            read(
+                            "LPOS key element [RANK rank] [COUNT matches] [MAXLEN length]",
+                            -3,
+                            ListCommands::lpos)
+                    .key(1, READ)
+                    .summary("Returns the indexes of matching elements."),
             write("LSET key index element", 4, ListCommands::lset)
-                    .key(1, WRITE).flags(DENYOOM).summary("Replaces the element at an index."),
+                    .key(1, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Replaces the element at an index."),
             write("LINSERT key (BEFORE|AFTER) pivot element", 5, ListCommands::linsert)
-                    .key(1, WRITE).flags(DENYOOM).summary("Inserts an element next to another."),
+                    .key(1, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Inserts an element next to another."),
             write("LREM key count element", 4, ListCommands::lrem)
-                    .key(1, WRITE).summary("Removes matching elements; from the end if the count is negative."),
+                    .key(1, WRITE)
+                    .summary("Removes matching elements; from the end if the count is negative."),
             write("LTRIM key start stop", 4, ListCommands::ltrim)
-                    .key(1, WRITE).summary("Removes the elements outside a range."));
+                    .key(1, WRITE)
+                    .summary("Removes the elements outside a range."));
 
     private static final int BYTES_PER_INDEX = 32;
 
@@ -74,7 +110,8 @@ public final class ListCommands {
         return write(name + " key element...", -3, function).key(1, WRITE).flags(DENYOOM, FAST);
     }
 
-    private static void pop(Args args, Keyspace keys, RespWriter out, boolean left) throws RespException {
+    private static void pop(Args args, Keyspace keys, RespWriter out, boolean left)
+            throws RespException {
         if (args.count() > 3) {
             throw RespException.wrongArity(args.name());
         }
@@ -117,7 +154,8 @@ public final class ListCommands {
         return args.is(i, "left", 0);
     }
 
-    private static void move(Args args, Keyspace keys, RespWriter out, boolean fromLeft, boolean toLeft)
+    private static void move(
+            Args args, Keyspace keys, RespWriter out, boolean fromLeft, boolean toLeft)
             throws RespException {
         ListValue source = keys.openList(args.bytes(1));
         if (source.size() == 0) {
@@ -191,7 +229,8 @@ public final class ListCommands {
     private static void lrem(Args args, Keyspace keys, RespWriter out) throws RespException {
         long count = args.negatable(2);
         ListValue list = keys.openList(args.bytes(1));
-        List<Long> indexes = new Search(count < 0 ? -1 : 1, Math.abs(count), 0).run(list, args.bytes(3), keys);
+        List<Long> indexes =
+                new Search(count < 0 ? -1 : 1, Math.abs(count), 0).run(list, args.bytes(3), keys);
         // From the end, so that the other indexes stay valid.
         indexes.sort(Comparator.reverseOrder());
         indexes.forEach(index -> list.removeRange(index, index + 1));
@@ -213,11 +252,13 @@ public final class ListCommands {
                 throw RespException.syntax();
             }
             if (rank == 0) {
-                throw new RespException("ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list");
+                throw new RespException(
+                        "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use negative to start from the end of the list");
             }
         }
         ListValue list = keys.openList(args.bytes(1));
-        List<Long> indexes = new Search(rank, count < 0 ? 1 : count, lengthMax).run(list, args.bytes(2), keys);
+        List<Long> indexes =
+                new Search(rank, count < 0 ? 1 : count, lengthMax).run(list, args.bytes(2), keys);
         if (count >= 0) {
             out.array(indexes.size());
         } else if (indexes.isEmpty()) {
@@ -236,7 +277,8 @@ public final class ListCommands {
     private record Search(long rank, long count, long lengthMax) {
         List<Long> run(ListValue list, byte[] wanted, Keyspace keys) {
             boolean backwards = rank < 0;
-            IndexRange range = new IndexRange(0, list.size()).limited(0, lengthMax == 0 ? -1 : lengthMax, backwards);
+            IndexRange range = new IndexRange(0, list.size())
+                    .limited(0, lengthMax == 0 ? -1 : lengthMax, backwards);
             List<Long> indexes = new ArrayList<>();
             long index = backwards ? list.size() - 1 : 0;
             long matches = 0;

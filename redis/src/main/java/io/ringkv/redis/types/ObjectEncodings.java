@@ -33,25 +33,34 @@ final class ObjectEncodings {
                 switch (type) {
                     case STRING -> ofString(Objects.requireNonNull(keys.get(key)));
                     case HASH -> ofHash(keys.openHash(key));
-                    case LIST -> keys.estimateBytes(key) <= LISTPACK_LIST_BYTES_MAX ? "listpack" : "quicklist";
-                    case SET -> SetCommands.isIntset(keys.openSet(key)) ? "intset" : ofHash(keys.openSet(key));
+                    case LIST ->
+                        keys.estimateBytes(key) <= LISTPACK_LIST_BYTES_MAX
+                                ? "listpack"
+                                : "quicklist";
+                    case SET ->
+                        SetCommands.isIntset(keys.openSet(key))
+                                ? "intset"
+                                : ofHash(keys.openSet(key));
                     case ZSET -> ofSortedSet(keys.openSortedSet(key));
                     case STREAM -> "stream";
                 });
     }
 
     private static String ofString(byte[] value) {
-        return WholeNumber.isNumber(value) ? "int" : value.length <= EMBSTR_BYTES_MAX ? "embstr" : "raw";
+        return WholeNumber.isNumber(value)
+                ? "int"
+                : value.length <= EMBSTR_BYTES_MAX ? "embstr" : "raw";
     }
 
     private static String ofHash(HashValue hash) {
-        Iterable<Integer> lengths =
-                Iterables.map(hash.entries(), entry -> Math.max(entry.key().length, entry.value().length));
+        Iterable<Integer> lengths = Iterables.map(
+                hash.entries(), entry -> Math.max(entry.key().length, entry.value().length));
         return isListpack(hash.size(), lengths) ? "listpack" : "hashtable";
     }
 
     private static String ofSortedSet(SortedSetValue set) {
-        Iterable<Integer> lengths = Iterables.map(set.range(0, set.size(), false), each -> each.member().length);
+        Iterable<Integer> lengths =
+                Iterables.map(set.range(0, set.size(), false), each -> each.member().length);
         return isListpack(set.size(), lengths) ? "listpack" : "skiplist";
     }
 

@@ -36,34 +36,76 @@ import java.util.function.Predicate;
 /** The commands on sets. */
 public final class SetCommands {
     public static final List<Command> ALL = CommandGroup.SET.of(
-            write("SADD key member...", -3, (args, keys, out) -> out.integer(args.countFrom(2, keys.openSet(args.bytes(1))::add)))
-                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Adds members and returns how many are new."),
-            write("SREM key member...", -3, (args, keys, out) -> out.integer(args.countFrom(2, keys.openSet(args.bytes(1))::remove)))
-                    .key(1, WRITE).flags(FAST).summary("Removes members and returns how many existed."),
-            read("SCARD key", 2, (args, keys, out) -> out.integer(keys.openSet(args.bytes(1)).size()))
-                    .key(1, METADATA).flags(FAST).summary("Returns the number of members."),
-            read("SISMEMBER key member", 3, (args, keys, out) -> out.integer(keys.openSet(args.bytes(1)).contains(args.bytes(2))))
-                    .key(1, METADATA).flags(FAST).summary("Returns whether a set has a member."),
+            write(
+                            "SADD key member...",
+                            -3,
+                            (args, keys, out) -> out.integer(
+                                    args.countFrom(2, keys.openSet(args.bytes(1))::add)))
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Adds members and returns how many are new."),
+            write(
+                            "SREM key member...",
+                            -3,
+                            (args, keys, out) -> out.integer(
+                                    args.countFrom(2, keys.openSet(args.bytes(1))::remove)))
+                    .key(1, WRITE)
+                    .flags(FAST)
+                    .summary("Removes members and returns how many existed."),
+            read(
+                            "SCARD key",
+                            2,
+                            (args, keys, out) ->
+                                    out.integer(keys.openSet(args.bytes(1)).size()))
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns the number of members."),
+            read(
+                            "SISMEMBER key member",
+                            3,
+                            (args, keys, out) -> out.integer(
+                                    keys.openSet(args.bytes(1)).contains(args.bytes(2))))
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns whether a set has a member."),
             read("SMISMEMBER key member...", -3, SetCommands::smismember)
-                    .key(1, READ).flags(FAST).summary("Returns for each member whether the set has it."),
-            read("SMEMBERS key", 2, (args, keys, out) -> writeMembers(keys.openSet(args.bytes(1)), out))
-                    .key(1, READ).summary("Returns all members."),
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns for each member whether the set has it."),
+            read(
+                            "SMEMBERS key",
+                            2,
+                            (args, keys, out) -> writeMembers(keys.openSet(args.bytes(1)), out))
+                    .key(1, READ)
+                    .summary("Returns all members."),
             write("SMOVE source destination member", 4, SetCommands::smove)
-                    .key(1, READ_WRITE).key(2, WRITE).flags(FAST).summary("Moves a member from one set to another."),
+                    .key(1, READ_WRITE)
+                    .key(2, WRITE)
+                    .flags(FAST)
+                    .summary("Moves a member from one set to another."),
             write("SPOP key [count]", -2, SetCommands::spop)
-                    .key(1, READ_WRITE).flags(FAST).summary("Removes and returns random members."),
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Removes and returns random members."),
             read("SRANDMEMBER key [count]", -2, SetCommands::srandmember)
-                    .key(1, READ).summary("Returns random members; with a negative count they may repeat."),
+                    .key(1, READ)
+                    .summary("Returns random members; with a negative count they may repeat."),
             read("SSCAN key cursor [MATCH pattern] [COUNT count]", -3, SetCommands::sscan)
-                    .key(1, READ).summary("Iterates over the members."),
+                    .key(1, READ)
+                    .summary("Iterates over the members."),
             combine("SINTER", SetCommands::intersect).summary("Returns the intersection of sets."),
             combine("SUNION", SetCommands::unite).summary("Returns the union of sets."),
-            combine("SDIFF", SetCommands::subtract).summary("Returns the members that only the first set has."),
-            store("SINTERSTORE", SetCommands::intersect).summary("Stores the intersection of sets."),
+            combine("SDIFF", SetCommands::subtract)
+                    .summary("Returns the members that only the first set has."),
+            store("SINTERSTORE", SetCommands::intersect)
+                    .summary("Stores the intersection of sets."),
             store("SUNIONSTORE", SetCommands::unite).summary("Stores the union of sets."),
-            store("SDIFFSTORE", SetCommands::subtract).summary("Stores the members that only the first set has."),
+            store("SDIFFSTORE", SetCommands::subtract)
+                    .summary("Stores the members that only the first set has."),
             read("SINTERCARD numkeys key... [LIMIT limit]", -3, SetCommands::sintercard)
-                    .countedKeys(1, READ).parsedBy(SetCommands::parseLimit).summary("Returns the size of the intersection of sets."));
+                    .countedKeys(1, READ)
+                    .parsedBy(SetCommands::parseLimit)
+                    .summary("Returns the size of the intersection of sets."));
 
     private static final int INTSET_SIZE_MAX = 512;
 
@@ -122,7 +164,9 @@ public final class SetCommands {
     }
 
     private static byte @Nullable [] randomMember(HashValue set, Keyspace keys) {
-        return set.size() == 0 ? null : set.at(keys.random().nextLong(set.size())).key();
+        return set.size() == 0
+                ? null
+                : set.at(keys.random().nextLong(set.size())).key();
     }
 
     private static void spop(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -170,22 +214,28 @@ public final class SetCommands {
             members(set).forEach(member -> scan.add(member, null));
             scan.write(0, out);
         } else {
-            scan.write(set.scan(scan.cursor(), scan.count(), entry -> scan.add(entry.key(), null)), out);
+            scan.write(
+                    set.scan(scan.cursor(), scan.count(), entry -> scan.add(entry.key(), null)),
+                    out);
         }
     }
 
     private static Declaration combine(String name, SetOperation operation) {
-        Handler.Data function =
-                (args, keys, out) -> writeMembers(fill(keys.temporary(), operation, open(args.keys(), keys)), out);
+        Handler.Data function = (args, keys, out) ->
+                writeMembers(fill(keys.temporary(), operation, open(args.keys(), keys)), out);
         return read(name + " key...", -2, function).keys(1, READ);
     }
 
     private static Declaration store(String name, SetOperation operation) {
         Handler.Data function = (args, keys, out) -> {
             List<HashValue> sets = open(args.from(2), keys);
-            out.integer(fill(keys.replace(args.bytes(1), ValueType.SET), operation, sets).size());
+            out.integer(fill(keys.replace(args.bytes(1), ValueType.SET), operation, sets)
+                    .size());
         };
-        return write(name + " destination key...", -3, function).key(1, WRITE).keysFrom(2, READ).flags(DENYOOM);
+        return write(name + " destination key...", -3, function)
+                .key(1, WRITE)
+                .keysFrom(2, READ)
+                .flags(DENYOOM);
     }
 
     private static HashValue fill(Head head, SetOperation operation, List<HashValue> sets) {
@@ -209,7 +259,8 @@ public final class SetCommands {
         sets.sort(Comparator.comparingLong(HashValue::size));
         List<HashValue> others = sets.subList(1, sets.size());
         for (Entry entry : sets.get(0).entries()) {
-            if (others.stream().allMatch(other -> other.contains(entry.key())) && !receiver.test(entry.key())) {
+            if (others.stream().allMatch(other -> other.contains(entry.key()))
+                    && !receiver.test(entry.key())) {
                 return;
             }
         }
@@ -224,7 +275,8 @@ public final class SetCommands {
     private static void subtract(List<HashValue> sets, Predicate<byte[]> receiver) {
         List<HashValue> others = sets.subList(1, sets.size());
         for (Entry entry : sets.get(0).entries()) {
-            if (others.stream().noneMatch(other -> other.contains(entry.key())) && !receiver.test(entry.key())) {
+            if (others.stream().noneMatch(other -> other.contains(entry.key()))
+                    && !receiver.test(entry.key())) {
                 return;
             }
         }

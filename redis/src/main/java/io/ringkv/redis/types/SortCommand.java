@@ -32,12 +32,16 @@ import java.util.List;
 
 /** {@code SORT}. */
 public final class SortCommand {
-    private static final String OPTIONS = " key [BY pattern] [LIMIT offset count] [GET pattern]... [ASC|DESC] [ALPHA]";
+    private static final String OPTIONS =
+            " key [BY pattern] [LIMIT offset count] [GET pattern]... [ASC|DESC] [ALPHA]";
 
     public static final List<Command> ALL = CommandGroup.GENERIC.of(
             sort(write("SORT" + OPTIONS + " [STORE destination]", -2, SortCommand::run))
-                    .keyAfter("store", 2, WRITE).flags(DENYOOM).summary("Returns or stores the sorted elements of a list, set or sorted set."),
-            sort(read("SORT_RO" + OPTIONS, -2, SortCommand::run)).summary("Returns the sorted elements of a list, set or sorted set."));
+                    .keyAfter("store", 2, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Returns or stores the sorted elements of a list, set or sorted set."),
+            sort(read("SORT_RO" + OPTIONS, -2, SortCommand::run))
+                    .summary("Returns the sorted elements of a list, set or sorted set."));
 
     private static final int BYTES_PER_ITEM = 80;
     private static final int STEPS_PER_LOOKUP = 10;
@@ -82,13 +86,18 @@ public final class SortCommand {
     }
 
     private static Declaration sort(Declaration command) {
-        return command.key(1, READ).readsPatterns().categories("set", "sortedset", "list").flags(DANGEROUS);
+        return command.key(1, READ)
+                .readsPatterns()
+                .categories("set", "sortedset", "list")
+                .flags(DANGEROUS);
     }
 
     private static void run(Args args, Keyspace keys, RespWriter out) throws RespException {
         SortCommand sort = new SortCommand(args, keys);
         List<Item> items = sort.items(args.bytes(1));
-        ListValue stored = sort.destination == null ? null : new ListValue(keys.replace(sort.destination, ValueType.LIST));
+        ListValue stored = sort.destination == null
+                ? null
+                : new ListValue(keys.replace(sort.destination, ValueType.LIST));
         if (stored == null) {
             out.array((long) items.size() * sort.projections.size());
         }
@@ -115,8 +124,10 @@ public final class SortCommand {
         }
         if (sorts) {
             Comparator<Item> ascending = alphabetical
-                    ? Comparator.comparing(Item::weight, Comparator.nullsFirst(Arrays::compareUnsigned))
-                    : Comparator.comparingDouble(Item::score).thenComparing(Item::element, Arrays::compareUnsigned);
+                    ? Comparator.comparing(
+                            Item::weight, Comparator.nullsFirst(Arrays::compareUnsigned))
+                    : Comparator.comparingDouble(Item::score)
+                            .thenComparing(Item::element, Arrays::compareUnsigned);
             keys.spend(items.size());
             items.sort(descending ? ascending.reversed() : ascending);
         }
@@ -138,7 +149,9 @@ public final class SortCommand {
         if (type == ValueType.ZSET) {
             SortedSetValue set = keys.openSortedSet(key);
             IndexRange range = rangeToRead(set.size());
-            return Iterables.map(set.range(range.from(), range.to(), !sorts && descending), ScoredMember::member);
+            return Iterables.map(
+                    set.range(range.from(), range.to(), !sorts && descending),
+                    ScoredMember::member);
         }
         ListValue list = keys.openList(key);
         IndexRange range = rangeToRead(list.size());
@@ -182,7 +195,8 @@ public final class SortCommand {
         byte[] key = (text.substring(0, star) + latin1(element) + text.substring(star + 1, end))
                 .getBytes(StandardCharsets.ISO_8859_1);
         if (!keys.isInSlot(key)) {
-            throw new RespException("CROSSSLOT a pattern of SORT names a key in another slot; give the keys a common {tag}");
+            throw new RespException(
+                    "CROSSSLOT a pattern of SORT names a key in another slot; give the keys a common {tag}");
         }
         if (end == text.length()) {
             return keys.getIfString(key);

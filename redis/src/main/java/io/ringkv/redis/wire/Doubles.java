@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 /** Parses and prints floating-point numbers, such as scores, as Redis does. */
 public final class Doubles {
     private static final int TEXT_MAX = 5_000;
-    private static final Pattern DECIMAL = Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d++)?+");
+    private static final Pattern DECIMAL =
+            Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d++)?+");
     private static final Pattern INFINITE = Pattern.compile("[-+]?(?i:inf|infinity)");
     private static final Pattern ZERO = Pattern.compile("[-+0.]++(?:[eE].*)?");
 
@@ -23,7 +24,10 @@ public final class Doubles {
         String number = text.length > TEXT_MAX ? "" : new String(text, StandardCharsets.ISO_8859_1);
         if (DECIMAL.matcher(number).matches()) {
             double value = Double.parseDouble(number);
-            return Double.isInfinite(value) || value == 0 && !ZERO.matcher(number).matches() ? Double.NaN : value;
+            return Double.isInfinite(value)
+                            || value == 0 && !ZERO.matcher(number).matches()
+                    ? Double.NaN
+                    : value;
         }
         if (!INFINITE.matcher(number).matches()) {
             return Double.NaN;
@@ -45,7 +49,9 @@ public final class Doubles {
         }
         BigDecimal number = BigDecimal.valueOf(value).stripTrailingZeros();
         int exponent = number.precision() - number.scale() - 1;
-        boolean isPlain = number.scale() <= 0 ? number.scale() > -8 : number.scale() < 7 || Math.abs(exponent) < 4;
+        boolean isPlain = number.scale() <= 0
+                ? number.scale() > -8
+                : number.scale() < 7 || Math.abs(exponent) < 4;
         return isPlain
                 ? number.toPlainString()
                 : number.movePointLeft(exponent).stripTrailingZeros().toPlainString()

@@ -24,7 +24,8 @@ public final class RespException extends Exception {
     }
 
     public static RespException wrongType() {
-        return new RespException("WRONGTYPE Operation against a key holding the wrong kind of value");
+        return new RespException(
+                "WRONGTYPE Operation against a key holding the wrong kind of value");
     }
 
     public static RespException noSuchKey() {

@@ -37,13 +37,18 @@ public final class CombineCommands {
 
     public static final List<Command> ALL = CommandGroup.SORTED_SET.of(
             combine("ZUNION", OPTIONS, Kind.UNION).summary("Returns the union of sorted sets."),
-            combine("ZINTER", OPTIONS, Kind.INTERSECTION).summary("Returns the intersection of sorted sets."),
-            combine("ZDIFF", "", Kind.DIFFERENCE).summary("Returns the members that only the first sorted set has."),
+            combine("ZINTER", OPTIONS, Kind.INTERSECTION)
+                    .summary("Returns the intersection of sorted sets."),
+            combine("ZDIFF", "", Kind.DIFFERENCE)
+                    .summary("Returns the members that only the first sorted set has."),
             store("ZUNIONSTORE", OPTIONS, Kind.UNION).summary("Stores the union of sorted sets."),
-            store("ZINTERSTORE", OPTIONS, Kind.INTERSECTION).summary("Stores the intersection of sorted sets."),
-            store("ZDIFFSTORE", "", Kind.DIFFERENCE).summary("Stores the members that only the first sorted set has."),
+            store("ZINTERSTORE", OPTIONS, Kind.INTERSECTION)
+                    .summary("Stores the intersection of sorted sets."),
+            store("ZDIFFSTORE", "", Kind.DIFFERENCE)
+                    .summary("Stores the members that only the first sorted set has."),
             read("ZINTERCARD numkeys key... [LIMIT limit]", -3, CombineCommands::zintercard)
-                    .countedKeys(1, READ).parsedBy(args -> keyCount(args, 1))
+                    .countedKeys(1, READ)
+                    .parsedBy(args -> keyCount(args, 1))
                     .summary("Returns the size of the intersection of sorted sets."));
 
     private enum Kind {
@@ -53,7 +58,11 @@ public final class CombineCommands {
         CARDINALITY
     }
 
-    private record Input(long size, Iterable<ScoredMember> elements, Function<byte[], @Nullable Double> scores, double weight) {
+    private record Input(
+            long size,
+            Iterable<ScoredMember> elements,
+            Function<byte[], @Nullable Double> scores,
+            double weight) {
         Input withWeight(double other) {
             return new Input(size, elements, scores, other);
         }
@@ -65,7 +74,8 @@ public final class CombineCommands {
     private boolean withScores;
     private long limit;
 
-    private CombineCommands(Args args, Keyspace keys, int countIndex, Kind kind) throws RespException {
+    private CombineCommands(Args args, Keyspace keys, int countIndex, Kind kind)
+            throws RespException {
         this.kind = kind;
         int end = countIndex + 1 + keyCount(args, countIndex);
         for (int i = countIndex + 1; i < end; i++) {
@@ -94,7 +104,8 @@ public final class CombineCommands {
     private static int keyCount(Args args, int index) throws RespException {
         long count = args.integer(index);
         if (count < 1) {
-            throw new RespException("ERR at least 1 input key is needed for '" + args.name() + "' command");
+            throw new RespException(
+                    "ERR at least 1 input key is needed for '" + args.name() + "' command");
         }
         if (count > args.count() - index - 1) {
             throw RespException.syntax();
@@ -146,7 +157,8 @@ public final class CombineCommands {
         Handler.Data function = (args, keys, out) -> {
             CombineCommands command = new CombineCommands(args, keys, 1, kind);
             SortedSetValue result = command.fill(keys.temporary());
-            ScoredReplies.writeRange(result, new IndexRange(0, result.size()), false, command.withScores, out);
+            ScoredReplies.writeRange(
+                    result, new IndexRange(0, result.size()), false, command.withScores, out);
         };
         return read(name + " numkeys key..." + options + " [WITHSCORES]", -3, function)
                 .countedKeys(1, READ)
@@ -154,9 +166,10 @@ public final class CombineCommands {
     }
 
     private static Declaration store(String name, String options, Kind kind) {
-        Handler.Data function = (args, keys, out) -> out.integer(new CombineCommands(args, keys, 2, kind)
-                .fill(keys.replace(args.bytes(1), ValueType.ZSET))
-                .size());
+        Handler.Data function =
+                (args, keys, out) -> out.integer(new CombineCommands(args, keys, 2, kind)
+                        .fill(keys.replace(args.bytes(1), ValueType.ZSET))
+                        .size());
         return write(name + " destination numkeys key..." + options, -4, function)
                 .key(1, WRITE)
                 .countedKeys(2, READ)
@@ -181,7 +194,8 @@ public final class CombineCommands {
             return result;
         }
         for (ScoredMember element : inputs.get(0).elements) {
-            Double score = kind == Kind.DIFFERENCE ? scoreInFirstOnly(element) : scoreInAll(element);
+            Double score =
+                    kind == Kind.DIFFERENCE ? scoreInFirstOnly(element) : scoreInAll(element);
             if (score != null) {
                 result.put(element.member(), null, score);
             }
@@ -193,7 +207,10 @@ public final class CombineCommands {
         for (ScoredMember element : input.elements) {
             double score = zeroIfNaN(element.score() * input.weight);
             Double old = result.score(element.member());
-            result.put(element.member(), old, old == null ? score : aggregate.applyAsDouble(old, score));
+            result.put(
+                    element.member(),
+                    old,
+                    old == null ? score : aggregate.applyAsDouble(old, score));
         }
     }
 
@@ -210,7 +227,9 @@ public final class CombineCommands {
     }
 
     private @Nullable Double scoreInFirstOnly(ScoredMember element) {
-        boolean isElsewhere = inputs.stream().skip(1).anyMatch(input -> input.scores.apply(element.member()) != null);
+        boolean isElsewhere = inputs.stream()
+                .skip(1)
+                .anyMatch(input -> input.scores.apply(element.member()) != null);
         return isElsewhere ? null : element.score();
     }
 }

@@ -17,7 +17,8 @@ enum RangeBy {
     LEX;
 
     /** Parses the bounds, and returns the function that finds their ranks in a sorted set. */
-    Function<SortedSetValue, IndexRange> parse(Args args, int minIndex, int maxIndex) throws RespException {
+    Function<SortedSetValue, IndexRange> parse(Args args, int minIndex, int maxIndex)
+            throws RespException {
         if (this == RANK) {
             long start = args.integer(minIndex);
             long stop = args.integer(maxIndex);
@@ -26,7 +27,9 @@ enum RangeBy {
         ToLongFunction<SortedSetValue> from = bound(args.bytes(minIndex), false);
         ToLongFunction<SortedSetValue> to = bound(args.bytes(maxIndex), true);
         return set -> {
-            IndexRange range = set.size() == 0 ? IndexRange.EMPTY : new IndexRange(from.applyAsLong(set), to.applyAsLong(set));
+            IndexRange range = set.size() == 0
+                    ? IndexRange.EMPTY
+                    : new IndexRange(from.applyAsLong(set), to.applyAsLong(set));
             return range.size() > 0 ? range : IndexRange.EMPTY;
         };
     }

@@ -27,24 +27,43 @@ import java.util.function.Function;
 /** The commands on ranges of sorted sets. */
 public final class RangeCommands {
     public static final List<Command> ALL = CommandGroup.SORTED_SET.of(
-            range("ZRANGE key start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]", null, false)
+            range(
+                            "ZRANGE key start stop [BYSCORE|BYLEX] [REV] [LIMIT offset count] [WITHSCORES]",
+                            null,
+                            false)
                     .summary("Returns the members in a range of ranks, scores or names."),
-            range("ZREVRANGE key start stop [WITHSCORES]", RangeBy.RANK, true).summary("Is the same as ZRANGE with REV."),
-            range("ZRANGEBYSCORE key min max [WITHSCORES] [LIMIT offset count]", RangeBy.SCORE, false)
+            range("ZREVRANGE key start stop [WITHSCORES]", RangeBy.RANK, true)
+                    .summary("Is the same as ZRANGE with REV."),
+            range(
+                            "ZRANGEBYSCORE key min max [WITHSCORES] [LIMIT offset count]",
+                            RangeBy.SCORE,
+                            false)
                     .summary("Is the same as ZRANGE with BYSCORE."),
-            range("ZREVRANGEBYSCORE key max min [WITHSCORES] [LIMIT offset count]", RangeBy.SCORE, true)
+            range(
+                            "ZREVRANGEBYSCORE key max min [WITHSCORES] [LIMIT offset count]",
+                            RangeBy.SCORE,
+                            true)
                     .summary("Is the same as ZRANGE with BYSCORE and REV."),
             range("ZRANGEBYLEX key min max [LIMIT offset count]", RangeBy.LEX, false)
                     .summary("Is the same as ZRANGE with BYLEX."),
             range("ZREVRANGEBYLEX key max min [LIMIT offset count]", RangeBy.LEX, true)
                     .summary("Is the same as ZRANGE with BYLEX and REV."),
-            write("ZRANGESTORE destination source min max [BYSCORE|BYLEX] [REV] [LIMIT offset count]", -5, RangeCommands::zrangestore)
-                    .key(1, WRITE).key(2, READ).flags(DENYOOM).summary("Stores the members in a range."),
+            write(
+                            "ZRANGESTORE destination source min max [BYSCORE|BYLEX] [REV] [LIMIT offset count]",
+                            -5,
+                            RangeCommands::zrangestore)
+                    .key(1, WRITE)
+                    .key(2, READ)
+                    .flags(DENYOOM)
+                    .summary("Stores the members in a range."),
             count("ZCOUNT", RangeBy.SCORE).summary("Counts the members in a range of scores."),
             count("ZLEXCOUNT", RangeBy.LEX).summary("Counts the members in a range of names."),
-            remove("ZREMRANGEBYRANK key start stop", RangeBy.RANK).summary("Removes the members in a range of ranks."),
-            remove("ZREMRANGEBYSCORE key min max", RangeBy.SCORE).summary("Removes the members in a range of scores."),
-            remove("ZREMRANGEBYLEX key min max", RangeBy.LEX).summary("Removes the members in a range of names."));
+            remove("ZREMRANGEBYRANK key start stop", RangeBy.RANK)
+                    .summary("Removes the members in a range of ranks."),
+            remove("ZREMRANGEBYSCORE key min max", RangeBy.SCORE)
+                    .summary("Removes the members in a range of scores."),
+            remove("ZREMRANGEBYLEX key min max", RangeBy.LEX)
+                    .summary("Removes the members in a range of names."));
 
     private RangeCommands() {}
 
@@ -53,7 +72,8 @@ public final class RangeCommands {
         Handler.Data function = (args, keys, out) -> {
             Query query = new Query(args, 1, by, backwards);
             SortedSetValue set = keys.openSortedSet(args.bytes(1));
-            ScoredReplies.writeRange(set, query.ranksIn(set), query.backwards, query.withScores, out);
+            ScoredReplies.writeRange(
+                    set, query.ranksIn(set), query.backwards, query.withScores, out);
         };
         return read(syntax, -4, function).key(1, READ);
     }
@@ -62,14 +82,16 @@ public final class RangeCommands {
         Query query = new Query(args, 2, null, false);
         SortedSetValue source = keys.openSortedSet(args.bytes(2));
         IndexRange range = query.ranksIn(source);
-        SortedSetValue destination = new SortedSetValue(keys.replace(args.bytes(1), ValueType.ZSET));
-        source.range(range.from(), range.to(), false).forEach(each -> destination.put(each.member(), null, each.score()));
+        SortedSetValue destination =
+                new SortedSetValue(keys.replace(args.bytes(1), ValueType.ZSET));
+        source.range(range.from(), range.to(), false)
+                .forEach(each -> destination.put(each.member(), null, each.score()));
         out.integer(range.size());
     }
 
     private static Declaration count(String name, RangeBy by) {
-        Handler.Data function = (args, keys, out) ->
-                out.integer(by.parse(args, 2, 3).apply(keys.openSortedSet(args.bytes(1))).size());
+        Handler.Data function = (args, keys, out) -> out.integer(
+                by.parse(args, 2, 3).apply(keys.openSortedSet(args.bytes(1))).size());
         return read(name + " key min max", 4, function).key(1, READ).flags(FAST);
     }
 
@@ -93,7 +115,8 @@ public final class RangeCommands {
         private long offset;
         private long count = -1;
 
-        Query(Args args, int keyIndex, @Nullable RangeBy fixed, boolean fixedBackwards) throws RespException {
+        Query(Args args, int keyIndex, @Nullable RangeBy fixed, boolean fixedBackwards)
+                throws RespException {
             backwards = fixedBackwards;
             RangeBy chosen = fixed;
             for (int i = keyIndex + 3; i < args.count(); i++) {
@@ -112,10 +135,12 @@ public final class RangeCommands {
             }
             by = chosen == null ? RangeBy.RANK : chosen;
             if (by == RangeBy.RANK && count != -1) {
-                throw new RespException("ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
+                throw new RespException(
+                        "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
             }
             if (by == RangeBy.LEX && withScores) {
-                throw new RespException("ERR syntax error, WITHSCORES not supported in combination with BYLEX");
+                throw new RespException(
+                        "ERR syntax error, WITHSCORES not supported in combination with BYLEX");
             }
             int swap = backwards && by != RangeBy.RANK ? 1 : 0;
             bounds = by.parse(args, keyIndex + 1 + swap, keyIndex + 2 - swap);

@@ -49,7 +49,8 @@ public final class ScoreUpdate {
             throw new RespException("ERR XX and NX options at the same time are not compatible");
         }
         if ((gt || lt) && nx || gt && lt) {
-            throw new RespException("ERR GT, LT, and/or NX options at the same time are not compatible");
+            throw new RespException(
+                    "ERR GT, LT, and/or NX options at the same time are not compatible");
         }
         if (increments && elements > 1) {
             throw new RespException("ERR INCR option supports a single increment-element pair");
@@ -57,7 +58,8 @@ public final class ScoreUpdate {
     }
 
     /** Applies the elements and writes the reply. */
-    public void apply(SortedSetValue set, List<ScoredMember> elements, RespWriter out) throws RespException {
+    public void apply(SortedSetValue set, List<ScoredMember> elements, RespWriter out)
+            throws RespException {
         long counted = 0;
         Double result = null;
         for (ScoredMember element : elements) {

@@ -9,13 +9,19 @@ import io.ringkv.redis.wire.RespWriter;
 final class ScoredReplies {
     private ScoredReplies() {}
 
-    static void writeRange(SortedSetValue set, IndexRange range, boolean backwards, boolean withScores, RespWriter out) {
+    static void writeRange(
+            SortedSetValue set,
+            IndexRange range,
+            boolean backwards,
+            boolean withScores,
+            RespWriter out) {
         if (withScores) {
             out.pairs(range.size());
         } else {
             out.array(range.size());
         }
-        set.range(range.from(), range.to(), backwards).forEach(element -> write(element, withScores, out));
+        set.range(range.from(), range.to(), backwards)
+                .forEach(element -> write(element, withScores, out));
     }
 
     static void write(ScoredMember element, boolean withScore, RespWriter out) {

@@ -29,33 +29,77 @@ import java.util.List;
 /** The commands on single members of sorted sets. */
 public final class SortedSetCommands {
     public static final List<Command> ALL = CommandGroup.SORTED_SET.of(
-            write("ZADD key [NX|XX] [GT|LT] [CH] [INCR] (score member)...", -4, SortedSetCommands::zadd)
-                    .key(1, WRITE).flags(DENYOOM, FAST).summary("Adds members or changes their scores."),
+            write(
+                            "ZADD key [NX|XX] [GT|LT] [CH] [INCR] (score member)...",
+                            -4,
+                            SortedSetCommands::zadd)
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Adds members or changes their scores."),
             write("ZINCRBY key increment member", 4, SortedSetCommands::zadd)
-                    .key(1, READ_WRITE).flags(DENYOOM, FAST).summary("Adds to the score of a member."),
-            write("ZREM key member...", -3, (args, keys, out) -> out.integer(args.countFrom(2, keys.openSortedSet(args.bytes(1))::remove)))
-                    .key(1, WRITE).flags(FAST).summary("Removes members and returns how many existed."),
-            read("ZCARD key", 2, (args, keys, out) -> out.integer(keys.openSortedSet(args.bytes(1)).size()))
-                    .key(1, METADATA).flags(FAST).summary("Returns the number of members."),
-            read("ZSCORE key member", 3, (args, keys, out) -> out.decimalOrNil(keys.openSortedSet(args.bytes(1)).score(args.bytes(2))))
-                    .key(1, READ).flags(FAST).summary("Returns the score of a member."),
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Adds to the score of a member."),
+            write(
+                            "ZREM key member...",
+                            -3,
+                            (args, keys, out) -> out.integer(
+                                    args.countFrom(2, keys.openSortedSet(args.bytes(1))::remove)))
+                    .key(1, WRITE)
+                    .flags(FAST)
+                    .summary("Removes members and returns how many existed."),
+            read(
+                            "ZCARD key",
+                            2,
+                            (args, keys, out) -> out.integer(
+                                    keys.openSortedSet(args.bytes(1)).size()))
+                    .key(1, METADATA)
+                    .flags(FAST)
+                    .summary("Returns the number of members."),
+            read(
+                            "ZSCORE key member",
+                            3,
+                            (args, keys, out) -> out.decimalOrNil(
+                                    keys.openSortedSet(args.bytes(1)).score(args.bytes(2))))
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the score of a member."),
             read("ZMSCORE key member...", -3, SortedSetCommands::zmscore)
-                    .key(1, READ).flags(FAST).summary("Returns the scores of several members."),
-            read("ZRANK key member [WITHSCORE]", -3, (args, keys, out) -> rank(args, keys, out, false))
-                    .key(1, READ).flags(FAST).summary("Returns the index of a member, by ascending score."),
-            read("ZREVRANK key member [WITHSCORE]", -3, (args, keys, out) -> rank(args, keys, out, true))
-                    .key(1, READ).flags(FAST).summary("Returns the index of a member, by descending score."),
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the scores of several members."),
+            read(
+                            "ZRANK key member [WITHSCORE]",
+                            -3,
+                            (args, keys, out) -> rank(args, keys, out, false))
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the index of a member, by ascending score."),
+            read(
+                            "ZREVRANK key member [WITHSCORE]",
+                            -3,
+                            (args, keys, out) -> rank(args, keys, out, true))
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the index of a member, by descending score."),
             write("ZPOPMIN key [count]", -2, (args, keys, out) -> pop(args, keys, out, false))
-                    .key(1, READ_WRITE).flags(FAST).summary("Removes and returns the members with the lowest scores."),
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Removes and returns the members with the lowest scores."),
             write("ZPOPMAX key [count]", -2, (args, keys, out) -> pop(args, keys, out, true))
-                    .key(1, READ_WRITE).flags(FAST).summary("Removes and returns the members with the highest scores."),
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Removes and returns the members with the highest scores."),
             write("ZMPOP numkeys key... (MIN|MAX) [COUNT count]", -4, SortedSetCommands::zmpop)
-                    .countedKeys(1, READ_WRITE).parsedBy(args -> MultiPop.parse(args, "min", "max"))
+                    .countedKeys(1, READ_WRITE)
+                    .parsedBy(args -> MultiPop.parse(args, "min", "max"))
                     .summary("Removes and returns members of the first sorted set that has any."),
             read("ZRANDMEMBER key [count [WITHSCORES]]", -2, SortedSetCommands::zrandmember)
-                    .key(1, READ).summary("Returns random members; with a negative count they may repeat."),
+                    .key(1, READ)
+                    .summary("Returns random members; with a negative count they may repeat."),
             read("ZSCAN key cursor [MATCH pattern] [COUNT count]", -3, SortedSetCommands::zscan)
-                    .key(1, READ).summary("Iterates over the members and scores."));
+                    .key(1, READ)
+                    .summary("Iterates over the members and scores."));
 
     private SortedSetCommands() {}
 
@@ -83,7 +127,8 @@ public final class SortedSetCommands {
         args.from(2).forEach(member -> out.decimalOrNil(set.score(member)));
     }
 
-    private static void rank(Args args, Keyspace keys, RespWriter out, boolean backwards) throws RespException {
+    private static void rank(Args args, Keyspace keys, RespWriter out, boolean backwards)
+            throws RespException {
         if (args.count() > 4) {
             throw RespException.wrongArity(args.name());
         }
@@ -111,7 +156,8 @@ public final class SortedSetCommands {
         }
     }
 
-    private static void pop(Args args, Keyspace keys, RespWriter out, boolean highest) throws RespException {
+    private static void pop(Args args, Keyspace keys, RespWriter out, boolean highest)
+            throws RespException {
         if (args.count() > 3) {
             throw RespException.syntax();
         }
@@ -132,7 +178,8 @@ public final class SortedSetCommands {
         for (byte[] key : args.keys()) {
             SortedSetValue set = keys.openSortedSet(key);
             if (set.size() > 0) {
-                IndexRange range = new IndexRange(0, set.size()).limited(0, pop.count(), !pop.fromStart());
+                IndexRange range =
+                        new IndexRange(0, set.size()).limited(0, pop.count(), !pop.fromStart());
                 out.array(2);
                 out.bulk(key);
                 out.array(range.size());
@@ -151,9 +198,16 @@ public final class SortedSetCommands {
         Sample sample = args.count() == 2 ? null : Sample.parse(args, "withscores");
         SortedSetValue set = keys.openSortedSet(args.bytes(1));
         if (sample == null) {
-            out.bulkOrNil(set.size() == 0 ? null : set.at(keys.random().nextLong(set.size())).member());
+            out.bulkOrNil(
+                    set.size() == 0
+                            ? null
+                            : set.at(keys.random().nextLong(set.size())).member());
         } else {
-            sample.write(set.size(), keys, out, rank -> ScoredReplies.write(set.at(rank), sample.withValues(), out));
+            sample.write(
+                    set.size(),
+                    keys,
+                    out,
+                    rank -> ScoredReplies.write(set.at(rank), sample.withValues(), out));
         }
     }
 
@@ -162,6 +216,10 @@ public final class SortedSetCommands {
         SortedSetValue set = keys.openSortedSet(args.bytes(1));
         scan.parseOptions(args, set.size());
         scan.write(
-                set.scan(scan.cursor(), scan.count(), each -> scan.add(each.member(), Doubles.text(each.score()))), out);
+                set.scan(
+                        scan.cursor(),
+                        scan.count(),
+                        each -> scan.add(each.member(), Doubles.text(each.score()))),
+                out);
     }
 }

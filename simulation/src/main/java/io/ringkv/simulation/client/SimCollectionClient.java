@@ -100,7 +100,8 @@ public final class SimCollectionClient implements RequestSender.Outcome {
     public void move(int count) {
         adding = count;
         lastAtMost += count;
-        ScriptCall call = new ScriptCall(false, bytes(MOVE), words("last"), words(count + " " + random.nextInt(1, 100)));
+        ScriptCall call = new ScriptCall(
+                false, bytes(MOVE), words("last"), words(count + " " + random.nextInt(1, 100)));
         send(Request.builder(Verb.EVAL).argument("last").value(call.encode()));
     }
 
@@ -109,14 +110,18 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         String source = KEYS.get(random.nextInt(KEYS.size()));
         String copy = "copy" + random.nextInt(2);
         Request.Builder call = Request.builder(Verb.CALL);
-        send(switch (random.nextInt(8)) {
-            case 0 -> Request.builder(Verb.PUT).argument(copy).value(bytes("text"));
-            case 1 -> Request.builder(Verb.DELETE).argument(copy);
-            case 2 -> call.value(RespArray.encode(words("PEXPIRE " + copy + " 500")));
-            case 3 -> call.value(RespArray.encode(words("RENAME copy0 copy1")));
-            case 4 -> call.value(RespArray.encode(words("ZUNIONSTORE " + copy + " 2 zset set")));
-            default -> call.value(RespArray.encode(words("COPY " + source + " " + copy + " REPLACE")));
-        });
+        send(
+                switch (random.nextInt(8)) {
+                    case 0 -> Request.builder(Verb.PUT).argument(copy).value(bytes("text"));
+                    case 1 -> Request.builder(Verb.DELETE).argument(copy);
+                    case 2 -> call.value(RespArray.encode(words("PEXPIRE " + copy + " 500")));
+                    case 3 -> call.value(RespArray.encode(words("RENAME copy0 copy1")));
+                    case 4 ->
+                        call.value(RespArray.encode(words("ZUNIONSTORE " + copy + " 2 zset set")));
+                    default ->
+                        call.value(RespArray.encode(
+                                words("COPY " + source + " " + copy + " REPLACE")));
+                });
     }
 
     private void send(Request.Builder request) {
@@ -145,7 +150,9 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         RespValue before = RespValue.parse(Objects.requireNonNull(reply.block()));
         long last = before.type() == RespValue.Type.INTEGER ? Long.parseLong(before.text()) : -1;
         if (last < lastAtLeast || last + adding > lastAtMost) {
-            throw new IllegalStateException("the collections are damaged: a move found " + before.text() + " instead of " + lastAtLeast + " to " + (lastAtMost - adding));
+            throw new IllegalStateException(
+                    "the collections are damaged: a move found " + before.text() + " instead of "
+                            + lastAtLeast + " to " + (lastAtMost - adding));
         }
         lastAtLeast = last + adding;
     }

@@ -29,7 +29,9 @@ public final class PageAudit {
         List<String> problems = new ArrayList<>();
         for (SimHost node : cluster.nodes()) {
             if (node.running()) {
-                new PageAudit().audit(cluster, node).forEach(problem -> problems.add(node.name() + ": " + problem));
+                new PageAudit()
+                        .audit(cluster, node)
+                        .forEach(problem -> problems.add(node.name() + ": " + problem));
             }
         }
         return problems;
@@ -44,8 +46,14 @@ public final class PageAudit {
                 }
             }
         }
-        references.stream().filter(page -> !pages.contains(page)).findFirst().ifPresent(page -> problems.add("page " + page + " is lost"));
-        pages.stream().filter(page -> !references.contains(page)).findFirst().ifPresent(page -> problems.add("page " + page + " is leaked"));
+        references.stream()
+                .filter(page -> !pages.contains(page))
+                .findFirst()
+                .ifPresent(page -> problems.add("page " + page + " is lost"));
+        pages.stream()
+                .filter(page -> !references.contains(page))
+                .findFirst()
+                .ifPresent(page -> problems.add("page " + page + " is leaked"));
         return problems;
     }
 

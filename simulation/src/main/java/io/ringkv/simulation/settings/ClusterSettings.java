@@ -153,7 +153,8 @@ public record ClusterSettings(
     /** Returns small limits, so that runs reach them. */
     public NodeBounds bounds() {
         return new NodeBounds(1 << 12, 1 << 20, transferChunkBytes, 1 << 12, 1 << 20, 10_000, 2_000)
-                .withSingleChunkBytes(transferChunkBytes).withPageBytes(64);
+                .withSingleChunkBytes(transferChunkBytes)
+                .withPageBytes(64);
     }
 
     /** Returns how far the cluster clock can drift ahead in a minute without readings of other nodes' clocks. */

@@ -40,7 +40,8 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
                     G4,
                     G5,
                     G7,
- C1, C2 -> drawn.faults(drawn.faults().withTripledRates());
+                    C1,
+                    C2 -> drawn.faults(drawn.faults().withTripledRates());
             // This lease lasts longer than the cluster needs to detect a failed node.
             case E6 ->
                 drawn.cluster(drawn.cluster().withLeases(LONG_LEASE))

@@ -162,7 +162,9 @@ public record SimSettings(
 
     /** Whether a client uses collections: in one run of three, because their pages cost simulation time. */
     public boolean usesCollections() {
-        return rules.allEnabled() ? seed % 3 == 1 : !rules.isEnabled(Rule.C1) || !rules.isEnabled(Rule.C2);
+        return rules.allEnabled()
+                ? seed % 3 == 1
+                : !rules.isEnabled(Rule.C1) || !rules.isEnabled(Rule.C2);
     }
 
     /** Returns the time of one sync of a disk. */

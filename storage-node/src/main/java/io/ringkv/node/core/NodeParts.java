@@ -1,6 +1,5 @@
 package io.ringkv.node.core;
 
-import io.ringkv.http.Endpoint;
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
@@ -234,7 +233,9 @@ final class NodeParts {
                 primaryRoles,
                 peers,
                 data.writes(),
-                purges, pageCollector, clock);
+                purges,
+                pageCollector,
+                clock);
         info = new NodeInfo(
                 config,
                 slots,
@@ -255,7 +256,9 @@ final class NodeParts {
                         repair,
                         purges,
                         expiries,
-                        evictions, pageCollector, gossip));
+                        evictions,
+                        pageCollector,
+                        gossip));
         HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());

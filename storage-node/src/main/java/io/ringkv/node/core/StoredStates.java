@@ -24,7 +24,10 @@ public final class StoredStates {
             InvariantViolation.require(
                     scan == null
                             || scan.matchesExpected()
-                                    && scan.counts().keys() == slot.counts().keys() && scan.counts().pages() == slot.counts().pages() && scan.counts().garbageLists() == slot.counts().garbageLists(),
+                                    && scan.counts().keys() == slot.counts().keys()
+                                    && scan.counts().pages() == slot.counts().pages()
+                                    && scan.counts().garbageLists()
+                                            == slot.counts().garbageLists(),
                     "the stored state of slot " + slot.number() + " does not match its rows");
         }
     }

@@ -51,7 +51,11 @@ final class NodeMetrics implements MetricSource {
             new StatMetric(
                     "expired", true, "expired_keys", "Keys deleted because their TTL expired."),
             new StatMetric("evicted", true, "evicted_keys", "Keys evicted to free space."),
- new StatMetric("pages", false, "pages", "Pages of large collections on this node, including those that are yet to be freed."));
+            new StatMetric(
+                    "pages",
+                    false,
+                    "pages",
+                    "Pages of large collections on this node, including those that are yet to be freed."));
 
     private final ActorLoop loop;
     private final OpenStore store;

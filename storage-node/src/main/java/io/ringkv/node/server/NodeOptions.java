@@ -13,6 +13,7 @@ import io.ringkv.transport.process.ListenOptions.Listen;
 import io.ringkv.transport.process.Problems;
 
 import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Option;
 
 import java.util.List;
@@ -167,7 +168,7 @@ public final class NodeOptions {
                 problems.enumValue("--durability", durability, Durability.class),
                 problems.enumValue("--reads", reads, Reads.class) == Reads.LEASE,
                 Limits.DEFAULT.withValueBytesMax(valueBytesMax),
- problems.number("--page-bytes", pageBytes, 64, 4_096),
+                problems.number("--page-bytes", pageBytes, 64, 4_096),
                 atLeast(
                         problems,
                         "--sweep-interval",

@@ -59,7 +59,8 @@ public record NodeSettings(
     }
 
     NodeBounds bounds() {
-        NodeBounds bounds = NodeBounds.DEFAULT.scaledTo(limits, heapBytes()).withPageBytes(pageBytes);
+        NodeBounds bounds =
+                NodeBounds.DEFAULT.scaledTo(limits, heapBytes()).withPageBytes(pageBytes);
         return inMemory() ? bounds.withStoreInMemory(storeReserveBytes()) : bounds;
     }
 }

@@ -73,7 +73,8 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 0,
-                scriptBytesIn(DEFAULT_HEAP_BYTES), PAGE_BYTES,
+                scriptBytesIn(DEFAULT_HEAP_BYTES),
+                PAGE_BYTES,
                 Limits.DEFAULT);
     }
 
@@ -124,7 +125,8 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 storeReserveBytes,
-                scriptBytesIn(heapBytes), pageBytes,
+                scriptBytesIn(heapBytes),
+                pageBytes,
                 configured);
     }
 
@@ -146,7 +148,9 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 reserveBytes,
-                scriptBytes, pageBytes, limits);
+                scriptBytes,
+                pageBytes,
+                limits);
     }
 
     public NodeBounds withSingleChunkBytes(int bytesMax) {
@@ -160,12 +164,25 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 storeReserveBytes,
-                scriptBytes, pageBytes, limits);
+                scriptBytes,
+                pageBytes,
+                limits);
     }
 
     /** Tiny pages let tests reach every split and merge with few elements. */
     public NodeBounds withPageBytes(int bytes) {
-        return new NodeBounds(rowCacheBytes, peerBacklogBytes, transferChunkBytes, singleChunkBytes, transferInFlightBytes,
-                heldValuesBytes, openOperationsMax, slotRequestIdsMax, storeReserveBytes, scriptBytes, bytes, limits);
+        return new NodeBounds(
+                rowCacheBytes,
+                peerBacklogBytes,
+                transferChunkBytes,
+                singleChunkBytes,
+                transferInFlightBytes,
+                heldValuesBytes,
+                openOperationsMax,
+                slotRequestIdsMax,
+                storeReserveBytes,
+                scriptBytes,
+                bytes,
+                limits);
     }
 }

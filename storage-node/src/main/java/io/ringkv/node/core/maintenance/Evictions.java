@@ -131,8 +131,7 @@ public final class Evictions implements StatsSource {
             }
             rowsLeft -= read;
             int evictionsLeft = 1 + read / SAMPLED_PER_EVICTION;
-            while (evictionsLeft > 0 && mustFree(targetBytes)
-                    && evictNext(now, nowMs)) {
+            while (evictionsLeft > 0 && mustFree(targetBytes) && evictNext(now, nowMs)) {
                 evictionsLeft--;
             }
         }

@@ -11,8 +11,8 @@ import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;

@@ -11,8 +11,8 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
@@ -99,7 +99,8 @@ public final class PageCollector implements StatsSource {
     }
 
     public void endTurn() {
-        long budget = Math.min(ROWS_PER_TURN_MAX, ROWS_PER_TURN + writes.pagesWritten() - pagesWrittenBefore);
+        long budget = Math.min(
+                ROWS_PER_TURN_MAX, ROWS_PER_TURN + writes.pagesWritten() - pagesWrittenBefore);
         while (budget > 0 && !tasks.isEmpty()) {
             Task task = tasks.remove();
             PrimaryRole role = task.role;
@@ -116,7 +117,10 @@ public final class PageCollector implements StatsSource {
 
     /** A locked slot may have staged pages, whose garbage list must not be collected yet (rule C2). */
     private boolean mayWrite(PrimaryRole role) {
-        return role.active() && !role.switchingTerm() && !writes.isLocked(role) && role.followersKeepUp(backlogBytesMax);
+        return role.active()
+                && !role.switchingTerm()
+                && !writes.isLocked(role)
+                && role.followersKeepUp(backlogBytesMax);
     }
 
     /** Returns the number of rows read. */
@@ -159,7 +163,8 @@ public final class PageCollector implements StatsSource {
             addSuccessors(item, page, items);
         }
         freed += deletes.size();
-        deletes.add(new PageWrite(listKey, list, items.isEmpty() ? null : GarbageList.encode(items)));
+        deletes.add(
+                new PageWrite(listKey, list, items.isEmpty() ? null : GarbageList.encode(items)));
         writes.writePages(task.role, deletes);
         if (!items.isEmpty()) {
             enqueue(task);
@@ -167,12 +172,14 @@ public final class PageCollector implements StatsSource {
         return bytes < BYTES_PER_STEP ? read : ROWS_PER_STEP;
     }
 
-    private static void addSuccessors(GarbageList.Item item, @Nullable Row page, List<GarbageList.Item> items) {
+    private static void addSuccessors(
+            GarbageList.Item item, @Nullable Row page, List<GarbageList.Item> items) {
         PageId id = item.id();
         if (item.kind() == GarbageList.Kind.RANGE && id.number() > 1) {
             items.add(new GarbageList.Item(item.kind(), id.withNumber(id.number() - 1)));
         } else if (item.kind() == GarbageList.Kind.SUBTREE && page != null && page.isPage()) {
-            Page.childrenOf(page.value()).forEach(child -> items.add(new GarbageList.Item(item.kind(), child)));
+            Page.childrenOf(page.value())
+                    .forEach(child -> items.add(new GarbageList.Item(item.kind(), child)));
         }
     }
 }

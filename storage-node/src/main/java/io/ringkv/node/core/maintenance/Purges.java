@@ -72,7 +72,8 @@ public final class Purges implements StatsSource {
     }
 
     private static boolean hasManyTombstones(SlotCounts counts) {
-        return counts.unpurged() > 0 && counts.tombstones() * KEYS_PER_TOMBSTONE >= counts.liveRows();
+        return counts.unpurged() > 0
+                && counts.tombstones() * KEYS_PER_TOMBSTONE >= counts.liveRows();
     }
 
     public void tick(long now) {

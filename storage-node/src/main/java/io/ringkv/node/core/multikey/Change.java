@@ -104,7 +104,9 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     }
 
     private static boolean needsString(Request request) {
-        return request.verb() == Verb.INCR || request.verb() == Verb.APPEND || request.has(Option.GET);
+        return request.verb() == Verb.INCR
+                || request.verb() == Verb.APPEND
+                || request.has(Option.GET);
     }
 
     private static Change noChange(Reply reply) {
@@ -156,9 +158,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
             }
             holds &= condition.holds(live.expiryMs(), newExpiryMs);
         }
-        return holds
-                ? setsExpiry(newExpiryMs)
-                : noChange(Condition.conflict(live.version()));
+        return holds ? setsExpiry(newExpiryMs) : noChange(Condition.conflict(live.version()));
     }
 
     private static Change sum(@Nullable String by, @Nullable Row live) {

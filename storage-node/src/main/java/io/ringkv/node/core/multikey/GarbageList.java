@@ -34,18 +34,22 @@ public final class GarbageList {
 
     /** Returns the items that free all pages of a collection. */
     public static List<Item> ofHead(Row head) {
-        return Head.childrenOf(head.value()).stream().map(id -> new Item(Kind.SUBTREE, id)).toList();
+        return Head.childrenOf(head.value()).stream()
+                .map(id -> new Item(Kind.SUBTREE, id))
+                .toList();
     }
 
     public static byte[] encode(List<Item> items) {
-        byte[] value = new byte[items.stream().mapToInt(item -> 1 + item.id.length()).sum()];
+        byte[] value =
+                new byte[items.stream().mapToInt(item -> 1 + item.id.length()).sum()];
         int at = 0;
         for (Item item : items) {
-            value[at] = (byte) switch (item.kind) {
-                case PAGE -> 0;
-                case SUBTREE -> 1;
-                case RANGE -> 2;
-            };
+            value[at] = (byte)
+                    switch (item.kind) {
+                        case PAGE -> 0;
+                        case SUBTREE -> 1;
+                        case RANGE -> 2;
+                    };
             at = item.id.encode(value, at + 1);
         }
         return value;

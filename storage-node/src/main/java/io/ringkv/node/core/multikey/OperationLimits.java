@@ -8,15 +8,21 @@ import io.ringkv.node.core.config.NodeBounds;
  * @param memoryBytes for changed pages and intermediate results
  * @param inBackground whether the operation has locked its slot and is evaluated outside the event loop
  */
-public record OperationLimits(int valueBytesMax, int pageBytes, long memoryBytes, boolean inBackground) {
+public record OperationLimits(
+        int valueBytesMax, int pageBytes, long memoryBytes, boolean inBackground) {
     /** An operation that needs more is restarted in the background, where few run at the same time. */
     private static final long EVENT_LOOP_MEMORY_BYTES = 4 << 20;
 
     public static OperationLimits onEventLoop(NodeBounds bounds) {
-        return new OperationLimits(bounds.limits().valueBytesMax(), bounds.pageBytes(), EVENT_LOOP_MEMORY_BYTES, false);
+        return new OperationLimits(
+                bounds.limits().valueBytesMax(),
+                bounds.pageBytes(),
+                EVENT_LOOP_MEMORY_BYTES,
+                false);
     }
 
     public static OperationLimits inBackground(NodeBounds bounds) {
-        return new OperationLimits(bounds.limits().valueBytesMax(), bounds.pageBytes(), bounds.commandBytes(), true);
+        return new OperationLimits(
+                bounds.limits().valueBytesMax(), bounds.pageBytes(), bounds.commandBytes(), true);
     }
 }

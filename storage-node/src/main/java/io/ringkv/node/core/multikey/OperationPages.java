@@ -85,7 +85,10 @@ public final class OperationPages {
             return first == null ? List.of() : List.of(first);
         }
         List<Key> keys = ids.stream().takeWhile(id -> !isOwn(id)).map(this::key).toList();
-        return rows.findFirst(keys).stream().takeWhile(Row::isPage).map(Row::value).toList();
+        return rows.findFirst(keys).stream()
+                .takeWhile(Row::isPage)
+                .map(Row::value)
+                .toList();
     }
 
     PageId allocate() {
@@ -125,7 +128,8 @@ public final class OperationPages {
         Iterator<Map.Entry<PageId, byte @Nullable []>> all = written.entrySet().iterator();
         while (all.hasNext() && writes.size() < countMax && taken < bytesMax) {
             Map.Entry<PageId, byte @Nullable []> next = all.next();
-            PageWrite write = new PageWrite(key(next.getKey()), read.get(next.getKey()), next.getValue());
+            PageWrite write =
+                    new PageWrite(key(next.getKey()), read.get(next.getKey()), next.getValue());
             writes.add(write);
             taken += write.bytes();
             all.remove();

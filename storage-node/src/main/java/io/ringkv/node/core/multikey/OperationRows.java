@@ -69,7 +69,8 @@ public final class OperationRows {
     private long bytesRead;
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
-    public OperationRows(NewestRows rows, SlotLogPosition position, long nowMs, OperationLimits limits) {
+    public OperationRows(
+            NewestRows rows, SlotLogPosition position, long nowMs, OperationLimits limits) {
         this.rows = rows;
         this.position = position;
         this.nowMs = nowMs;
@@ -227,7 +228,8 @@ public final class OperationRows {
     }
 
     private void write(Entry entry, StoredValue value, long expiryMs) {
-        Row row = Row.withValue(position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
+        Row row = Row.withValue(
+                position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
         replace(entry, row);
         if (row.hasExpiredAt(nowMs)) {
             // The expiry is already in the past, so the rest of the operation must not see the

@@ -19,7 +19,10 @@ import java.util.List;
 public record PageWrite(Key key, @Nullable Row before, byte @Nullable [] content) {
     /** Returns the write of a new garbage list. */
     public static PageWrite ofGarbage(int slot, PageId id, List<GarbageList.Item> items) {
-        return new PageWrite(new Key(slot, PageKeys.garbageList(slot, id.encode())), null, GarbageList.encode(items));
+        return new PageWrite(
+                new Key(slot, PageKeys.garbageList(slot, id.encode())),
+                null,
+                GarbageList.encode(items));
     }
 
     public Row toRow(int slot, Version version) {

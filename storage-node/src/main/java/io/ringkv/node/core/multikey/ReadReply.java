@@ -32,7 +32,9 @@ public final class ReadReply {
     }
 
     private static Reply withMetadata(Row row, Reply reply) {
-        Reply sized = row.holdsCollection() ? reply.with("type", typeName(row)) : reply.with("bytes", row.valueBytes());
+        Reply sized = row.holdsCollection()
+                ? reply.with("type", typeName(row))
+                : reply.with("bytes", row.valueBytes());
         return row.expiryMs() == Row.NEVER ? sized : sized.with("until-ms", row.expiryMs());
     }
 
@@ -40,7 +42,8 @@ public final class ReadReply {
     static Reply wrongType(Row row) {
         return Reply.error(
                         ErrorCode.WRONG_TYPE,
-                        "the key holds a " + typeName(row) + ", not a string; nothing was applied. Use the Redis commands for that type")
+                        "the key holds a " + typeName(row)
+                                + ", not a string; nothing was applied. Use the Redis commands for that type")
                 .with("type", typeName(row));
     }
 

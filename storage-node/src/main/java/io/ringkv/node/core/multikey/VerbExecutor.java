@@ -40,8 +40,11 @@ public final class VerbExecutor {
         Change change = Change.of(request, current, rows.nowMs(), store.valueBytesMax());
         return switch (change.effect()) {
             case WRITES ->
-                change.replyWithVersion(rows.put(key, StoredValue.ofString(change.value()), change.expiryMs()));
-            case SETS_EXPIRY -> change.replyWithVersion(rows.update(key, StoredValue.of(Objects.requireNonNull(current)), change.expiryMs()));
+                change.replyWithVersion(
+                        rows.put(key, StoredValue.ofString(change.value()), change.expiryMs()));
+            case SETS_EXPIRY ->
+                change.replyWithVersion(rows.update(
+                        key, StoredValue.of(Objects.requireNonNull(current)), change.expiryMs()));
             case DELETES -> change.replyWithVersion(rows.delete(key, true));
             case NOTHING -> change.reply();
         };

@@ -16,13 +16,13 @@ import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.transfer.TransferInstaller;
 import io.ringkv.node.core.transfer.TransferWriter;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
 
@@ -197,7 +197,9 @@ public final class ReplicaStream implements StatsSource {
         Row row = record.row();
         if (row.holdsCollection() || row.isPage()) {
             // A full replica must still accept a command that shrinks or deletes a collection.
-            return PageKeys.isGarbageList(record.key()) ? 0 : Math.max(0, row.length() - record.replacedBytes());
+            return PageKeys.isGarbageList(record.key())
+                    ? 0
+                    : Math.max(0, row.length() - record.replacedBytes());
         }
         return row.isPut() || row.isNote() ? row.bytes().length : 0;
     }

@@ -85,8 +85,7 @@ public final class Scripts {
 
     /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
     public Reply call(Request request, KeyStore store) {
-        return Reply.ok()
-                .withBlock(executor.execute(Args.of(request), store, isResp3(request)));
+        return Reply.ok().withBlock(executor.execute(Args.of(request), store, isResp3(request)));
     }
 
     /** Like {@link #call}, for a reply of any length. */
@@ -122,19 +121,15 @@ public final class Scripts {
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             CommandBridge bridge = new CommandBridge(
-                    new ScriptExecutor(
-                            RedisCommands.TABLE,
-                            executor,
-                            store,
-                            readOnly,
-                            user),
+                    new ScriptExecutor(RedisCommands.TABLE, executor, store, readOnly, user),
                     budget);
             byte[] reply = engine().run(
                             script,
                             call.keys(),
                             call.arguments(),
                             bridge,
-                            budget::isExhausted, isResp3(request));
+                            budget::isExhausted,
+                            isResp3(request));
             return Reply.ok().withBlock(reply);
         } catch (ScriptException e) {
             return Reply.ok().withBlock(error(String.valueOf(e.getMessage())));

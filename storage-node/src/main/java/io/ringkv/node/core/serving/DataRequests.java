@@ -236,12 +236,14 @@ public final class DataRequests implements StatsSource {
         }
 
         boolean isPrimaryHere = assignment.primary().equals(config.id());
-        boolean readsChunk = operation.verb() == Verb.CALL && operation.request().has(Option.CURSOR);
+        boolean readsChunk =
+                operation.verb() == Verb.CALL && operation.request().has(Option.CURSOR);
         if (readsChunk && isPrimaryHere) {
             localReads.readChunk(now, operation);
             return;
         }
-        if (operation.level() == Operation.Level.ONE && !readsChunk
+        if (operation.level() == Operation.Level.ONE
+                && !readsChunk
                 && !operation.isWrite()
                 && hasLiveReplica(slots.get(operation.slot()), assignment)
                 && localReads.readAsReplica(now, operation)) {

@@ -6,13 +6,13 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.script.ScriptTable;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.redis.CallRequests;
 import io.ringkv.redis.wire.RespException;
 
@@ -36,8 +36,8 @@ final class RequestAdmission {
             "all keys of one operation must be in the same slot; nothing was applied. Give them a common {tag}, such as"
                     + " {user:1}name and {user:1}mail");
 
-
-    private static final Reply RESERVED_KEY = Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
+    private static final Reply RESERVED_KEY =
+            Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
 
     private final NodeConfig config;
     private final DurableView views;

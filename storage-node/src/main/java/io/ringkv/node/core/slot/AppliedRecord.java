@@ -65,7 +65,8 @@ public final class AppliedRecord {
         slot.changeDigest(SlotDigest.of(key, record.previous()), SlotDigest.of(key, row.version()));
         long added = (long) key.bytes().length + row.bytes().length;
         slot.changeBytes(added - replacedBytes(slot, record));
-        slot.counts().replaced(key.bytes(), record.previous(), record.replacesLive(), slot.watermarks());
+        slot.counts()
+                .replaced(key.bytes(), record.previous(), record.replacesLive(), slot.watermarks());
         slot.added(key, row);
     }
 

@@ -318,7 +318,9 @@ public final class Slot {
                 counts.firstExpiryMs() == Long.MAX_VALUE ? 0 : counts.firstExpiryMs(),
                 storedSessions.ids(),
                 hasIds ? storedSessions.oldestMs() : 0,
-                hasIds ? storedSessions.newestMs() + 1 : 0, counts.pages(), counts.garbageLists());
+                hasIds ? storedSessions.newestMs() + 1 : 0,
+                counts.pages(),
+                counts.garbageLists());
     }
 
     /** Restores the state. Call it after {@link #restoreMetadata}. */

@@ -85,6 +85,8 @@ record SlotState(
                 numbers[6],
                 numbers[7],
                 numbers[8],
-                numbers[9], numbers[10], numbers[11]);
+                numbers[9],
+                numbers[10],
+                numbers[11]);
     }
 }

@@ -23,10 +23,12 @@ public final class LargeReplies {
     private static final long UNREAD_NANOS_MAX = 1_000_000_000L;
 
     private static final Reply NO_SPACE = Reply.error(
-                    ErrorCode.OVERLOADED, "other large replies are being read on this node; nothing was applied. Try again")
+                    ErrorCode.OVERLOADED,
+                    "other large replies are being read on this node; nothing was applied. Try again")
             .with("retry-after", "1s");
     private static final Reply GONE = Reply.error(
-            ErrorCode.BAD_ARGUMENT, "this node has no such chunk, or no longer; repeat the command without --cursor");
+            ErrorCode.BAD_ARGUMENT,
+            "this node has no such chunk, or no longer; repeat the command without --cursor");
 
     private static final class Stored {
         final Args command;
@@ -57,14 +59,21 @@ public final class LargeReplies {
     /** Keeps the chunks, and returns the reply for the request. */
     Reply store(long now, Operation operation, List<byte[]> chunks) {
         Stored reply = new Stored(Args.of(operation.request()), chunks, now);
-        replies.values().removeIf(other -> !other.isStarted && now - other.usedAt > UNREAD_NANOS_MAX);
-        if (!replies.isEmpty() && reply.bytes() + replies.values().stream().mapToLong(Stored::bytes).sum() > bytesMax) {
+        replies.values()
+                .removeIf(other -> !other.isStarted && now - other.usedAt > UNREAD_NANOS_MAX);
+        if (!replies.isEmpty()
+                && reply.bytes()
+                                + replies.values().stream()
+                                        .mapToLong(Stored::bytes)
+                                        .sum()
+                        > bytesMax) {
             return NO_SPACE;
         }
         return withCursor(
                 Reply.error(
                         ErrorCode.TOO_LARGE,
-                        "the reply has " + reply.bytes() + " bytes, too many for one message. Ask for fewer elements, or use"
+                        "the reply has " + reply.bytes()
+                                + " bytes, too many for one message. Ask for fewer elements, or use"
                                 + " a Redis client, which gets it in chunks"),
                 operation,
                 reply);

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.multikey.NewestRows;
@@ -52,7 +51,8 @@ public final class LongOperations {
             "the script did not finish in time; nothing was written. Do less work per script");
 
     private static final Reply COMMAND_TOO_LONG = Reply.error(
-            ErrorCode.TOO_LARGE, "the command did not finish in time; nothing was written. Split it");
+            ErrorCode.TOO_LARGE,
+            "the command did not finish in time; nothing was written. Split it");
     private static final Reply KILLED = Reply.error(
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
@@ -146,10 +146,17 @@ public final class LongOperations {
         public void run(Background.CoreAccess core) {
             NewestRows reader = new BackgroundRowReader(rows, slotLock.operation.slot(), core);
             OperationRows operationRows = new OperationRows(
-                    reader, slotLock.position, slotLock.nowMs, OperationLimits.inBackground(bounds));
+                    reader,
+                    slotLock.position,
+                    slotLock.nowMs,
+                    OperationLimits.inBackground(bounds));
             try {
                 decision = MultiKeyEvaluator.evaluate(
-                        slotLock.operation.request(), operationRows, scripts, core::isCancelled, slotLock.operation.seed());
+                        slotLock.operation.request(),
+                        operationRows,
+                        scripts,
+                        core::isCancelled,
+                        slotLock.operation.seed());
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
@@ -161,7 +168,9 @@ public final class LongOperations {
             running--;
             idleEngines.push(scripts);
             if (slotLock.attempt == this) {
-                if (decision != null && !decision.isRefused() && PageStaging.isNeeded(decision.rows())) {
+                if (decision != null
+                        && !decision.isRefused()
+                        && PageStaging.isNeeded(decision.rows())) {
                     slotLock.staging = new PageStaging(decision);
                 } else {
                     finish(now, slotLock, decision);
@@ -197,7 +206,8 @@ public final class LongOperations {
 
     private void startNext() {
         // An operation holds its memory until its pages are appended.
-        long staging = locks.values().stream().filter(each -> each.staging != null).count();
+        long staging =
+                locks.values().stream().filter(each -> each.staging != null).count();
         for (SlotLock each : locks.values()) {
             if (stopping || running + staging >= background.concurrency()) {
                 return;
@@ -225,8 +235,10 @@ public final class LongOperations {
         } else if (decision == null) {
             replies.complete(lock.operation, tooLong(lock));
         } else {
-            List<PageWrite> alsoWritten = lock.staging == null ? List.of() : lock.staging.completion();
-            Objects.requireNonNull(writes).writeIfPossible(now, lock.operation, lock.role, decision, alsoWritten);
+            List<PageWrite> alsoWritten =
+                    lock.staging == null ? List.of() : lock.staging.completion();
+            Objects.requireNonNull(writes)
+                    .writeIfPossible(now, lock.operation, lock.role, decision, alsoWritten);
         }
         listener.slotUnlocked(now);
     }
@@ -242,7 +254,9 @@ public final class LongOperations {
 
     private @Nullable SlotLock nextToStage() {
         for (SlotLock lock : locks.values()) {
-            if (lock.staging != null && lock.attempt != null && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 4)) {
+            if (lock.staging != null
+                    && lock.attempt != null
+                    && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 4)) {
                 return lock;
             }
         }
@@ -286,7 +300,8 @@ public final class LongOperations {
 
     /** Kills all scripts that run in the background. Returns their number. */
     int kill(long now) {
-        List<SlotLock> killed = releaseIf(each -> each.attempt != null && each.staging == null && each.operation.verb() != Verb.CALL);
+        List<SlotLock> killed = releaseIf(each ->
+                each.attempt != null && each.staging == null && each.operation.verb() != Verb.CALL);
         killed.forEach(lock -> replies.complete(lock.operation, KILLED));
         listener.slotUnlocked(now);
         return killed.size();

@@ -82,7 +82,11 @@ public final class MultiKeyEvaluator {
      * @param seed for commands that choose elements at random
      */
     static Decision evaluate(
-            Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget, long seed) {
+            Request request,
+            OperationRows operationRows,
+            Scripts scripts,
+            ScriptBudget budget,
+            long seed) {
         RowKeyStore store = new RowKeyStore(operationRows, budget::isExhausted, seed);
         MultiKeyEvaluator evaluator =
                 new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(operationRows, budget));
@@ -109,7 +113,9 @@ public final class MultiKeyEvaluator {
 
     /** The replies of a command that is split by slot are merged, so they cannot be passed on in chunks. */
     private static boolean mayReplyInChunks(Request request) {
-        return request.verb() == Verb.CALL && !request.writes() && Args.of(request).command().merge() == null;
+        return request.verb() == Verb.CALL
+                && !request.writes()
+                && Args.of(request).command().merge() == null;
     }
 
     private static Decision joinedIfShort(OperationRows operationRows, List<byte[]> chunks) {
@@ -207,7 +213,8 @@ public final class MultiKeyEvaluator {
     }
 
     private static boolean isTooLarge(OperationRows operationRows) {
-        long bytesMax = Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.limits().valueBytesMax());
+        long bytesMax =
+                Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.limits().valueBytesMax());
         return operationRows.count() > Limits.OPERATION_KEYS_MAX
                 || operationRows.pages().garbageLists() > GARBAGE_LISTS_MAX
                 || operationRows.bytes() + PageStaging.unstagedBytes(operationRows) > bytesMax

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
@@ -96,7 +95,8 @@ public final class MultiKeyWrites {
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     public void execute(long now, Operation operation, PrimaryRole role) {
         long nowMs = clock.millis(now);
-        MultiKeyEvaluator.Decision decision = evaluateNow(operation, SlotLogPosition.of(role), nowMs);
+        MultiKeyEvaluator.Decision decision =
+                evaluateNow(operation, SlotLogPosition.of(role), nowMs);
         if (decision != null) {
             finish(now, operation, role, decision, List.of());
         } else if (!longOperations.tryLock(operation, role, nowMs)) {
@@ -113,12 +113,17 @@ public final class MultiKeyWrites {
     }
 
     /** Returns null if the operation exceeds its time slice. */
-    private MultiKeyEvaluator.@Nullable Decision evaluateNow(Operation operation, SlotLogPosition position, long nowMs) {
+    private MultiKeyEvaluator.@Nullable Decision evaluateNow(
+            Operation operation, SlotLogPosition position, long nowMs) {
         OperationRows operationRows =
                 new OperationRows(key -> rows.find(position.slot(), key), position, nowMs, limits);
         try {
             return MultiKeyEvaluator.evaluate(
-                    operation.request(), operationRows, scripts, new TimeSliceBudget(), operation.seed());
+                    operation.request(),
+                    operationRows,
+                    scripts,
+                    new TimeSliceBudget(),
+                    operation.seed());
         } catch (StoppedException e) {
             return null;
         }
@@ -130,17 +135,25 @@ public final class MultiKeyWrites {
      */
     public @Nullable Reply readReplica(long now, Operation operation, Rules rules) {
         MultiKeyEvaluator.Decision decision = evaluateNow(
-                operation, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules), clock.millis(now));
+                operation,
+                new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules),
+                clock.millis(now));
         return decision == null ? null : decision.reply();
     }
 
     private void finish(
-            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision, List<PageWrite> alsoWritten) {
+            long now,
+            Operation operation,
+            PrimaryRole role,
+            MultiKeyEvaluator.Decision decision,
+            List<PageWrite> alsoWritten) {
         decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
         if (operation.isWrite()) {
             write(operation, role, decision, alsoWritten);
         } else {
-            Reply reply = decision.chunks().isEmpty() ? decision.reply() : largeReplies.store(now, operation, decision.chunks());
+            Reply reply = decision.chunks().isEmpty()
+                    ? decision.reply()
+                    : largeReplies.store(now, operation, decision.chunks());
             reads.add(operation, role, deleteExpired(role, decision.rows()), reply);
         }
     }
@@ -160,7 +173,11 @@ public final class MultiKeyWrites {
      * write.
      */
     public void writeIfPossible(
-            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision, List<PageWrite> alsoWritten) {
+            long now,
+            Operation operation,
+            PrimaryRole role,
+            MultiKeyEvaluator.Decision decision,
+            List<PageWrite> alsoWritten) {
         if (!operation.isWrite() || !admission.refuseIfNotAdmitted(now, operation, role)) {
             finish(now, operation, role, decision, alsoWritten);
         }
@@ -184,7 +201,10 @@ public final class MultiKeyWrites {
 
     /** Writes the rows of the operation and the row of its request id atomically. */
     private void write(
-            Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision, List<PageWrite> alsoWritten) {
+            Operation operation,
+            PrimaryRole role,
+            MultiKeyEvaluator.Decision decision,
+            List<PageWrite> alsoWritten) {
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(operation.request()) : null;
         Reply reply = decision.reply();
         List<OperationRows.Written> written = List.of();
@@ -228,10 +248,14 @@ public final class MultiKeyWrites {
         }
         List<ReplicatedRecord> records = new ArrayList<>(written.size() + 1);
         for (OperationRows.Written keyWrite : written) {
-            records.add(record(role, keyWrite.key(), keyWrite.before(), atNextPosition(role, keyWrite)));
+            records.add(record(
+                    role, keyWrite.key(), keyWrite.before(), atNextPosition(role, keyWrite)));
         }
         if (!written.isEmpty()) {
-            decision.rows().pages().takeAll().forEach(page -> records.add(slotLog.pageRecord(role, page)));
+            decision.rows()
+                    .pages()
+                    .takeAll()
+                    .forEach(page -> records.add(slotLog.pageRecord(role, page)));
             alsoWritten.forEach(page -> records.add(slotLog.pageRecord(role, page)));
         }
         if (id != null && storedReply != null) {
@@ -251,7 +275,11 @@ public final class MultiKeyWrites {
         long sequence = role.nextSequence();
         return write.row().sequence() == sequence
                 ? write.row()
-                : write.row().withVersion(role.slotNumber(), write.key().bytes(), new Version(role.term(), sequence));
+                : write.row()
+                        .withVersion(
+                                role.slotNumber(),
+                                write.key().bytes(),
+                                new Version(role.term(), sequence));
     }
 
     /**

@@ -55,8 +55,10 @@ final class PageStaging {
         List<PageWrite> writes = pages.take(pagesPerTurn(decision.rows()), BYTES_PER_TURN);
         if (completion == null && role.rules().isEnabled(Rule.C2)) {
             GarbageList.Item all = pages.allPages();
-            PageWrite garbage = PageWrite.ofGarbage(role.slotNumber(), all.id().withNumber(0), List.of(all));
-            Row row = garbage.toRow(role.slotNumber(), new Version(role.term(), role.lastSequence() + 1));
+            PageWrite garbage =
+                    PageWrite.ofGarbage(role.slotNumber(), all.id().withNumber(0), List.of(all));
+            Row row = garbage.toRow(
+                    role.slotNumber(), new Version(role.term(), role.lastSequence() + 1));
             completion = new PageWrite(garbage.key(), row, null);
             writes.add(0, garbage);
         }

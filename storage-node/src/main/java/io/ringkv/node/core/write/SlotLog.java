@@ -12,8 +12,8 @@ import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
@@ -148,13 +148,15 @@ final class SlotLog {
      * Appends a record that deletes or replaces a value. If that has pages, their garbage list follows in the same
      * entry (rule C1).
      */
-    void appendReplacing(PrimaryRole role, Key key, ReplicatedRecord record, @Nullable Row replaced) {
+    void appendReplacing(
+            PrimaryRole role, Key key, ReplicatedRecord record, @Nullable Row replaced) {
         if (replaced == null || !replaced.hasPages() || !role.rules().isEnabled(Rule.C1)) {
             append(role, key, record);
             return;
         }
         PageId id = new PageId(role.term(), record.row().sequence() - 1, 0);
-        PageWrite garbage = PageWrite.ofGarbage(role.slotNumber(), id, GarbageList.ofHead(replaced));
+        PageWrite garbage =
+                PageWrite.ofGarbage(role.slotNumber(), id, GarbageList.ofHead(replaced));
         append(role, List.of(record, pageRecord(role, garbage)));
     }
 

@@ -197,7 +197,8 @@ public final class Writes {
                         key.bytes(),
                         tombstone,
                         overwrittenId,
-                        slotLog.replacedBytesField(value)), value);
+                        slotLog.replacedBytesField(value)),
+                value);
         return tombstone;
     }
 
@@ -267,7 +268,14 @@ public final class Writes {
         Version version = new Version(role.term(), role.nextSequence());
         Row row = switch (change.effect()) {
             case DELETES -> Row.tombstone(slot, key.bytes(), version, id);
-            case SETS_EXPIRY -> Row.withValue(slot, key.bytes(), version, id, change.expiryMs(), StoredValue.of(Objects.requireNonNull(previous)));
+            case SETS_EXPIRY ->
+                Row.withValue(
+                        slot,
+                        key.bytes(),
+                        version,
+                        id,
+                        change.expiryMs(),
+                        StoredValue.of(Objects.requireNonNull(previous)));
             default -> Row.put(slot, key.bytes(), version, id, change.expiryMs(), change.value());
         };
         Version replaced = previous == null ? Version.NONE : previous.version();
@@ -284,7 +292,10 @@ public final class Writes {
                 overwrittenId,
                 slotLog.replacedBytesField(previous));
         slotLog.appendReplacing(role, key, record, row.hasPages() ? null : previous);
-        awaitReplication(role, new PendingWrite(operation, version, role.lastSequence(), change.replyWithVersion(version)));
+        awaitReplication(
+                role,
+                new PendingWrite(
+                        operation, version, role.lastSequence(), change.replyWithVersion(version)));
     }
 
     void replicate(PrimaryRole role, Operation operation, ReplicatedRecord record, Reply success) {

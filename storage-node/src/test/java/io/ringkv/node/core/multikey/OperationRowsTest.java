@@ -33,7 +33,8 @@ class OperationRowsTest {
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;
         VerbExecutor.execute(
-                (hasValue ? request.value("new".getBytes(UTF_8)) : request).build(), new RowKeyStore(rows, () -> false, 1));
+                (hasValue ? request.value("new".getBytes(UTF_8)) : request).build(),
+                new RowKeyStore(rows, () -> false, 1));
         rows.loadReplacedRows();
         Row before = Objects.requireNonNull(rows.written().get(0).before());
         assertThat(before.bytes()).hasSizeLessThan(100);
