@@ -1,6 +1,5 @@
 package io.ringkv.client;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.protocol.ErrorClass;
@@ -9,6 +8,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.transport.ActorLoop;

@@ -1,11 +1,11 @@
 package io.ringkv.client;
 
-import io.ringkv.protocol.OptionKind;
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,12 +62,14 @@ public record ScanOptions(
 
     /** Selects only the keys of one type. */
     public ScanOptions ofType(ValueType newType) {
-        return new ScanOptions(prefix, pattern, backwards, values, limit, cursor, timeout, newType.typeName());
+        return new ScanOptions(
+                prefix, pattern, backwards, values, limit, cursor, timeout, newType.typeName());
     }
 
     /** Lets a scan with values return collections too: with their type, and without a value. */
     public ScanOptions ofAnyType() {
-        return new ScanOptions(prefix, pattern, backwards, values, limit, cursor, timeout, OptionKind.ANY_TYPE);
+        return new ScanOptions(
+                prefix, pattern, backwards, values, limit, cursor, timeout, OptionKind.ANY_TYPE);
     }
 
     /** Without {@link #ofType} or {@link #ofAnyType}, a page with a collection fails with the code {@code WRONG_TYPE}. */

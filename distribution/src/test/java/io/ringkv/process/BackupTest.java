@@ -73,7 +73,8 @@ class BackupTest {
         try (RealCluster cluster = RealCluster.embedded(3, rocksDb);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
             fill(client);
-            try (SeededCollections keys = new SeededCollections(cluster.nodes().get(0).port(), 2)) {
+            try (SeededCollections keys =
+                    new SeededCollections(cluster.nodes().get(0).port(), 2)) {
                 keys.fill();
                 collections = keys.content();
             }
@@ -114,7 +115,8 @@ class BackupTest {
             assertThat(client.get("key0").join().orElseThrow().version().term())
                     .isGreaterThan(afterBackup.term() + 1_000_000_000);
             assertThat(client.count().join()).isEqualTo(KEYS + 4);
-            try (SeededCollections keys = new SeededCollections(cluster.nodes().get(0).port(), 2)) {
+            try (SeededCollections keys =
+                    new SeededCollections(cluster.nodes().get(0).port(), 2)) {
                 assertThat(keys.content()).isEqualTo(collections);
             }
             assertThat(client.database(1).count().join()).isEqualTo(KEYS);

@@ -74,7 +74,9 @@ class CollectionToolsTest extends SharedClusterTestBase {
                 writer.call(
                         "EVAL",
                         "for i = 1, 200 do redis.call('RPUSH', KEYS[1], redis.call('LPOP', KEYS[1]) + ARGV[1]) end",
-                        1, "queue", QUEUE_LENGTH);
+                        1,
+                        "queue",
+                        QUEUE_LENGTH);
             }
         }
     }
@@ -104,7 +106,9 @@ class CollectionToolsTest extends SharedClusterTestBase {
         List<?> queue = keys.list("LRANGE", "queue", 0, -1);
         long first = Long.parseLong(queue.get(0).toString());
         assertThat(queue)
-                .isEqualTo(LongStream.range(first, first + QUEUE_LENGTH).mapToObj(Long::toString).toList());
+                .isEqualTo(LongStream.range(first, first + QUEUE_LENGTH)
+                        .mapToObj(Long::toString)
+                        .toList());
         keys.call("DEL", "queue");
         assertThat(keys.content()).isEqualTo(expected);
 
@@ -128,11 +132,19 @@ class CollectionToolsTest extends SharedClusterTestBase {
         keys.fill();
         Map<String, String> expected = keys.content();
         String jsonl = out(kv("", "export", "--timeout=60s"));
-        Tool.runOrFail(dir, "sh", "-c", "\"$0\" export --format=resp --timeout=60s --server=$1 > all.resp", Tool.KV, address());
+        Tool.runOrFail(
+                dir,
+                "sh",
+                "-c",
+                "\"$0\" export --format=resp --timeout=60s --server=$1 > all.resp",
+                Tool.KV,
+                address());
         Tool.Result csv = kv("", "export", "--format=csv");
         assertThat(csv.exitCode()).isEqualTo(4);
-        assertThat(csv.err()).contains("is a hash, which --format=csv cannot hold", "--type=string");
-        assertThat(out(kv("", "export", "--format=lines", "--type=string"))).isEqualTo("string value\n");
+        assertThat(csv.err())
+                .contains("is a hash, which --format=csv cannot hold", "--type=string");
+        assertThat(out(kv("", "export", "--format=lines", "--type=string")))
+                .isEqualTo("string value\n");
 
         keys.call("FLUSHALL");
         Tool.Result loaded = kv(jsonl, "load", "-", "--format=jsonl", "--timeout=60s");
@@ -170,12 +182,17 @@ class CollectionToolsTest extends SharedClusterTestBase {
             for (CompletableFuture<?> refused : List.of(client.scan(values), client.get("b"))) {
                 assertThatThrownBy(refused::join)
                         .cause()
-                        .isInstanceOfSatisfying(KvException.class, e -> assertThat(e.code()).isEqualTo("WRONG_TYPE"));
+                        .isInstanceOfSatisfying(
+                                KvException.class,
+                                e -> assertThat(e.code()).isEqualTo("WRONG_TYPE"));
             }
-            assertThat(HttpTest.send(node, "GET", "/v1/keys/b", "").statusCode()).isEqualTo(409);
+            assertThat(HttpTest.send(node, "GET", "/v1/keys/b", "").statusCode())
+                    .isEqualTo(409);
             assertThat(client.scan(values.withLimit(1)).join().keys()).hasSize(1);
             List<ListedKey> all = client.scan(values.ofAnyType()).join().keys();
-            assertThat(all).extracting(ListedKey::type).containsExactly(ValueType.STRING, ValueType.HASH, ValueType.SET);
+            assertThat(all)
+                    .extracting(ListedKey::type)
+                    .containsExactly(ValueType.STRING, ValueType.HASH, ValueType.SET);
             assertThat(all.get(1).value()).isNull();
         }
     }
@@ -219,13 +236,18 @@ class CollectionToolsTest extends SharedClusterTestBase {
             typed.send("FOLLOW --type=any\n");
             old.skipThrough("! CURSOR");
             typed.skipThrough("! CURSOR");
-            keys.call(LongStream.range(-2, 2_000).mapToObj(i -> i == -2 ? "SADD" : "{a}" + i).toArray());
+            keys.call(LongStream.range(-2, 2_000)
+                    .mapToObj(i -> i == -2 ? "SADD" : "{a}" + i)
+                    .toArray());
             Await.until("the set is reported", Tool.TIMEOUT, () -> !events.isEmpty());
             old.skipThrough("! DELETED {a}-1 v=");
             typed.skipThrough("! CHANGED {a}-1 v=");
             keys.call("SPOP", "{a}-1", 2_000);
             keys.call("SET", "{a}end", "1");
-            Await.until("the string is reported", Tool.TIMEOUT, () -> events.contains("changed {a}end"));
+            Await.until(
+                    "the string is reported",
+                    Tool.TIMEOUT,
+                    () -> events.contains("changed {a}end"));
             assertThat(events).containsExactly("set {a}-1", "deleted {a}-1", "changed {a}end");
             assertThat(following.ended()).isNotDone();
         }

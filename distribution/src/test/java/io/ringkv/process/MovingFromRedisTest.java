@@ -108,7 +108,8 @@ class MovingFromRedisTest extends SharedClusterTestBase {
         }
         Tool.Result refused = load();
         assertThat(refused.exitCode()).as("%s", refused).isEqualTo(4);
-        assertThat(refused.err()).contains("1048576 bytes: 1 keys, such as jobs", "nothing is written");
+        assertThat(refused.err())
+                .contains("1048576 bytes: 1 keys, such as jobs", "nothing is written");
 
         AtomicBoolean stop = new AtomicBoolean();
         Thread writer = writer(stop);
@@ -171,7 +172,8 @@ class MovingFromRedisTest extends SharedClusterTestBase {
             source.call("DEL", "emptied");
             source.call("SET", "never used", "a string now");
             Tool.Result last = intoDatabase(7, from, "--final", "--output=json", "--timeout=60s");
-            assertThat(last.err()).contains("pass 1: wrote 3 keys that differed (type: 1, value: 2)");
+            assertThat(last.err())
+                    .contains("pass 1: wrote 3 keys that differed (type: 1, value: 2)");
             assertThat(last.out()).contains("\"result\":\"equal\"", "\"deleted\":1");
             assertThat(target.content()).isEqualTo(source.content());
             source.call("FLUSHDB");

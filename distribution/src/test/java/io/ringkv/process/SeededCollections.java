@@ -29,7 +29,8 @@ final class SeededCollections implements AutoCloseable {
 
     /** Returns the reply as strings, numbers and lists. */
     Object call(Object... words) {
-        byte[][] arguments = Arrays.stream(words).skip(1)
+        byte[][] arguments = Arrays.stream(words)
+                .skip(1)
                 .map(word -> word.toString().getBytes(ISO_8859_1))
                 .toArray(byte[][]::new);
         return text(jedis.sendCommand(() -> words[0].toString().getBytes(ISO_8859_1), arguments));
@@ -43,7 +44,9 @@ final class SeededCollections implements AutoCloseable {
         if (reply instanceof List<?> list) {
             return list.stream().map(SeededCollections::text).toList();
         }
-        return reply instanceof byte[] bytes ? new String(bytes, ISO_8859_1) : reply == null ? "nil" : reply;
+        return reply instanceof byte[] bytes
+                ? new String(bytes, ISO_8859_1)
+                : reply == null ? "nil" : reply;
     }
 
     void fill() {
@@ -84,8 +87,13 @@ final class SeededCollections implements AutoCloseable {
     }
 
     private void addStream(String key, int size) {
-        call("EVAL", "for i = 1, ARGV[1] do redis.call('XADD', KEYS[1], i .. '-1', 'n', i, 'b', ARGV[2]) end",
-                1, key, size + 1, randomBytes());
+        call(
+                "EVAL",
+                "for i = 1, ARGV[1] do redis.call('XADD', KEYS[1], i .. '-1', 'n', i, 'b', ARGV[2]) end",
+                1,
+                key,
+                size + 1,
+                randomBytes());
         call("XDEL", key, (size + 1) + "-1");
         call("XGROUP", "CREATE", key, "idle", "$");
         call("XGROUP", "CREATE", key, "workers", 0);
@@ -101,18 +109,19 @@ final class SeededCollections implements AutoCloseable {
         for (Object key : list("KEYS", "*")) {
             String type = call("TYPE", key).toString();
             long expiryMs = (Long) call("PEXPIRETIME", key);
-            Object value =
-                    switch (type) {
-                        case "string" -> call("GET", key);
-                        case "hash" -> pairs(list("HGETALL", key));
-                        case "list" -> call("LRANGE", key, 0, -1);
-                        case "set" -> list("SMEMBERS", key).stream().sorted().toList();
-                        case "zset" -> sortedSet(key);
-                        default -> stream(key);
-                    };
+            Object value = switch (type) {
+                case "string" -> call("GET", key);
+                case "hash" -> pairs(list("HGETALL", key));
+                case "list" -> call("LRANGE", key, 0, -1);
+                case "set" -> list("SMEMBERS", key).stream().sorted().toList();
+                case "zset" -> sortedSet(key);
+                default -> stream(key);
+            };
             // Short, so that a failure is readable.
-            content.put(key.toString(), type + " " + Math.round(expiryMs / 60_000.0) + " "
-                    + (type.equals("stream") ? value : value.toString().hashCode()));
+            content.put(
+                    key.toString(),
+                    type + " " + Math.round(expiryMs / 60_000.0) + " "
+                            + (type.equals("stream") ? value : value.toString().hashCode()));
         }
         return content;
     }
@@ -127,13 +136,15 @@ final class SeededCollections implements AutoCloseable {
 
     private Object sortedSet(Object key) {
         Map<String, Object> scores = pairs(list("ZRANGE", key, 0, -1, "WITHSCORES"));
-        scores.replaceAll((member, score) -> Double.parseDouble(score.toString().replace("inf", "Infinity")));
+        scores.replaceAll(
+                (member, score) -> Double.parseDouble(score.toString().replace("inf", "Infinity")));
         return scores;
     }
 
     private Object stream(Object key) {
         Map<String, Object> info = pairs(list("XINFO", "STREAM", key));
-        List<Object> state = new ArrayList<>(List.of(call("XRANGE", key, "-", "+").hashCode()));
+        List<Object> state =
+                new ArrayList<>(List.of(call("XRANGE", key, "-", "+").hashCode()));
         List.of("length", "last-generated-id", "entries-added", "max-deleted-entry-id")
                 .forEach(name -> state.add(info.get(name)));
         for (Object fields : list("XINFO", "GROUPS", key)) {

@@ -74,7 +74,10 @@ class UpgradeTest {
             assertThat(ask(first, "SCAN --type=hash typed").toString()).isEqualTo("OK");
             upgradeUnderLoad(cluster, machines, cluster.nodes().subList(1, 3));
 
-            Await.until("collections are accepted", TIMEOUT, () -> ask(first, "SADD s m").isOk());
+            Await.until(
+                    "collections are accepted",
+                    TIMEOUT,
+                    () -> ask(first, "SADD s m").isOk());
             assertThat(first.stop(TIMEOUT)).isZero();
             Files.delete(cluster.dir().resolve("upgraded-" + first.name()));
             first.start();

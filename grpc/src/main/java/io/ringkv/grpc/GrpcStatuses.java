@@ -35,7 +35,10 @@ final class GrpcStatuses {
             case RETRY, REDIRECT -> Status.UNAVAILABLE;
             case BUSY -> Status.RESOURCE_EXHAUSTED;
             case UNKNOWN -> Status.DEADLINE_EXCEEDED;
-            case FATAL -> refusal.code().equals(ErrorCode.WRONG_TYPE.name()) ? Status.FAILED_PRECONDITION : Status.INVALID_ARGUMENT;
+            case FATAL ->
+                refusal.code().equals(ErrorCode.WRONG_TYPE.name())
+                        ? Status.FAILED_PRECONDITION
+                        : Status.INVALID_ARGUMENT;
             case AUTH ->
                 refusal.code().equals(ErrorCode.NOT_LOGGED_IN.name())
                         ? Status.UNAUTHENTICATED

@@ -1,7 +1,5 @@
 package io.ringkv.grpc;
 
-import io.ringkv.protocol.OptionKind;
-import io.ringkv.protocol.record.ValueType;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
@@ -33,6 +31,8 @@ import io.ringkv.grpc.v1.PutResponse;
 import io.ringkv.grpc.v1.RangeRequest;
 import io.ringkv.grpc.v1.Ringkv;
 import io.ringkv.grpc.v1.Value;
+import io.ringkv.protocol.OptionKind;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 
 import java.time.Duration;

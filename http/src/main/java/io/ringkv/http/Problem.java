@@ -43,7 +43,10 @@ final class Problem {
             case RETRY, REDIRECT -> 503;
             case BUSY -> 429;
             case UNKNOWN -> 504;
-            case FATAL -> code.equals(ErrorCode.TOO_LARGE.name()) ? 413 : code.equals(ErrorCode.WRONG_TYPE.name()) ? 409 : 400;
+            case FATAL ->
+                code.equals(ErrorCode.TOO_LARGE.name())
+                        ? 413
+                        : code.equals(ErrorCode.WRONG_TYPE.name()) ? 409 : 400;
             case AUTH -> 403;
         };
     }

@@ -1,7 +1,7 @@
 package io.ringkv.protocol;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
 

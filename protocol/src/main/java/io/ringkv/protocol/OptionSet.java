@@ -95,8 +95,17 @@ final class OptionSet {
             TRACE,
             REQUEST_ID,
             SETTLED);
-    static final OptionSet CALL =
-            of(Option.RESP, Option.CURSOR, DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, REQUEST_ID, SETTLED);
+    static final OptionSet CALL = of(
+            Option.RESP,
+            Option.CURSOR,
+            DB,
+            LEVEL,
+            TIMEOUT,
+            EPOCH,
+            FORWARDED,
+            TRACE,
+            REQUEST_ID,
+            SETTLED);
 
     static final OptionSet WATCH = of(DB, Option.SINCE, TIMEOUT, EPOCH, FORWARDED, TRACE);
     static final OptionSet KEY_COUNT =

@@ -89,7 +89,19 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     List.of("port", "store", "core", "server")),
             new PackageOrder(
                     "io.ringkv.redis",
-                    List.of("wire", "tree", "collection", "command", "types", "zset", "stream", "bits", "geo", "session", "server", "upgrade"),
+                    List.of(
+                            "wire",
+                            "tree",
+                            "collection",
+                            "command",
+                            "types",
+                            "zset",
+                            "stream",
+                            "bits",
+                            "geo",
+                            "session",
+                            "server",
+                            "upgrade"),
                     List.of("wire", "command", "session", "upgrade")),
             new PackageOrder(
                     "io.ringkv.simulation",

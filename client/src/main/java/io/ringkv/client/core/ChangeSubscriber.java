@@ -1,6 +1,5 @@
 package io.ringkv.client.core;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -8,6 +7,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.ViewCodec;
 

@@ -38,9 +38,11 @@ public record CollectionPart(
         commands = List.copyOf(commands);
         List<String> names = commandNames(type);
         if (commands.isEmpty()
-                || !commands.stream().allMatch(words -> words.size() > 1 && names.contains(name(words)))) {
-            throw new IllegalArgumentException("a " + type.typeName() + " needs one or more commands "
-                    + String.join(", ", names) + ", each with its arguments");
+                || !commands.stream()
+                        .allMatch(words -> words.size() > 1 && names.contains(name(words)))) {
+            throw new IllegalArgumentException(
+                    "a " + type.typeName() + " needs one or more commands "
+                            + String.join(", ", names) + ", each with its arguments");
         }
     }
 

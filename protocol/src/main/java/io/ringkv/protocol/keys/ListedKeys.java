@@ -1,7 +1,6 @@
 package io.ringkv.protocol.keys;
 
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import java.nio.BufferUnderflowException;

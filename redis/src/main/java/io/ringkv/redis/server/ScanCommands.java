@@ -1,6 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.protocol.record.ValueType;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.Flag.READONLY;
@@ -14,6 +13,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Flag;

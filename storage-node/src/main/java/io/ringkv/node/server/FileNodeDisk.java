@@ -1,12 +1,12 @@
 package io.ringkv.node.server;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.Percentiles;
 import io.ringkv.node.port.RecentTimes;
 import io.ringkv.node.port.StoreException;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;

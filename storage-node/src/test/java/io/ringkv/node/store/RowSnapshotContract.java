@@ -1,6 +1,5 @@
 package io.ringkv.node.store;
 
-import java.util.Arrays;
 import static io.ringkv.node.store.Rows.bytes;
 import static io.ringkv.node.store.Rows.put;
 import static io.ringkv.node.store.Rows.text;
@@ -18,6 +17,7 @@ import io.ringkv.protocol.view.SlotSet;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -115,7 +115,10 @@ public abstract class RowSnapshotContract extends ScanContract {
                 clearSlot(WRITTEN_SLOTS[random.nextInt(WRITTEN_SLOTS.length)]);
             }
             if (random.nextInt(30) == 0) {
-                open.add(new SnapshotReader(store.snapshot(SNAPSHOT_SLOTS), new TreeMap<>(model), new TreeMap<>(model)));
+                open.add(new SnapshotReader(
+                        store.snapshot(SNAPSHOT_SLOTS),
+                        new TreeMap<>(model),
+                        new TreeMap<>(model)));
             }
             open.removeIf(
                     reader -> random.nextInt(4) == 0 && readUntilEnd(reader, random.nextInt(400)));

@@ -1,11 +1,11 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.client.command.bulk.EntryReader;
 import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.content.Sha256;
-import io.ringkv.client.command.bulk.EntryReader;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.transport.process.FileProblem;
 
@@ -40,7 +40,8 @@ final class BackupFiles {
     }
 
     /** Reads the entries of a file: strings as PUT requests, and parts of collections. */
-    void forEach(Manifest.DataFile file, Consumer<Request> strings, Consumer<CollectionPart> parts) throws IOException {
+    void forEach(Manifest.DataFile file, Consumer<Request> strings, Consumer<CollectionPart> parts)
+            throws IOException {
         try (InputStream in = Files.newInputStream(folder.resolve(file.name()))) {
             EntryReader entries = EntryReader.ofBackup(
                     new BufferedInputStream(new GZIPInputStream(in, BUFFER_BYTES), BUFFER_BYTES));
@@ -69,16 +70,19 @@ final class BackupFiles {
         for (Manifest.DataFile file : dataFiles()) {
             ContentDigest digest =
                     digests.computeIfAbsent(file.database(), any -> new ContentDigest());
-            forEach(file, entry -> {
-                long expiryMs = expiryMs(entry);
-                if (isLive(expiryMs, atMs)) {
-                    digest.add(entry.key(), entry.requiredValue(), expiryMs);
-                }
-            }, part -> {
-                if (isLive(part.expiryMs(), atMs)) {
-                    digest.add(part);
-                }
-            });
+            forEach(
+                    file,
+                    entry -> {
+                        long expiryMs = expiryMs(entry);
+                        if (isLive(expiryMs, atMs)) {
+                            digest.add(entry.key(), entry.requiredValue(), expiryMs);
+                        }
+                    },
+                    part -> {
+                        if (isLive(part.expiryMs(), atMs)) {
+                            digest.add(part);
+                        }
+                    });
         }
         return digests;
     }

@@ -1,8 +1,5 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.protocol.Formats;
-import java.util.Objects;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
@@ -12,11 +9,13 @@ import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -95,7 +95,10 @@ final class BackupSnapshot implements AutoCloseable {
                 .argument("READ")
                 .argument(String.valueOf(beginReply.field("backup")));
         // Older servers would refuse the option.
-        Request read = (mayHaveCollections ? builder.option(Option.FORMAT, Formats.NEWEST) : builder).build();
+        Request read = (mayHaveCollections
+                        ? builder.option(Option.FORMAT, Formats.NEWEST)
+                        : builder)
+                .build();
         unsent.add(() ->
                 new PendingPage(node, address, client.request(read, address, pageTimeout), page));
         sendUnsent();
@@ -132,7 +135,10 @@ final class BackupSnapshot implements AutoCloseable {
             consumer.accept(
                     (int) page.longField("db", 0),
                     block == null ? List.of() : ListedKeys.decode(block),
-                    page.items().stream().map(part -> CollectionPart.decode(Objects.requireNonNull(part.block()))).toList());
+                    page.items().stream()
+                            .map(part ->
+                                    CollectionPart.decode(Objects.requireNonNull(part.block())))
+                            .toList());
         }
     }
 

@@ -1,11 +1,11 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.transport.process.FileProblem;
 import io.ringkv.transport.process.Version;

@@ -1,9 +1,9 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.bulk.EntryWriter;
 import io.ringkv.client.command.bulk.FileFormat;
+import io.ringkv.client.command.content.Sha256;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 
 import org.jspecify.annotations.Nullable;
@@ -89,7 +89,8 @@ final class DataFileWriter implements AutoCloseable {
     long write(List<ListedKey> strings, List<CollectionPart> parts) {
         entries.write(strings);
         parts.forEach(entries::write);
-        long written = strings.size() + parts.stream().filter(part -> !part.more()).count();
+        long written =
+                strings.size() + parts.stream().filter(part -> !part.more()).count();
         keys += written;
         return written;
     }

@@ -1,10 +1,10 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.client.command.content.Sha256;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 
+import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.output.Json;
 
 import java.io.IOException;

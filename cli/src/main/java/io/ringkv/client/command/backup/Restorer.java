@@ -1,13 +1,11 @@
 package io.ringkv.client.command.backup;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import io.ringkv.client.command.content.PartRequests;
-import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.bulk.RequestPipeline;
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.content.ContentDigest;
+import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -19,13 +17,14 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.transport.process.FileProblem;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,7 +76,7 @@ final class Restorer {
                             end(ExitCode.of(reply), reply.text());
                         }
                         written[0] += endsKey.remove() ? 1 : 0;
- transfer.show(written[0]);
+                        transfer.show(written[0]);
                     }
 
                     @Override
@@ -96,21 +95,25 @@ final class Restorer {
             Objects.requireNonNull(interruption);
             for (Manifest.DataFile file : files.dataFiles()) {
                 RingKvClient database = client.database(file.database());
-                files.forEach(file, entry -> {
-                    if (BackupFiles.isLive(BackupFiles.expiryMs(entry), now)) {
-                        endsKey.add(true);
-                        pipeline.send(database, entry);
-                    }
-                }, part -> {
-                    if (BackupFiles.isLive(part.expiryMs(), now)) {
-                        endsKey.add(!part.more());
-                        pipeline.send(database, PartRequests.write(part));
-                    } else if (part.isFirst() && part.more()) {
-                        // An interrupted restore may have left the first parts, which have no expiry.
-                        endsKey.add(false);
-                        pipeline.send(database, Request.of(Verb.DELETE, part.key(), null));
-                    }
-                });
+                files.forEach(
+                        file,
+                        entry -> {
+                            if (BackupFiles.isLive(BackupFiles.expiryMs(entry), now)) {
+                                endsKey.add(true);
+                                pipeline.send(database, entry);
+                            }
+                        },
+                        part -> {
+                            if (BackupFiles.isLive(part.expiryMs(), now)) {
+                                endsKey.add(!part.more());
+                                pipeline.send(database, PartRequests.write(part));
+                            } else if (part.isFirst() && part.more()) {
+                                // An interrupted restore may have left the first parts, which have
+                                // no expiry.
+                                endsKey.add(false);
+                                pipeline.send(database, Request.of(Verb.DELETE, part.key(), null));
+                            }
+                        });
             }
             pipeline.finish();
         } catch (IOException e) {
@@ -134,7 +137,7 @@ final class Restorer {
             snapshot.forEach((database, strings, parts) -> {
                 ContentDigest digest = found.computeIfAbsent(database, any -> new ContentDigest());
                 strings.forEach(digest::add);
- parts.forEach(digest::add);
+                parts.forEach(digest::add);
             });
         }
         Map<Integer, ContentDigest> saved;

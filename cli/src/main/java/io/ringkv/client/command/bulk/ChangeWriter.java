@@ -1,6 +1,5 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.OutputFormat;
@@ -8,6 +7,7 @@ import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,8 @@ final class ChangeWriter {
         String event = collection == null ? push.event().toLowerCase(Locale.ROOT) : "collection";
         switch (format) {
             case table ->
-                out.print(event.toUpperCase(Locale.ROOT) + " " + displayText(key) + (collection == null ? "" : " " + collection.typeName())
+                out.print(event.toUpperCase(Locale.ROOT) + " " + displayText(key)
+                        + (collection == null ? "" : " " + collection.typeName())
                         + (value == null ? "" : " " + displayText(value)) + "\n");
             case raw -> {
                 out.writeBytes(TerminalEscaper.escapeIf(toTerminal, key));

@@ -1,14 +1,13 @@
 package io.ringkv.client.command.bulk;
 
-import java.util.Map;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.transport.text.WhiteSpace;
 
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -185,21 +185,27 @@ final class EntryFields {
      *
      * @param partFields its type, number and whether more follow, as far as they are given
      */
-    CollectionPart part(byte[] key, Map<String, String> partFields, List<List<byte[]>> commands) throws IOException {
+    CollectionPart part(byte[] key, Map<String, String> partFields, List<List<byte[]>> commands)
+            throws IOException {
         ValueType type = ValueType.named(partFields.getOrDefault(EntryWriter.TYPE, ""));
         String number = partFields.getOrDefault(EntryWriter.PART, "1");
         String more = partFields.getOrDefault(EntryWriter.MORE, "false");
         if (key.length == 0) {
             throw new IOException("the key is empty");
         }
-        if (type == null || !number.matches("[1-9][0-9]{0,17}") || !more.matches("true|false") || valueEncoded) {
-            throw new IOException("a collection needs the \"type\" hash, list, set, zset or stream, and no encoding;"
-                    + " \"part\" counts from 1, and \"more\" is true or false");
+        if (type == null
+                || !number.matches("[1-9][0-9]{0,17}")
+                || !more.matches("true|false")
+                || valueEncoded) {
+            throw new IOException(
+                    "a collection needs the \"type\" hash, list, set, zset or stream, and no encoding;"
+                            + " \"part\" counts from 1, and \"more\" is true or false");
         }
         long expiryMs = untilMs.isEmpty() ? Row.NEVER : Math.max(1, Long.parseLong(untilMs));
         untilMs = "";
         try {
-            return new CollectionPart(key, type, expiryMs, Long.parseLong(number), more.equals("true"), commands);
+            return new CollectionPart(
+                    key, type, expiryMs, Long.parseLong(number), more.equals("true"), commands);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -1,21 +1,22 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.client.command.invocation.CommandException;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.keys.CollectionPart;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /** Writes the entries of a file to the cluster. */
 final class EntryLoader implements RequestPipeline.ReplyHandler {

@@ -1,7 +1,7 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.keys.CollectionPart;
 
 import org.jspecify.annotations.Nullable;
 

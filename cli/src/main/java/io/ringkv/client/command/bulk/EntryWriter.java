@@ -1,14 +1,14 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.TerminalEscaper;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.transport.text.Utf8;
 
 import java.io.BufferedWriter;
@@ -71,7 +71,8 @@ public final class EntryWriter {
         if (format == FileFormat.csv || format == FileFormat.lines) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    TerminalEscaper.key(utf8(key)) + " is a " + type.typeName() + ", which --format=" + format
+                    TerminalEscaper.key(utf8(key)) + " is a " + type.typeName()
+                            + ", which --format=" + format
                             + " cannot hold; the export is incomplete. Use --format=jsonl or resp, or add"
                             + " --type=string");
         }

@@ -1,21 +1,21 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.protocol.OptionKind;
-import io.ringkv.protocol.Formats;
-import java.time.Duration;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Request;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Objects;
 
 /** {@code kv export}: writes keys with their values to stdout. */
@@ -61,8 +61,8 @@ public final class ExportCommand extends InspectCommand {
         KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
         TransferProgress transfer = new TransferProgress(options(), "exported");
         try (PageExporter exporter = new PageExporter(options(), timeout, writer);
- InterruptHook interruption = new InterruptHook(
-                () -> options().printMessage("interrupted; " + pages.stopAndGetResumeHint()))) {
+                InterruptHook interruption = new InterruptHook(() ->
+                        options().printMessage("interrupted; " + pages.stopAndGetResumeHint()))) {
             Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
                 exporter.write(page);

@@ -1,12 +1,5 @@
 package io.ringkv.client.command.bulk;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import io.ringkv.protocol.keys.PartBuilder;
-import io.ringkv.client.command.content.PartRequests;
-import io.ringkv.protocol.keys.CollectionPart;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -15,8 +8,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 
+import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.transport.text.TextInput;
 
 import org.jspecify.annotations.Nullable;
@@ -29,6 +25,10 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Reads entries from JSON objects with a key and either a value or commands, in sequence or in one array. */
 final class JsonEntries implements EntryReader {
@@ -106,7 +106,8 @@ final class JsonEntries implements EntryReader {
                 case EntryWriter.KEY -> key = readUniqueField(name, key);
                 case EntryWriter.VALUE -> value = readUniqueField(name, value);
                 case EntryWriter.COMMANDS -> commands = readCommands(commands);
-                case EntryWriter.TYPE, EntryWriter.PART, EntryWriter.MORE -> partFields.put(name, readText());
+                case EntryWriter.TYPE, EntryWriter.PART, EntryWriter.MORE ->
+                    partFields.put(name, readText());
                 default -> fields.add(name, readText());
             }
         }
@@ -116,7 +117,8 @@ final class JsonEntries implements EntryReader {
             return PartRequests.write(part);
         }
         if (value != null && commands != null) {
-            throw new IOException("a document has both \"value\" and \"" + EntryWriter.COMMANDS + "\"");
+            throw new IOException(
+                    "a document has both \"value\" and \"" + EntryWriter.COMMANDS + "\"");
         }
         for (Map.Entry<String, String> field : partFields.entrySet()) {
             fields.add(field.getKey(), field.getValue());
@@ -133,7 +135,8 @@ final class JsonEntries implements EntryReader {
         return text;
     }
 
-    private List<List<byte[]>> readCommands(@Nullable List<List<byte[]>> earlier) throws IOException {
+    private List<List<byte[]>> readCommands(@Nullable List<List<byte[]>> earlier)
+            throws IOException {
         List<List<byte[]>> commands = new ArrayList<>();
         long bytes = 0;
         boolean isArray = earlier == null && in.isExpectedStartArrayToken();
@@ -149,11 +152,13 @@ final class JsonEntries implements EntryReader {
             }
             commands.add(words);
             if (commands.size() > PART_COMMANDS_MAX) {
-                throw new IOException("a document has more than " + PART_COMMANDS_MAX + " commands; divide it into parts");
+                throw new IOException("a document has more than " + PART_COMMANDS_MAX
+                        + " commands; divide it into parts");
             }
         }
         if (!isArray || in.currentToken() != JsonToken.END_ARRAY) {
-            throw new IOException("\"" + EntryWriter.COMMANDS + "\" must be one array of arrays, such as [[\"SADD\",\"a\"]]");
+            throw new IOException("\"" + EntryWriter.COMMANDS
+                    + "\" must be one array of arrays, such as [[\"SADD\",\"a\"]]");
         }
         return commands;
     }

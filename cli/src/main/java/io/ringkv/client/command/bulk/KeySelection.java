@@ -1,12 +1,12 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,12 @@ final class KeySelection {
     }
 
     boolean isEverything() {
-        return prefix == null && match == null && from == null && to == null && after == null && type == null;
+        return prefix == null
+                && match == null
+                && from == null
+                && to == null
+                && after == null
+                && type == null;
     }
 
     static void refuseEmpty(String what, @Nullable String given) {
@@ -89,7 +94,8 @@ final class KeySelection {
             if (ValueType.named(type) == null) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "--type=" + type + " is none of string, hash, list, set, zset, stream; leave it out for all keys");
+                        "--type=" + type
+                                + " is none of string, hash, list, set, zset, stream; leave it out for all keys");
             }
             scan.option(Option.TYPE, type);
         }

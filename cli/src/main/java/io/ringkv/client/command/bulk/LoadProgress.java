@@ -3,8 +3,6 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.TransferProgress;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 
 import java.util.HashSet;
 import java.util.Set;

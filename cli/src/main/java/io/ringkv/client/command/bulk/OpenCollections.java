@@ -23,7 +23,8 @@ final class OpenCollections {
         ByteBuffer key = ByteBuffer.wrap(part.key());
         long expected = lastParts.getOrDefault(key, 0L) + 1;
         if (!part.isFirst() && part.number() != expected) {
-            throw new IOException(KeyText.of(part.key()) + " has part " + part.number() + " where part " + expected
+            throw new IOException(KeyText.of(part.key()) + " has part " + part.number()
+                    + " where part " + expected
                     + " belongs; keep all lines of a collection, in their order");
         }
         if (part.more()) {

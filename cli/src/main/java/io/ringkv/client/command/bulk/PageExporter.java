@@ -48,7 +48,8 @@ final class PageExporter implements AutoCloseable {
             for (; examined < page.size() && prefetched.size() < PREFETCH_MAX; examined++) {
                 ValueType ahead = page.get(examined).collectionType();
                 if (ahead != null) {
-                    prefetched.add(new CollectionReader(server(), page.get(examined).key(), ahead));
+                    prefetched.add(
+                            new CollectionReader(server(), page.get(examined).key(), ahead));
                 }
             }
             prefetched.remove().read(listed.expiryMs(), writer::write);

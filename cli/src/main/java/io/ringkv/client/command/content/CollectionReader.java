@@ -82,7 +82,9 @@ public final class CollectionReader {
                 cursor = page.get(0).text();
             }
             // A page of one element may be the retry of a larger one.
-            if (type == ValueType.LIST ? page.size() > 1 && page.size() < asked : cursor.equals(FIRST_CURSOR)) {
+            if (type == ValueType.LIST
+                    ? page.size() > 1 && page.size() < asked
+                    : cursor.equals(FIRST_CURSOR)) {
                 return;
             }
             call = requestPage(cursor, calls.count());
@@ -92,11 +94,15 @@ public final class CollectionReader {
     private void addCommands(List<RespValue> words, Consumer<List<byte[]>> commands) {
         int width = type == ValueType.HASH || type == ValueType.ZSET ? 2 : 1;
         for (int i = 0; i + width <= words.size(); ) {
-            List<byte[]> command = KeyCalls.words(CollectionPart.commandNames(type).get(0));
-            for (long bytes = 0; bytes < PartBuilder.BYTES && i + width <= words.size(); i += width) {
+            List<byte[]> command =
+                    KeyCalls.words(CollectionPart.commandNames(type).get(0));
+            for (long bytes = 0;
+                    bytes < PartBuilder.BYTES && i + width <= words.size();
+                    i += width) {
                 for (int j = 0; j < width; j++) {
                     // ZSCAN has the member first, and ZADD the score.
-                    byte[] word = words.get(i + (type == ValueType.ZSET ? 1 - j : j)).bytes();
+                    byte[] word =
+                            words.get(i + (type == ValueType.ZSET ? 1 - j : j)).bytes();
                     command.add(word);
                     bytes += PartBuilder.WORD_BYTES + word.length;
                 }

@@ -34,14 +34,19 @@ public interface CommandServer {
             @Override
             public RuntimeException failure(String command, RespValue reply) {
                 return new CommandException(
-                        ExitCode.REJECTED, "the cluster's reply to " + command + " is: " + reply.text());
+                        ExitCode.REJECTED,
+                        "the cluster's reply to " + command + " is: " + reply.text());
             }
         };
     }
 
     private static RespValue parse(Reply reply) {
         return reply.isError(ErrorCode.TOO_LARGE)
-                ? new RespValue(RespValue.Type.ERROR, reply.text().getBytes(StandardCharsets.UTF_8), List.of())
-                : RespValue.parse(Objects.requireNonNull(Cluster.throwIfError(reply).block()));
+                ? new RespValue(
+                        RespValue.Type.ERROR,
+                        reply.text().getBytes(StandardCharsets.UTF_8),
+                        List.of())
+                : RespValue.parse(
+                        Objects.requireNonNull(Cluster.throwIfError(reply).block()));
     }
 }

@@ -36,7 +36,10 @@ final class KeyCalls {
     static List<byte[]> words(Object... words) {
         List<byte[]> all = new ArrayList<>(words.length);
         for (Object word : words) {
-            all.add(word instanceof byte[] bytes ? bytes : word.toString().getBytes(StandardCharsets.UTF_8));
+            all.add(
+                    word instanceof byte[] bytes
+                            ? bytes
+                            : word.toString().getBytes(StandardCharsets.UTF_8));
         }
         return all;
     }
@@ -96,7 +99,8 @@ final class KeyCalls {
     }
 
     private static boolean isGone(RespValue reply) {
-        return reply.type() == RespValue.Type.ERROR && GONE.stream().anyMatch(reply.text()::startsWith);
+        return reply.type() == RespValue.Type.ERROR
+                && GONE.stream().anyMatch(reply.text()::startsWith);
     }
 
     private static long bytes(RespValue value) {

@@ -1,11 +1,12 @@
 package io.ringkv.client.command.content;
 
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.redis.CallRequests;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,8 @@ public final class PartRequests {
         if (part.isFirst()) {
             requests.add(Request.of(Verb.DELETE, part.key(), null));
         }
-        part.commandsWithKey().forEach(words -> requests.add(CallRequests.forSharedConnection(words)));
+        part.commandsWithKey()
+                .forEach(words -> requests.add(CallRequests.forSharedConnection(words)));
         if (expire != null) {
             requests.add(expire);
         }

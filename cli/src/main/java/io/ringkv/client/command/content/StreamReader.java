@@ -64,14 +64,20 @@ final class StreamReader {
         addOption(create, "ENTRIESREAD", field(info, "entries-read"));
         commands.accept(create);
         for (RespValue consumer : calls.await(calls.send("XINFO", "CONSUMERS", key, group))) {
-            commands.accept(words("XGROUP", "CREATECONSUMER", group, required(calls.elements(consumer, 0), "name")));
+            commands.accept(words(
+                    "XGROUP",
+                    "CREATECONSUMER",
+                    group,
+                    required(calls.elements(consumer, 0), "name")));
         }
         long unused = forEachPage(
-                (from, count) -> calls.send("XPENDING", key, group, from, "+", count),
-                page -> {
+                (from, count) -> calls.send("XPENDING", key, group, from, "+", count), page -> {
                     long nowMs = System.currentTimeMillis();
                     for (int i = 0; i < page.size(); i += LOOKUPS_MAX) {
-                        addPending(group, page.subList(i, Math.min(page.size(), i + LOOKUPS_MAX)), nowMs);
+                        addPending(
+                                group,
+                                page.subList(i, Math.min(page.size(), i + LOOKUPS_MAX)),
+                                nowMs);
                     }
                 });
     }
@@ -87,22 +93,38 @@ final class StreamReader {
             List<RespValue> pending = page.get(i).elements();
             if (!calls.await(lookups.get(i)).isEmpty()) {
                 long deliveredMs = nowMs - Long.parseLong(pending.get(2).text());
-                List<byte[]> claim = words("XCLAIM", group, pending.get(1).bytes(), 0, pending.get(0).bytes());
-                claim.addAll(words("RETRYCOUNT", pending.get(3).bytes(), "JUSTID", "FORCE", "TIME", deliveredMs));
+                List<byte[]> claim = words(
+                        "XCLAIM",
+                        group,
+                        pending.get(1).bytes(),
+                        0,
+                        pending.get(0).bytes());
+                claim.addAll(words(
+                        "RETRYCOUNT",
+                        pending.get(3).bytes(),
+                        "JUSTID",
+                        "FORCE",
+                        "TIME",
+                        deliveredMs));
                 commands.accept(claim);
             }
         }
     }
 
     /** Reads pages of arrays that each start with an id, and returns the number of arrays. */
-    private long forEachPage(BiFunction<String, Integer, KeyCalls.Call> request, Consumer<List<RespValue>> consumer) {
+    private long forEachPage(
+            BiFunction<String, Integer, KeyCalls.Call> request,
+            Consumer<List<RespValue>> consumer) {
         long total = 0;
         String next = NO_ID;
         while (next != null) {
             String from = next;
-            List<RespValue> page = calls.awaitPage(request.apply(from, calls.count()), count -> request.apply(from, count));
+            List<RespValue> page = calls.awaitPage(
+                    request.apply(from, calls.count()), count -> request.apply(from, count));
             total += page.size();
-            next = page.isEmpty() ? null : after(calls.elements(page.get(page.size() - 1), 1).get(0).text());
+            next = page.isEmpty()
+                    ? null
+                    : after(calls.elements(page.get(page.size() - 1), 1).get(0).text());
             consumer.accept(page);
         }
         return total;

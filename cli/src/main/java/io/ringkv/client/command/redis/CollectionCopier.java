@@ -41,7 +41,8 @@ final class CollectionCopier implements AutoCloseable {
             return type == null
                     ? CompletableFuture.completedFuture(info)
                     : submit(() -> new RedisKeyInfo(
-                            info.type(), CollectionSummary.read(redis, key, type).longestElement()));
+                            info.type(),
+                            CollectionSummary.read(redis, key, type).longestElement()));
         });
     }
 
@@ -50,7 +51,8 @@ final class CollectionCopier implements AutoCloseable {
      *
      * @param compares false if RingKV is known not to have the key
      */
-    CompletableFuture<CopyResult> copy(byte[] key, ValueType type, boolean compares, long valueBytesMax) {
+    CompletableFuture<CopyResult> copy(
+            byte[] key, ValueType type, boolean compares, long valueBytesMax) {
         return submit(() -> {
             CollectionSummary summary = CollectionSummary.read(redis, key, type);
             if (summary.longestElement() > valueBytesMax) {
@@ -72,13 +74,16 @@ final class CollectionCopier implements AutoCloseable {
     }
 
     private static @Nullable Entry entry(ValueType type, CollectionSummary summary, long ttlMs) {
-        return summary.isGone() || ttlMs == Entry.PTTL_NO_KEY ? null : Entry.of(type.typeName(), summary.digest(), ttlMs);
+        return summary.isGone() || ttlMs == Entry.PTTL_NO_KEY
+                ? null
+                : Entry.of(type.typeName(), summary.digest(), ttlMs);
     }
 
     /** Returns the version that the last part got; {@link Version#NONE} if the key is gone. */
     private Version write(byte[] key, ValueType type, Entry inRedis) {
         Version[] version = {Version.NONE};
-        new CollectionReader(redis, key, type).read(Row.NEVER, part -> version[0] = target.write(part, inRedis));
+        new CollectionReader(redis, key, type)
+                .read(Row.NEVER, part -> version[0] = target.write(part, inRedis));
         return version[0];
     }
 

@@ -42,13 +42,12 @@ final class CollectionSummary {
      * Redis before 7.0 lacks.
      */
     private static List<byte[]> comparable(List<byte[]> command) {
-        int words =
-                switch (CollectionPart.name(command)) {
-                    case "XSETID" -> 2;
-                    case "XGROUP" -> 4;
-                    case "XCLAIM" -> command.size() - 2;
-                    default -> command.size();
-                };
+        int words = switch (CollectionPart.name(command)) {
+            case "XSETID" -> 2;
+            case "XGROUP" -> 4;
+            case "XCLAIM" -> command.size() - 2;
+            default -> command.size();
+        };
         return command.subList(0, words);
     }
 

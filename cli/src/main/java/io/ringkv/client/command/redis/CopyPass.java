@@ -1,9 +1,7 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.command.invocation.TransferProgress;
-import io.ringkv.protocol.keys.KeyText;
-import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,9 @@
 package io.ringkv.client.command.redis;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.regex.Pattern;
 
 /**
  * A value and its expiry time on this process's clock. Both servers report a relative TTL, so their own clocks may

@@ -60,8 +60,8 @@ final class ExtraKeys {
 
     void reconcile() {
         Window<RedisLookup> window = new Window<>(this::onLookup);
-        target.forEachPage(page -> page.forEach(key -> window.add(
-                redis.has(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
+        target.forEachPage(page -> page.forEach(key ->
+                window.add(redis.has(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
         window.finish();
         reconcileBatch();
     }

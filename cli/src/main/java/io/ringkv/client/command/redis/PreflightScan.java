@@ -33,7 +33,8 @@ final class PreflightScan {
     void run(RedisSource redis, CollectionCopier collections, long valueBytesMax) {
         Window<CheckedKey> window = new Window<>(this::onChecked);
         redis.forEachPage(page -> page.forEach(key -> window.add(
-                collections.measure(key)
+                collections
+                        .measure(key)
                         .thenApply(keyInfo ->
                                 new CheckedKey(key, keyInfo.unsupportedReason(key, valueBytesMax))),
                 0)));

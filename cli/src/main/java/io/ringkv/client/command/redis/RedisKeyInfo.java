@@ -1,8 +1,9 @@
 package io.ringkv.client.command.redis;
 
-import org.jspecify.annotations.Nullable;
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.record.ValueType;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The type and length of a Redis key.

@@ -1,6 +1,5 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.redis.wire.RespValue;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.redis.AbstractStringRedisMessage;
 import io.netty.handler.codec.redis.ArrayRedisMessage;
@@ -8,6 +7,7 @@ import io.netty.handler.codec.redis.ErrorRedisMessage;
 import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
 import io.netty.handler.codec.redis.IntegerRedisMessage;
 import io.netty.handler.codec.redis.RedisMessage;
+import io.ringkv.redis.wire.RespValue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -72,8 +72,16 @@ record RedisReply(ReplyType type, byte[] bytes, long number, List<RedisReply> li
             case ERROR -> new RespValue(RespValue.Type.ERROR, bytes, List.of());
             case NIL -> RespValue.NIL;
             case STRING -> new RespValue(RespValue.Type.BULK, bytes, List.of());
-            case NUMBER -> new RespValue(RespValue.Type.INTEGER, Long.toString(number).getBytes(StandardCharsets.UTF_8), List.of());
-            case ARRAY -> new RespValue(RespValue.Type.ARRAY, NONE, list.stream().map(RedisReply::toValue).toList());
+            case NUMBER ->
+                new RespValue(
+                        RespValue.Type.INTEGER,
+                        Long.toString(number).getBytes(StandardCharsets.UTF_8),
+                        List.of());
+            case ARRAY ->
+                new RespValue(
+                        RespValue.Type.ARRAY,
+                        NONE,
+                        list.stream().map(RedisReply::toValue).toList());
         };
     }
 

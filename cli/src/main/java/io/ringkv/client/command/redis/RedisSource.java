@@ -1,12 +1,12 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.redis.wire.RespValue;
-import io.ringkv.client.command.content.CommandServer;
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.client.Tls;
+import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.redis.RedisReply.ReplyType;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -187,7 +187,7 @@ final class RedisSource implements CommandServer, AutoCloseable {
                     ExitCode.NOT_ALLOWED,
                     message
                             + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
- + " +hscan +sscan +zscan +lrange +xrange +xinfo +xpending"
+                            + " +hscan +sscan +zscan +lrange +xrange +xinfo +xpending"
                             + (address.database() > 0 ? " +select" : ""));
         }
         if (error.startsWith("NOAUTH") || error.startsWith("WRONGPASS")) {

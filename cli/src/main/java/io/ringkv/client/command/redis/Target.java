@@ -1,31 +1,31 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.ErrorCode;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
-import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.CommandReply;
-import io.ringkv.client.KvException;
-import io.ringkv.client.command.content.PartRequests;
-import io.ringkv.client.command.content.CommandServer;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.client.ConflictException;
 import io.ringkv.client.KeyPage;
+import io.ringkv.client.KvException;
 import io.ringkv.client.ReadOptions;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.ScanOptions;
 import io.ringkv.client.Value;
 import io.ringkv.client.WriteOptions;
 import io.ringkv.client.Written;
+import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.content.CommandServer;
+import io.ringkv.client.command.content.PartRequests;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Version;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -67,11 +67,15 @@ final class Target {
 
     private static Entry entry(Value value) {
         return Entry.of(
-                RedisKeyInfo.STRING, value.bytes(), value.timeToLive().map(Duration::toMillis).orElse(-1L));
+                RedisKeyInfo.STRING,
+                value.bytes(),
+                value.timeToLive().map(Duration::toMillis).orElse(-1L));
     }
 
     private static Optional<Entry> unreadCollection(long ttlMs) {
-        return ttlMs == Entry.PTTL_NO_KEY ? Optional.empty() : Optional.of(Entry.of("collection", new byte[0], ttlMs));
+        return ttlMs == Entry.PTTL_NO_KEY
+                ? Optional.empty()
+                : Optional.of(Entry.of("collection", new byte[0], ttlMs));
     }
 
     CompletableFuture<Long> ttlMs(byte[] key) {
@@ -93,7 +97,8 @@ final class Target {
                                 .argument(part.key())
                                 .option(Option.TTL, Math.max(1, entry.ttlMs()) + "ms")
                                 .build());
-        List<Item> replies = Cluster.throwIfError(Window.await(client.request(batch, timeout))).items();
+        List<Item> replies = Cluster.throwIfError(Window.await(client.request(batch, timeout)))
+                .items();
         String version = replies.get(replies.size() - 1).field("v");
         return version == null ? Version.NONE : Objects.requireNonNull(Version.parse(version));
     }

@@ -1,11 +1,11 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.client.command.content.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.client.Fuzz;
+import io.ringkv.client.command.content.Sha256;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,7 +16,7 @@ import java.util.List;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ManifestFuzzTest {
     private static final Manifest SAMPLE = new Manifest(
- Manifest.FORMAT_OF_STRINGS,
+            Manifest.FORMAT_OF_STRINGS,
             "0.3.0",
             "c\"1",
             3,

@@ -145,7 +145,9 @@ class EntryReaderTest {
                 json("\"value\":[\"\\ud83d\"]", "a string has half of a surrogate pair"),
                 json("\"value\":1,\"key\":\"b\"", "a document has \"key\" twice"),
                 json("\"value\":1,\"db\":1", "db is 1, but the keys go to database 0"),
-                json("\"value\":{},\"type\":\"hash\"", "type is hash, but only a string has a value"),
+                json(
+                        "\"value\":{},\"type\":\"hash\"",
+                        "type is hash, but only a string has a value"),
                 json("\"value\":1,\"expiration_ttl\":60", "expiration_ttl is 60"),
                 json("\"value\":1,\"until-ms\":{\"a\":1}", "until-ms is {, not milliseconds"),
                 arguments(

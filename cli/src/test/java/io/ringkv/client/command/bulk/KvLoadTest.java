@@ -124,7 +124,9 @@ class KvLoadTest extends InProcessKv {
         assertThat(load("a.jsonl", start + part(2, false), "--skip=2")).isEqualTo(2);
         assertThat(err()).contains("within the collection l", "Use --skip 1");
         assertThat(applied).isEmpty();
-        assertThat(load("a.jsonl", start + part(2, false), "--skip=1")).as(err()).isZero();
+        assertThat(load("a.jsonl", start + part(2, false), "--skip=1"))
+                .as(err())
+                .isZero();
         assertThat(err()).contains("loaded 1 keys");
     }
 

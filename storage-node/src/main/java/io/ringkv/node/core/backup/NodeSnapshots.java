@@ -1,7 +1,7 @@
 package io.ringkv.node.core.backup;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -58,7 +58,9 @@ final class NodeSnapshots {
         }
         open.usedAt = now;
         open.readerConnection = connection;
-        return open.snapshot.read(request.longOption(Option.POS, 0), request.longOption(Option.FORMAT, 0) >= Formats.COLLECTIONS);
+        return open.snapshot.read(
+                request.longOption(Option.POS, 0),
+                request.longOption(Option.FORMAT, 0) >= Formats.COLLECTIONS);
     }
 
     void release(String id) {

@@ -1,11 +1,10 @@
 package io.ringkv.node.core.follow;
 
-import io.ringkv.node.core.scan.KeyRows;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.scan.KeyRows;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.port.RowCursor;
-import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.follow;
 
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -15,6 +14,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.follow;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.scan.KeyPage;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

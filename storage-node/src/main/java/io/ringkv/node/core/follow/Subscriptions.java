@@ -1,7 +1,5 @@
 package io.ringkv.node.core.follow;
 
-import io.ringkv.protocol.OptionKind;
-import io.ringkv.protocol.Line;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -11,7 +9,9 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.Primaries;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -52,7 +52,13 @@ public final class Subscriptions {
         @Nullable
         ChangeFeed feed;
 
-        Subscription(long connection, long sequence, Scope scope, boolean takesCollections, String id, long now) {
+        Subscription(
+                long connection,
+                long sequence,
+                Scope scope,
+                boolean takesCollections,
+                String id,
+                long now) {
             this.connection = connection;
             this.sequence = sequence;
             this.scope = scope;
@@ -115,7 +121,8 @@ public final class Subscriptions {
         }
         if (request.has(Option.TYPE) && !OptionKind.ANY_TYPE.equals(request.option(Option.TYPE))) {
             return Reply.error(
-                    ErrorCode.BAD_ARGUMENT, "FOLLOW cannot filter by type; write --type=any, or leave it out");
+                    ErrorCode.BAD_ARGUMENT,
+                    "FOLLOW cannot filter by type; write --type=any, or leave it out");
         }
         if (byConnection.containsKey(connection)) {
             return Reply.error(
@@ -137,7 +144,8 @@ public final class Subscriptions {
                 : request.arguments().get(0);
         Scope scope = new Scope(request.database(), prefix);
         String id = Long.toHexString(random.nextLong());
-        Subscription subscriber = new Subscription(connection, sequence, scope, request.has(Option.TYPE), id, now);
+        Subscription subscriber =
+                new Subscription(connection, sequence, scope, request.has(Option.TYPE), id, now);
         byte[] cursor = request.value();
         if (cursor == null) {
             subscriber.starter = new FeedStarter(primaries, scope, id);
@@ -153,7 +161,9 @@ public final class Subscriptions {
         return new ChangeFeed(primaries, subscriber.scope, subscriber.id, positions, push -> {
             // The last reply may arrive after the client has disconnected.
             if (byConnection.get(subscriber.connection) == subscriber) {
-                network.push(subscriber.connection, subscriber.takesCollections ? push : forStrings(push));
+                network.push(
+                        subscriber.connection,
+                        subscriber.takesCollections ? push : forStrings(push));
             }
         });
     }

@@ -3,7 +3,6 @@ package io.ringkv.node.core.scan;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.port.RowCursor;
-import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.Row;
 
 /**

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.scan;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -8,6 +7,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +88,14 @@ record KeyQuery(
     /** Returns this query restricted to the keys after the given one. */
     KeyQuery resumeAfter(byte[] key) {
         return new KeyQuery(
-                range.beyond(key, backwards), prefix, match, type, onlySlot, backwards, values, deletes);
+                range.beyond(key, backwards),
+                prefix,
+                match,
+                type,
+                onlySlot,
+                backwards,
+                values,
+                deletes);
     }
 
     /**

@@ -8,7 +8,6 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
-import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;

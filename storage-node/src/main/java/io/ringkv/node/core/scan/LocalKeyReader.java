@@ -8,7 +8,6 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
-import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;

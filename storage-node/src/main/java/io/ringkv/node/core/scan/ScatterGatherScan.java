@@ -1,6 +1,5 @@
 package io.ringkv.node.core.scan;
 
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -8,6 +7,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,13 @@
 package io.ringkv.node.store.rocksdb;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Arrays;
 import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.RowKeys;
 import io.ringkv.protocol.view.SlotSet;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
 import java.util.BitSet;
 
 /** Filters a cursor over all slots down to some of them. It seeks past the other slots, which may be the majority. */

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.backup;
 
-import io.ringkv.protocol.keys.CollectionPart;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedPrimary;
@@ -9,12 +7,14 @@ import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A primary's part in a backup snapshot that another node coordinates, and what a client then reads. */
@@ -177,7 +177,8 @@ class SnapshotParticipantTest {
             primary.execute("CALL RPUSH" + KEY + element.repeat(7));
         }
         freeze();
-        assertThat(primary.execute("BACKUP READ b1").isError(ErrorCode.WRONG_TYPE)).isTrue();
+        assertThat(primary.execute("BACKUP READ b1").isError(ErrorCode.WRONG_TYPE))
+                .isTrue();
 
         List<CollectionPart> parts = new ArrayList<>();
         Reply page = Reply.ok();
@@ -189,7 +190,10 @@ class SnapshotParticipantTest {
             primary.execute("CALL RPOP" + KEY + " 50");
         }
         assertThat(pages).as("the work of one request is bounded").isGreaterThan(1);
-        assertThat(parts.stream().flatMap(part -> part.commands().stream()).mapToInt(words -> words.size() - 1).sum())
+        assertThat(parts.stream()
+                        .flatMap(part -> part.commands().stream())
+                        .mapToInt(words -> words.size() - 1)
+                        .sum())
                 .isEqualTo(700);
     }
 

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.scan;
 
-import io.ringkv.node.core.rows.Key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -87,7 +87,9 @@ class LocalScanHandlerTest {
                 .orElseThrow()
                 .key();
         long number = CursorNumbers.of(ScriptedNode.SLOT, new Key(ScriptedNode.SLOT, page));
-        assertThat(PartialScan.of(primary.execute(SCAN + " --cursor=#" + number)).lastScannedKey()).isNull();
+        assertThat(PartialScan.of(primary.execute(SCAN + " --cursor=#" + number))
+                        .lastScannedKey())
+                .isNull();
     }
 
     @Test
