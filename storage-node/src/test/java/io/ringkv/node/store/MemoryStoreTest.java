@@ -5,8 +5,10 @@ import static io.ringkv.node.store.Rows.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.port.KeyValueStore;
+import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
+import io.ringkv.protocol.view.SlotSet;
 
 import org.junit.jupiter.api.Test;
 
@@ -47,5 +49,17 @@ class MemoryStoreTest extends KeyValueStoreContract {
             bounded.write(batch);
         }
         assertThat(bounded.bytesLeft()).isEqualTo(10_000_000);
+    }
+
+    @Test
+    void a_snapshot_is_invalidated_before_old_rows_fill_the_heap() {
+        try (MemoryStore small = new MemoryStore(100_000)) {
+            Rows.fill(small, 7, 0, 300);
+            RowSnapshot snapshot = small.snapshot(SlotSet.ALL);
+            Rows.fill(small, 7, 0, 10);
+            assertThat(snapshot.isInvalidated()).as("a write copies no slot").isFalse();
+            Rows.fill(small, 7, 0, 300);
+            assertThat(snapshot.isInvalidated()).isTrue();
+        }
     }
 }
