@@ -102,7 +102,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "session",
                             "server",
                             "upgrade"),
-                    List.of("wire", "command", "session", "upgrade")),
+                    List.of("wire", "tree", "collection", "command", "session", "upgrade")),
             new PackageOrder(
                     "io.ringkv.simulation",
                     List.of(

@@ -39,7 +39,7 @@ final class ClusterReplies {
         for (Node node : cluster.all()) {
             out.map(2);
             out.bulk("slots");
-            out.array(2 * node.slots().size());
+            out.array(2L * node.slots().size());
             for (Range range : node.slots()) {
                 out.integer(range.from());
                 out.integer(range.to());
