@@ -3,6 +3,7 @@ package io.ringkv.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.Rule;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.client.IncrOrAppend;
 import io.ringkv.simulation.client.LibrarySender;
@@ -151,7 +152,7 @@ final class Workload {
         RequestSender sender =
                 new RandomNodeSender(host, network, cluster, 0, world.stream("collector"));
         host.boot(sender);
-        return new SimCollectionClient(world, sender);
+        return new SimCollectionClient(world, sender, !settings.rules().isEnabled(Rule.C2));
     }
 
     @Nullable

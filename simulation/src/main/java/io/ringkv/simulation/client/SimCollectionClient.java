@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +68,7 @@ public final class SimCollectionClient implements RequestSender.Outcome {
     private final World world;
     private final RequestSender sender;
     private final SplittableRandom random;
+    private final boolean isBusy;
 
     /** The bounds of the last number. The upper one includes moves with an unknown outcome. */
     private long lastAtLeast;
@@ -77,7 +80,9 @@ public final class SimCollectionClient implements RequestSender.Outcome {
 
     private boolean inFlight;
 
-    public SimCollectionClient(World world, RequestSender sender) {
+    /** @param isBusy whether to send one large command after the other, so that faults hit their staging */
+    public SimCollectionClient(World world, RequestSender sender, boolean isBusy) {
+        this.isBusy = isBusy;
         this.world = world;
         this.sender = sender;
         this.random = world.stream("collections");
@@ -88,12 +93,16 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         if (world.now() >= end) {
             return;
         }
-        if (!inFlight && random.nextBoolean()) {
+        if (isBusy && !inFlight) {
+            String members = IntStream.range(0, 1_500).mapToObj(i -> " " + i + " " + random.nextInt(2_000)).collect(Collectors.joining());
+            adding = -1;
+            send(Request.builder(Verb.CALL).value(RespArray.encode(words("ZADD copy0" + members))));
+        } else if (!inFlight && random.nextBoolean()) {
             move(random.nextInt(8) == 0 ? 80 : random.nextInt(6));
         } else if (!inFlight) {
             changeCopies();
         }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
+        world.after(random.nextLong(PAUSE_NANOS_MAX / (isBusy ? 10 : 1)), () -> runUntil(end));
     }
 
     /** With a count of 0, this checks the collections. */

@@ -40,8 +40,9 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
                     G4,
                     G5,
                     G7,
-                    C1,
-                    C2 -> drawn.faults(drawn.faults().withTripledRates());
+                    C1 -> drawn.faults(drawn.faults().withTripledRates());
+            // The primary must die while only the first pages of a command have reached a replica.
+            case C2 -> onThreeNodes(Fault.CRASH, Fault.CUT);
             // This lease lasts longer than the cluster needs to detect a failed node.
             case E6 ->
                 drawn.cluster(drawn.cluster().withLeases(LONG_LEASE))

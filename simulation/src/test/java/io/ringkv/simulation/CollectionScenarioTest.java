@@ -1,0 +1,115 @@
+package io.ringkv.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.node.core.config.Eviction;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.config.StoreLimit;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
+import io.ringkv.protocol.Verb;
+import io.ringkv.simulation.cluster.PageAudit;
+import io.ringkv.simulation.settings.ClusterSettings;
+import io.ringkv.simulation.settings.SimSettings;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Collections meet the features that existed for strings. After each scenario, no page is lost or leaked. */
+class CollectionScenarioTest {
+    private static final String KEY = Scenario.KEY;
+
+    private Script script;
+    private SimHost node;
+
+    private void start(StoreLimit limit) {
+        SimSettings settings = Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN);
+        script = new Script(settings.cluster(settings.cluster().withStoreLimit(limit)));
+        node = script.replicasOf(KEY).get(1);
+    }
+
+    @AfterEach
+    void noPageIsLostOrLeaked() {
+        script.seconds(1);
+        assertThat(PageAudit.problems(script.cluster())).isEmpty();
+        assertThat(script.broken()).isEmpty();
+    }
+
+    private String run(Request request) {
+        Reply reply = script.call(node, request);
+        return reply.isError() ? reply.errorCode() : new String(reply.block(), StandardCharsets.UTF_8).strip();
+    }
+
+    private String run(String command, int numbers) {
+        return run(CollectionSchedules.call(command, numbers));
+    }
+
+    private static Request.Builder verb(Verb verb) {
+        return Request.builder(verb).argument(KEY);
+    }
+
+    @Test
+    void verbs_keep_the_type_or_refuse_it_and_expiry_frees_the_pages() {
+        start(StoreLimit.NONE);
+        run("SADD " + KEY, 300);
+        assertThat(run(verb(Verb.GET).build())).isEqualTo("WRONG_TYPE");
+        assertThat(run(verb(Verb.INCR).build())).isEqualTo("WRONG_TYPE");
+        assertThat(script.call(node, verb(Verb.EXPIRE).option(Option.TTL, "2s").build()).isOk()).isTrue();
+        assertThat(script.call(node, verb(Verb.EXISTS).build()).field("type")).isEqualTo("set");
+        assertThat(run("SCARD " + KEY, 0)).isEqualTo(":300");
+        script.waitFor(
+                "active expiry",
+                () -> script.call(node, Request.of(Verb.STATS)).items().stream()
+                        .anyMatch(item -> item.word(0).equals("pages") && item.word(1).equals("0")));
+        assertThat(run("SCARD " + KEY, 0)).isEqualTo(":0");
+    }
+
+    @Test
+    void a_retry_is_applied_once_and_a_watcher_sees_a_change_within_a_page() {
+        start(StoreLimit.NONE);
+        Request push = CollectionSchedules.call("RPUSH " + KEY, 2_000).toBuilder()
+                .option(Option.REQUEST_ID, script.session() + "-a-1")
+                .build();
+        assertThat(run(push) + run(push)).isEqualTo(":2000:2000");
+        String position = script.call(node, verb(Verb.WATCH).build()).field("place");
+        run("LSET " + KEY + " 5 6", 0);
+        assertThat(script.call(node, verb(Verb.WATCH).option(Option.SINCE, position).build()).status())
+                .isEqualTo(Status.CONFLICT);
+    }
+
+    @Test
+    void a_long_read_at_level_one_is_answered_by_the_primary() {
+        start(StoreLimit.NONE);
+        run("RPUSH " + KEY, 3_000);
+        Request read = CollectionSchedules.call("SORT_RO " + KEY + " BY {" + KEY + "}* DESC LIMIT 0 1", 0);
+        assertThat(run(read.toBuilder().option(Option.LEVEL, "one").build())).endsWith("\r\n999");
+    }
+
+    @Test
+    void a_full_node_refuses_to_grow_a_list_but_lets_it_shrink() {
+        start(new StoreLimit(10_000, Eviction.NOEVICTION));
+        assertThat(run("RPUSH " + KEY, 700)).isEqualTo(":700");
+        script.waitFor("the store to fill", () -> run("RPUSH " + KEY, 100).equals("DISK_FULL"));
+        assertThat(run("LPOP " + KEY, 0)).endsWith("\r\n0");
+        assertThat(run("LTRIM " + KEY + " 0 9", 0)).isEqualTo("+OK");
+        script.waitFor("space", () -> run("RPUSH " + KEY, 1).equals(":11"));
+    }
+
+    @Test
+    void evicting_a_large_collection_spares_the_other_keys() {
+        start(new StoreLimit(30_000, Eviction.ALLKEYS_LRU));
+        run("SADD " + KEY, 1_000);
+        script.seconds(10);
+        List<String> keys = script.keys("small", 40);
+        keys.forEach(key -> assertThat(script.put(node, key, "x".repeat(300)).isOk()).isTrue());
+        script.seconds(1);
+        assertThat(run("EXISTS " + KEY, 0)).isEqualTo(":0");
+        assertThat(keys.stream().filter(key -> script.get(node, key).block() != null)).hasSizeGreaterThan(30);
+    }
+}
