@@ -27,6 +27,8 @@ final class MapKeyStore implements KeyStore {
     private long allocated;
     private int changes;
     private int pagesRead;
+    private long steps;
+    private long memoryMax;
     private int pagesWritten;
 
     static List<byte[]> words(String command) {
@@ -46,6 +48,15 @@ final class MapKeyStore implements KeyStore {
 
     int pagesWritten() {
         return pagesWritten;
+    }
+
+    long steps() {
+        return steps;
+    }
+
+    /** Returns the most memory that a command has accounted for. */
+    long memoryMax() {
+        return memoryMax;
     }
 
     int pages() {
@@ -139,7 +150,12 @@ final class MapKeyStore implements KeyStore {
     }
 
     @Override
+    public void spend(long more) {
+        steps += more;
+    }
+
+    @Override
     public void requireMemory(long bytes) {
-        // The tests stay small.
+        memoryMax = Math.max(memoryMax, bytes);
     }
 }

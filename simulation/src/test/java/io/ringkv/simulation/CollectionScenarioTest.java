@@ -112,4 +112,17 @@ class CollectionScenarioTest {
         assertThat(run("EXISTS " + KEY, 0)).isEqualTo(":0");
         assertThat(keys.stream().filter(key -> script.get(node, key).block() != null)).hasSizeGreaterThan(30);
     }
+
+    @Test
+    void eviction_keeps_up_with_a_pipeline_of_collections() {
+        start(new StoreLimit(100_000, Eviction.ALLKEYS_LRU));
+        Script.Connection connection = script.connect(script.primaryOf(KEY));
+        for (int round = 0; round < 10; round++) {
+            for (int i = 0; i < 20; i++) {
+                connection.send(CollectionSchedules.call("RPUSH {" + KEY + "}" + round + "-" + i, 100));
+            }
+            script.seconds(0.1);
+        }
+        assertThat(connection.replies).hasSize(200).allMatch(Reply::isOk);
+    }
 }

@@ -102,7 +102,7 @@ public final class StreamValue {
             at += field.length;
         }
         entries.put(key(id), value);
-        setCounters(id, maxDeletedId, entriesAdded + 1);
+        setCounters(id, maxDeletedId, Math.max(entriesAdded, entriesAdded + 1));
     }
 
     /** Returns whether the entry existed. */

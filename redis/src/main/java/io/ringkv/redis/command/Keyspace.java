@@ -193,7 +193,7 @@ public final class Keyspace {
 
     /** Returns an empty collection that is never stored. */
     public Head temporary() {
-        return new Head(new PageBuffer(store), Entry.empty());
+        return new Head(pages().temporary(), Entry.empty());
     }
 
     private Head open(byte[] key, ValueType type) throws RespException {

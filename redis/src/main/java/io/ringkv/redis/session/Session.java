@@ -1,11 +1,13 @@
 package io.ringkv.redis.session;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.WallClock;
@@ -34,6 +36,9 @@ public final class Session {
             "TRYAGAIN large commands take too much of this server's memory; nothing was applied."
                     + " Try again, with fewer keys at a time";
 
+    private static final Reply REPLY_DROPPED =
+            Reply.error(ErrorCode.TIMEOUT, "there was no memory for this reply behind a long one");
+
     /** Splitting a command by slot blocks the event loop for about a microsecond per key. */
     private static final int KEYS_MAX = 100_000;
 
@@ -59,6 +64,7 @@ public final class Session {
     /** The replies to later commands that arrive while a reply is sent in chunks. */
     private final Deque<Reply> deferred = new ArrayDeque<>(0);
 
+    private long deferredBytes;
     private boolean awaitsChunk;
     private boolean canFetchChunks = true;
 
@@ -247,6 +253,7 @@ public final class Session {
 
     /** Sends a request for the newest command. */
     void enqueue(Request request) {
+        canFetchChunks &= request.verb() != Verb.QUIT;
         outbox.add(KeyRouting.withOptions(login.withPermissions(request), client));
     }
 
@@ -297,6 +304,7 @@ public final class Session {
     void abort() {
         awaitsChunk = true;
         deferred.clear();
+        deferredBytes = 0;
         outbox.clear();
         outbox.add(Refusal.raw(new byte[0], true));
     }
@@ -332,15 +340,25 @@ public final class Session {
             return accept(reply, out);
         }
         if (!ChunkedReply.TAG.equals(reply.tag())) {
-            deferred.add(reply);
+            defer(reply);
             return false;
         }
         awaitsChunk = false;
         boolean complete = accept(reply, out);
         while (!awaitsChunk && !deferred.isEmpty()) {
-            accept(deferred.remove(), out);
+            Reply next = deferred.remove();
+            deferredBytes -= next.blockBytes();
+            accept(next, out);
         }
+        // Shrinking the reservation always succeeds.
+        boolean unused = mayHold.test(heldBytes());
         return complete;
+    }
+
+    private void defer(Reply reply) {
+        boolean fits = deferredBytes + reply.blockBytes() < LARGE_BYTES || mayHold.test(heldBytes() + reply.blockBytes());
+        deferred.add(fits ? reply : REPLY_DROPPED);
+        deferredBytes += fits ? reply.blockBytes() : 0;
     }
 
     private boolean accept(Reply reply, ByteBuf out) {
@@ -355,6 +373,6 @@ public final class Session {
     }
 
     public long heldBytes() {
-        return transaction.heldBytes() + pending.heldBytes();
+        return transaction.heldBytes() + pending.heldBytes() + deferredBytes;
     }
 }

@@ -83,7 +83,7 @@ public final class GroupCommands {
         if (stream.group(args.bytes(3)) != null) {
             throw new RespException("BUSYGROUP Consumer Group name already exists");
         }
-        stream.createGroup(args.bytes(3), id, options.entriesRead);
+        stream.createGroup(Streams.name(args, 3), id, options.entriesRead);
         out.ok();
     }
 
@@ -112,7 +112,7 @@ public final class GroupCommands {
         ConsumerGroup group = Streams.groupOfSubcommand(args, existing(args, keys));
         boolean isNew = group.consumer(args.bytes(4)) == null;
         if (isNew) {
-            group.touch(args.bytes(4), keys.nowMs(), false);
+            group.touch(Streams.name(args, 4), keys.nowMs(), false);
         }
         out.integer(isNew);
     }

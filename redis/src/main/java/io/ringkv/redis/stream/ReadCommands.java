@@ -127,7 +127,7 @@ public final class ReadCommands {
         Set<ByteBuffer> delivering = new LinkedHashSet<>();
         for (Source source : sources) {
             if (source.group != null) {
-                source.group.touch(args.bytes(groupIndex + 1), keys.nowMs(), false);
+                source.group.touch(Streams.name(args, groupIndex + 1), keys.nowMs(), false);
             }
             boolean isRepeated =
                     source.after == null && !delivering.add(ByteBuffer.wrap(source.key));

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 final class Streams {
     private static final Pattern ID = Pattern.compile("([0-9]{1,20})(?:-([0-9]{1,20}))?");
     private static final int ID_CHARS_MAX = 41;
+    private static final int NAME_BYTES_MAX = 1_024;
     private static final long PENDING_BYTES = 100;
 
     private Streams() {}
@@ -101,6 +102,14 @@ final class Streams {
                     + "' for key name '" + args.text(2) + "'");
         }
         return group;
+    }
+
+    /** Checks the name of a new group or consumer. Each pending entry stores its consumer's name. */
+    static byte[] name(Args args, int i) throws RespException {
+        if (args.bytes(i).length > NAME_BYTES_MAX) {
+            throw new RespException("ERR the name of a group or consumer has at most " + NAME_BYTES_MAX + " bytes");
+        }
+        return args.bytes(i);
     }
 
     static RespException subcommandSyntax(Args args) {

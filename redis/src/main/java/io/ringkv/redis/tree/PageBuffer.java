@@ -20,6 +20,7 @@ public final class PageBuffer {
     private static final int BYTES_PER_STEP = 512;
 
     private final PageReader reader;
+    private final @Nullable PageBuffer owner;
     private final Map<PageId, Page> cached = new LinkedHashMap<>();
     private final Map<PageId, Page> changed = new LinkedHashMap<>();
     private final List<PageId> freed = new ArrayList<>(0);
@@ -29,7 +30,17 @@ public final class PageBuffer {
 
     /** @param reader must be a {@link PageStore} if trees are changed */
     public PageBuffer(PageReader reader) {
+        this(reader, null);
+    }
+
+    private PageBuffer(PageReader reader, @Nullable PageBuffer owner) {
         this.reader = reader;
+        this.owner = owner;
+    }
+
+    /** Returns a buffer for pages that are never written. Their memory counts as this buffer's. */
+    public PageBuffer temporary() {
+        return new PageBuffer(reader, this);
     }
 
     private PageStore store() {
@@ -47,6 +58,10 @@ public final class PageBuffer {
 
     /** Accounts for memory that is held until the command ends. */
     public void reserve(long bytes) {
+        if (owner != null) {
+            owner.reserve(bytes);
+            return;
+        }
         reservedBytes += bytes;
         store().requireMemory(reservedBytes);
     }

@@ -60,13 +60,25 @@ public final class Tree {
     }
 
     public byte @Nullable [] get(byte[] key) {
-        TreePath path = TreePath.toKey(pages, root, key);
-        return path.isAt(key) ? path.leaf().value(path.index()) : null;
+        TreePath path = find(key);
+        return path.isAt(key) ? value(path) : null;
+    }
+
+    private TreePath find(byte[] key) {
+        // A long key is copied, hashed, and compared several times.
+        pages.spend(4L * key.length / BYTES_PER_STEP);
+        return TreePath.toKey(pages, root, key);
+    }
+
+    private byte[] value(TreePath path) {
+        byte[] value = path.leaf().value(path.index());
+        pages.spend(value.length / BYTES_PER_STEP);
+        return value;
     }
 
     /** Returns the number of smaller keys. */
     public long rank(byte[] key) {
-        return TreePath.toKey(pages, root, key).rank();
+        return find(key).rank();
     }
 
     /**
@@ -140,23 +152,23 @@ public final class Tree {
 
     /** Returns the previous value, or null if the key is new. */
     public byte @Nullable [] put(byte[] key, byte[] value) {
-        TreePath path = TreePath.toKey(pages, root, key);
+        TreePath path = find(key);
         if (!path.isAt(key)) {
             insert(path, key, value);
             return null;
         }
-        byte[] old = path.leaf().value(path.index());
+        byte[] old = value(path);
         setValue(path, value);
         return old;
     }
 
     /** Returns the removed value, or null if there is no such key. */
     public byte @Nullable [] remove(byte[] key) {
-        TreePath path = TreePath.toKey(pages, root, key);
+        TreePath path = find(key);
         if (!path.isAt(key)) {
             return null;
         }
-        byte[] old = path.leaf().value(path.index());
+        byte[] old = value(path);
         path.leaf().remove(path.index(), path.index() + 1);
         size--;
         rebalance(path, 0, 0, true);
@@ -236,7 +248,7 @@ public final class Tree {
      */
     private void rebalance(TreePath path, int changedLevel, int edge, boolean hasShrunk) {
         isChanged = true;
-        pages.spend((long) STEPS_PER_LEVEL * path.pages.length);
+        pages.spend((long) STEPS_PER_LEVEL * path.pages.length + path.leaf().length() / BYTES_PER_STEP);
         for (int level = changedLevel; level < root.level(); level++) {
             Page page = path.pages[level];
             Page parent = path.pages[level + 1];

@@ -76,6 +76,7 @@ public final class RespWriter {
     }
 
     public void integer(long value) {
+        requireSpace(0);
         header(':', value);
     }
 
@@ -102,6 +103,7 @@ public final class RespWriter {
 
     public void decimal(byte[] digits) {
         if (resp3) {
+            requireSpace(digits.length);
             out.writeByte(',').writeBytes(digits).writeShort(CRLF);
         } else {
             bulk(digits);
@@ -175,6 +177,7 @@ public final class RespWriter {
     }
 
     public void nilArray() {
+        requireSpace(0);
         line(resp3 ? "_" : "*-1");
     }
 

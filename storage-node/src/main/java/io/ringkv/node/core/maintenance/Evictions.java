@@ -47,6 +47,7 @@ public final class Evictions implements StatsSource {
     private long primaryBytesValidUntil;
     private long nothingEvictableUntil;
     private long evicted;
+    private long pagesLeft;
 
     public Evictions(
             NodeConfig config,
@@ -117,6 +118,7 @@ public final class Evictions implements StatsSource {
         // the used space.
         boolean isOverLimit = capacity.overLimit() > 0;
         int rowsLeft = ROWS_PER_TURN;
+        pagesLeft = ROWS_PER_TURN;
         while (rowsLeft > 0 && mustFree(targetBytes)) {
             int read = candidates.read(
                     now,
@@ -137,8 +139,11 @@ public final class Evictions implements StatsSource {
         }
     }
 
-    /** Evicting a large collection frees its space only later. Meanwhile no other keys are evicted in its place. */
+    /** Frees the pages of evicted collections first, so that no other keys are evicted in their place. */
     private boolean mustFree(long targetBytes) {
+        if (slots.bytes().sum() > targetBytes) {
+            pagesLeft = collector.collect(pagesLeft);
+        }
         return slots.bytes().sum() > targetBytes && !collector.hasPendingWork();
     }
 

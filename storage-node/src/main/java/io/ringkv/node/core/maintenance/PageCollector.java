@@ -99,8 +99,14 @@ public final class PageCollector implements StatsSource {
     }
 
     public void endTurn() {
-        long budget = Math.min(
-                ROWS_PER_TURN_MAX, ROWS_PER_TURN + writes.pagesWritten() - pagesWrittenBefore);
+        collect(Math.min(
+                ROWS_PER_TURN_MAX, ROWS_PER_TURN + writes.pagesWritten() - pagesWrittenBefore));
+        pagesWrittenBefore = writes.pagesWritten();
+    }
+
+    /** Deletes about this many rows at most. Returns what is left of that number. */
+    long collect(long rowsMax) {
+        long budget = rowsMax;
         while (budget > 0 && !tasks.isEmpty()) {
             Task task = tasks.remove();
             PrimaryRole role = task.role;
@@ -110,9 +116,9 @@ public final class PageCollector implements StatsSource {
                 continue;
             }
             taskCounts.computeIfPresent(role, (any, count) -> count == 1 ? null : count - 1);
-            budget -= 1 + (role.hasEnded() ? 0 : task.isScan ? scan(task) : collect(task));
+            budget -= 1 + (role.hasEnded() ? 0 : task.isScan ? scan(task) : step(task));
         }
-        pagesWrittenBefore = writes.pagesWritten();
+        return budget;
     }
 
     /** A locked slot may have staged pages, whose garbage list must not be collected yet (rule C2). */
@@ -141,7 +147,7 @@ public final class PageCollector implements StatsSource {
     }
 
     /** Works from the end of the list, depth first, so that the list stays short. Returns the work done, in rows. */
-    private int collect(Task task) {
+    private int step(Task task) {
         int slot = task.role.slotNumber();
         Key listKey = new Key(slot, task.key);
         Row list = rows.peek(slot, listKey);

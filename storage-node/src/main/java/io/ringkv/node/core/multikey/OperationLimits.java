@@ -21,8 +21,9 @@ public record OperationLimits(
                 false);
     }
 
-    public static OperationLimits inBackground(NodeBounds bounds) {
+    /** @param heldBytes the memory that the replies of earlier operations still take */
+    public static OperationLimits inBackground(NodeBounds bounds, long heldBytes) {
         return new OperationLimits(
-                bounds.limits().valueBytesMax(), bounds.pageBytes(), bounds.commandBytes(), true);
+                bounds.limits().valueBytesMax(), bounds.pageBytes(), Math.max(EVENT_LOOP_MEMORY_BYTES, bounds.commandBytes() - heldBytes), true);
     }
 }

@@ -49,6 +49,16 @@ public final class OperationPages {
         return bytes + (long) PAGE_OVERHEAD_BYTES * written.size() + garbageBytes();
     }
 
+    long growth() {
+        long growth = bytes;
+        for (PageId id : written.keySet()) {
+            Row before = read.get(id);
+            // The row has no value any more, so its bytes are its header.
+            growth -= before == null ? 0 : before.length() - before.bytes().length;
+        }
+        return growth;
+    }
+
     /** Returns an upper bound for the size of the garbage lists. */
     public long garbageBytes() {
         return (long) GARBAGE_ITEM_BYTES * garbage.size();

@@ -114,6 +114,15 @@ public final class OperationRows {
         return bytesProduced;
     }
 
+    /** Returns how many bytes the new rows and pages have more than those that they replace. */
+    public long growth() {
+        long growth = bytes + pages.growth();
+        for (Entry entry : written) {
+            growth -= entry.before == null ? 0 : entry.before.length();
+        }
+        return growth;
+    }
+
     /** Returns the number of written keys. */
     public int count() {
         return written.size();

@@ -19,16 +19,12 @@ import java.util.Map;
 public final class LargeReplies {
     private static final long IDLE_NANOS_MAX = 10_000_000_000L;
 
-    /** A client that reads chunks asks for the first one at once. Other replies give way to new ones after this time. */
-    private static final long UNREAD_NANOS_MAX = 1_000_000_000L;
+    /** A client that reads chunks asks for the first one at once. Other clients never do. */
+    private static final long UNREAD_NANOS_MAX = 2_000_000_000L;
 
-    private static final Reply NO_SPACE = Reply.error(
-                    ErrorCode.OVERLOADED,
-                    "other large replies are being read on this node; nothing was applied. Try again")
-            .with("retry-after", "1s");
     private static final Reply GONE = Reply.error(
-            ErrorCode.BAD_ARGUMENT,
-            "this node has no such chunk, or no longer; repeat the command without --cursor");
+                    ErrorCode.OVERLOADED, "the reply was not read in time, and has been dropped; nothing was applied. Try again")
+            .with("retry-after", "50ms");
 
     private static final class Stored {
         final Args command;
@@ -47,28 +43,16 @@ public final class LargeReplies {
         }
     }
 
-    private final long bytesMax;
-
     /** By the cursor of their next chunk. */
     private final Map<String, Stored> replies = new LinkedHashMap<>();
 
-    LargeReplies(long bytesMax) {
-        this.bytesMax = bytesMax;
+    long bytes() {
+        return replies.values().stream().mapToLong(Stored::bytes).sum();
     }
 
     /** Keeps the chunks, and returns the reply for the request. */
     Reply store(long now, Operation operation, List<byte[]> chunks) {
         Stored reply = new Stored(Args.of(operation.request()), chunks, now);
-        replies.values()
-                .removeIf(other -> !other.isStarted && now - other.usedAt > UNREAD_NANOS_MAX);
-        if (!replies.isEmpty()
-                && reply.bytes()
-                                + replies.values().stream()
-                                        .mapToLong(Stored::bytes)
-                                        .sum()
-                        > bytesMax) {
-            return NO_SPACE;
-        }
         return withCursor(
                 Reply.error(
                         ErrorCode.TOO_LARGE,
@@ -101,6 +85,6 @@ public final class LargeReplies {
 
     /** Drops the replies that are no longer being read. */
     public void tick(long now) {
-        replies.values().removeIf(reply -> now - reply.usedAt > IDLE_NANOS_MAX);
+        replies.values().removeIf(reply -> now - reply.usedAt > (reply.isStarted ? IDLE_NANOS_MAX : UNREAD_NANOS_MAX));
     }
 }

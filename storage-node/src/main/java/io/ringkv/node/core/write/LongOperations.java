@@ -1,5 +1,6 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.multikey.NewestRows;
@@ -53,6 +54,9 @@ public final class LongOperations {
     private static final Reply COMMAND_TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the command did not finish in time; nothing was written. Split it");
+    private static final Reply MEMORY_IN_USE = Reply.error(
+                    ErrorCode.OVERLOADED, "long replies take the memory that this operation needs; nothing was applied. Try again")
+            .with("retry-after", "1s");
     private static final Reply KILLED = Reply.error(
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
@@ -122,6 +126,7 @@ public final class LongOperations {
     private final class Attempt implements Background.Work {
         private final SlotLock slotLock;
         private final Scripts scripts;
+        private final long heldBytes = Objects.requireNonNull(writes).largeReplies().bytes();
         private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
 
@@ -149,7 +154,7 @@ public final class LongOperations {
                     reader,
                     slotLock.position,
                     slotLock.nowMs,
-                    OperationLimits.inBackground(bounds));
+                    OperationLimits.inBackground(bounds, heldBytes));
             try {
                 decision = MultiKeyEvaluator.evaluate(
                         slotLock.operation.request(),
@@ -157,6 +162,9 @@ public final class LongOperations {
                         scripts,
                         core::isCancelled,
                         slotLock.operation.seed());
+                if (heldBytes > 0 && decision.isOutOfMemory()) {
+                    decision = new MultiKeyEvaluator.Decision(operationRows, MEMORY_IN_USE);
+                }
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;

@@ -46,6 +46,7 @@ public final class MultiKeyEvaluator {
             ErrorCode.TOO_LARGE,
             "only Redis commands can write this much to collections; nothing was written. Use CALL for every write");
 
+    private static final String MEMORY_FIELD = "memory-max";
     private static final int GARBAGE_LISTS_MAX = 1_024;
 
     /**
@@ -57,6 +58,10 @@ public final class MultiKeyEvaluator {
     public record Decision(OperationRows rows, Reply reply, List<byte[]> chunks) {
         Decision(OperationRows rows, Reply reply) {
             this(rows, reply, List.of());
+        }
+
+        boolean isOutOfMemory() {
+            return reply.field(MEMORY_FIELD) != null;
         }
 
         boolean isRefused() {
@@ -142,7 +147,7 @@ public final class MultiKeyEvaluator {
                 ErrorCode.TOO_LARGE,
                 "the operation needs more than the " + (limits.memoryBytes() >> 20)
                         + " MiB of memory that one may use on this node; nothing was written. Split it, or give the"
-                        + " node a larger heap");
+                        + " node a larger heap").with(MEMORY_FIELD, limits.memoryBytes());
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */

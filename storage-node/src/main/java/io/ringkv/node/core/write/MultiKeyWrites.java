@@ -1,5 +1,6 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
@@ -85,7 +86,7 @@ public final class MultiKeyWrites {
         this.replies = replies;
         this.clock = clock;
         this.bounds = bounds;
-        this.largeReplies = new LargeReplies(bounds.commandBytes());
+        this.largeReplies = new LargeReplies();
         this.limits = OperationLimits.onEventLoop(bounds);
         this.scripts = scripts;
         this.longOperations = longOperations;
@@ -185,7 +186,7 @@ public final class MultiKeyWrites {
 
     /** Appends the next pages of a large operation. Returns false if the operation was refused instead. */
     boolean stage(Operation operation, PrimaryRole role, PageStaging staging) {
-        if (refuseIfFormatTooOld(operation) || admission.refuseIfNoSpace(operation, role)) {
+        if (refuseIfFormatTooOld(operation) || admission.refuseIfNoSpace(operation, role) || admission.refuseIfReserveIsLow(operation)) {
             return false;
         }
         staging.appendNext(slotLog, role);
@@ -227,6 +228,10 @@ public final class MultiKeyWrites {
         }
         // A command such as EXPIRE or GETEX may or may not need space, which only its result shows.
         if (hasString && admission.refuseIfFull(operation, role)) {
+            return;
+        }
+        // Commands such as XREADGROUP are accepted by a full store, so that a queue can drain.
+        if (hasCollection && decision.rows().growth() > 0 && admission.refuseIfReserveIsLow(operation)) {
             return;
         }
         // A script can call commands that are newer than the request that carries it.

@@ -116,9 +116,14 @@ public final class WriteAdmission {
         return over;
     }
 
+    /** Refuses an operation that a full store accepts, once half of the reserve is used. */
+    boolean refuseIfReserveIsLow(Operation operation) {
+        return refuseIfBelowReserve(operation, bounds.storeReserveBytes() / 2);
+    }
+
     /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
     boolean admitRequestId(Operation operation, PrimaryRole role) {
-        return !refuseIfBelowReserve(operation, bounds.storeReserveBytes() / 2)
+        return !refuseIfReserveIsLow(operation)
                 && !refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
     }
 
