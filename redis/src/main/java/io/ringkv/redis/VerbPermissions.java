@@ -7,6 +7,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.AclCommand;
 import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
 import io.ringkv.redis.command.Args;
@@ -130,6 +131,12 @@ public final class VerbPermissions {
             case INCR -> request.has(Option.BY) ? "incrby" : "incr";
             case EVAL -> request.has(Option.READ_ONLY) ? "eval_ro" : "eval";
             case SCRIPT -> "script|load";
+            case LIBRARIES ->
+                !request.changes()
+                        ? "function|dump"
+                        : LibraryChange.is(request, "DELETE")
+                                ? "function|delete"
+                                : "function|restore";
             case COUNT -> request.has(Option.SAMPLE) ? "randomkey" : "dbsize";
             case BACKUP -> "backup";
             case FOLLOW -> "follow";

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.User;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Args;
@@ -27,6 +28,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Runs Lua scripts, each as part of one multi-key operation on the rows of its slot (rule G2). A compiled script is
@@ -57,9 +59,28 @@ public final class Scripts {
      * the budget.
      */
     Script compile(byte[] source, ScriptBudget budget) {
+        return compile(source, false, budget);
+    }
+
+    /** Compiles a library and runs its body. Throws like {@link #compile}. */
+    Library library(byte[] source, ScriptBudget budget) {
+        Script script = compile(source, true, budget);
+        return new Library(
+                Objects.requireNonNull(script.library()),
+                source,
+                engine().functions(script).stream()
+                        .map(function -> new Library.Function(
+                                function.name(), function.description(), function.flags()))
+                        .toList());
+    }
+
+    private Script compile(byte[] source, boolean isLibrary, ScriptBudget budget) {
         Script known = compiled.get(ByteBuffer.wrap(source));
-        if (known == null) {
-            known = engine().compile(source, budget::isExhausted);
+        // No source is valid as both kinds, so the other kind fails to compile.
+        if (known == null || isLibrary != (known.library() != null)) {
+            known = isLibrary
+                    ? engine().compileLibrary(source, budget::isExhausted)
+                    : engine().compile(source, budget::isExhausted);
             cache(source, known);
         }
         return known;
@@ -117,19 +138,29 @@ public final class Scripts {
         }
         try {
             User user = userOf(request);
-            Script script = compile(call.script(), budget);
+            String function = call.function();
+            Script script = compile(call.script(), function != null, budget);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             CommandBridge bridge = new CommandBridge(
                     new ScriptExecutor(RedisCommands.TABLE, executor, store, readOnly, user),
                     budget);
-            byte[] reply = engine().run(
-                            script,
-                            call.keys(),
-                            call.arguments(),
-                            bridge,
-                            budget::isExhausted,
-                            isResp3(request));
+            byte[] reply = function != null
+                    ? engine().call(
+                                    script,
+                                    function,
+                                    call.keys(),
+                                    call.arguments(),
+                                    bridge,
+                                    budget::isExhausted,
+                                    isResp3(request))
+                    : engine().run(
+                                    script,
+                                    call.keys(),
+                                    call.arguments(),
+                                    bridge,
+                                    budget::isExhausted,
+                                    isResp3(request));
             return Reply.ok().withBlock(reply);
         } catch (ScriptException e) {
             return Reply.ok().withBlock(error(String.valueOf(e.getMessage())));
