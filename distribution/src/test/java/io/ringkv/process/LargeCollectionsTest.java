@@ -46,11 +46,15 @@ class LargeCollectionsTest extends SharedClusterTestBase {
                         .contains("too many for one message");
             }
             try (RespWire leaving = new RespWire(primary.port(), Tool.TIMEOUT)) {
-                leaving.send(RespWire.command(List.of("LRANGE", "long", "0", "-1")) + RespWire.command(List.of("QUIT")));
+                leaving.send(RespWire.command(List.of("LRANGE", "long", "0", "-1"))
+                        + RespWire.command(List.of("QUIT")));
                 assertThat(leaving.readToEnd()).startsWith("-").endsWith("\r\n+OK\r\n");
             }
             // The replies that nobody has read are dropped after a while.
-            Await.until("there is memory for another reply", Tool.TIMEOUT, () -> wire.call("LRANGE", "long", "0", "-1").startsWith("*"));
+            Await.until(
+                    "there is memory for another reply",
+                    Tool.TIMEOUT,
+                    () -> wire.call("LRANGE", "long", "0", "-1").startsWith("*"));
             wire.send(RespWire.command(List.of("LRANGE", "long", "0", "-1"))
                     + RespWire.command(List.of("DEL", "long"))
                     + RespWire.command(List.of("PING")));

@@ -65,8 +65,13 @@ class CollectionsTest {
 
     /** The node moves a command off its event loop, or stops it, by the work that the command accounts for. */
     @ParameterizedTest
-    @CsvSource({"SADD k #, SINTERCARD 100, k", "ZADD k 1 #, ZINTERCARD 100, k", "XADD k 1 f #; XGROUP CREATE k g 0, XCLAIM k g c 0, 1"})
-    void the_work_on_large_elements_is_accounted_for(String setup, String command, String repeated) throws RespException {
+    @CsvSource({
+        "SADD k #, SINTERCARD 100, k",
+        "ZADD k 1 #, ZINTERCARD 100, k",
+        "XADD k 1 f #; XGROUP CREATE k g 0, XCLAIM k g c 0, 1"
+    })
+    void the_work_on_large_elements_is_accounted_for(String setup, String command, String repeated)
+            throws RespException {
         for (String each : setup.split("; ")) {
             run(each.replace("#", "x".repeat(100_000)));
         }
@@ -80,15 +85,19 @@ class CollectionsTest {
         for (int i = 0; i < 20; i++) {
             run("SADD k " + "x".repeat(100_000) + i);
         }
-        executor.executeInChunks(RedisCommands.TABLE.parse(MapKeyStore.words("SUNION k")), store, false);
+        executor.executeInChunks(
+                RedisCommands.TABLE.parse(MapKeyStore.words("SUNION k")), store, false);
         assertThat(store.memoryMax()).isGreaterThan(3_500_000);
     }
 
     @Test
     void stream_entries_and_names_are_bounded() throws RespException {
-        assertThat(run("XADD k *" + (" f " + "x".repeat(1 << 20)).repeat(2)).text()).contains("too large");
+        assertThat(run("XADD k *" + (" f " + "x".repeat(1 << 20)).repeat(2)).text())
+                .contains("too large");
         run("XGROUP CREATE k g 0 MKSTREAM");
-        assertThat(run("XREADGROUP GROUP g " + "c".repeat(2_000) + " STREAMS k >").text()).contains("at most 1024 bytes");
+        assertThat(run("XREADGROUP GROUP g " + "c".repeat(2_000) + " STREAMS k >")
+                        .text())
+                .contains("at most 1024 bytes");
     }
 
     @Test

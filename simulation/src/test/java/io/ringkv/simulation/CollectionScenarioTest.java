@@ -43,7 +43,9 @@ class CollectionScenarioTest {
 
     private String run(Request request) {
         Reply reply = script.call(node, request);
-        return reply.isError() ? reply.errorCode() : new String(reply.block(), StandardCharsets.UTF_8).strip();
+        return reply.isError()
+                ? reply.errorCode()
+                : new String(reply.block(), StandardCharsets.UTF_8).strip();
     }
 
     private String run(String command, int numbers) {
@@ -60,13 +62,16 @@ class CollectionScenarioTest {
         run("SADD " + KEY, 300);
         assertThat(run(verb(Verb.GET).build())).isEqualTo("WRONG_TYPE");
         assertThat(run(verb(Verb.INCR).build())).isEqualTo("WRONG_TYPE");
-        assertThat(script.call(node, verb(Verb.EXPIRE).option(Option.TTL, "2s").build()).isOk()).isTrue();
+        assertThat(script.call(node, verb(Verb.EXPIRE).option(Option.TTL, "2s").build())
+                        .isOk())
+                .isTrue();
         assertThat(script.call(node, verb(Verb.EXISTS).build()).field("type")).isEqualTo("set");
         assertThat(run("SCARD " + KEY, 0)).isEqualTo(":300");
         script.waitFor(
                 "active expiry",
                 () -> script.call(node, Request.of(Verb.STATS)).items().stream()
-                        .anyMatch(item -> item.word(0).equals("pages") && item.word(1).equals("0")));
+                        .anyMatch(item ->
+                                item.word(0).equals("pages") && item.word(1).equals("0")));
         assertThat(run("SCARD " + KEY, 0)).isEqualTo(":0");
     }
 
@@ -79,7 +84,10 @@ class CollectionScenarioTest {
         assertThat(run(push) + run(push)).isEqualTo(":2000:2000");
         String position = script.call(node, verb(Verb.WATCH).build()).field("place");
         run("LSET " + KEY + " 5 6", 0);
-        assertThat(script.call(node, verb(Verb.WATCH).option(Option.SINCE, position).build()).status())
+        assertThat(script.call(
+                                node,
+                                verb(Verb.WATCH).option(Option.SINCE, position).build())
+                        .status())
                 .isEqualTo(Status.CONFLICT);
     }
 
@@ -87,7 +95,8 @@ class CollectionScenarioTest {
     void a_long_read_at_level_one_is_answered_by_the_primary() {
         start(StoreLimit.NONE);
         run("RPUSH " + KEY, 3_000);
-        Request read = CollectionSchedules.call("SORT_RO " + KEY + " BY {" + KEY + "}* DESC LIMIT 0 1", 0);
+        Request read =
+                CollectionSchedules.call("SORT_RO " + KEY + " BY {" + KEY + "}* DESC LIMIT 0 1", 0);
         assertThat(run(read.toBuilder().option(Option.LEVEL, "one").build())).endsWith("\r\n999");
     }
 
@@ -107,10 +116,12 @@ class CollectionScenarioTest {
         run("SADD " + KEY, 1_000);
         script.seconds(10);
         List<String> keys = script.keys("small", 40);
-        keys.forEach(key -> assertThat(script.put(node, key, "x".repeat(300)).isOk()).isTrue());
+        keys.forEach(key ->
+                assertThat(script.put(node, key, "x".repeat(300)).isOk()).isTrue());
         script.seconds(1);
         assertThat(run("EXISTS " + KEY, 0)).isEqualTo(":0");
-        assertThat(keys.stream().filter(key -> script.get(node, key).block() != null)).hasSizeGreaterThan(30);
+        assertThat(keys.stream().filter(key -> script.get(node, key).block() != null))
+                .hasSizeGreaterThan(30);
     }
 
     @Test
@@ -119,7 +130,8 @@ class CollectionScenarioTest {
         Script.Connection connection = script.connect(script.primaryOf(KEY));
         for (int round = 0; round < 10; round++) {
             for (int i = 0; i < 20; i++) {
-                connection.send(CollectionSchedules.call("RPUSH {" + KEY + "}" + round + "-" + i, 100));
+                connection.send(
+                        CollectionSchedules.call("RPUSH {" + KEY + "}" + round + "-" + i, 100));
             }
             script.seconds(0.1);
         }

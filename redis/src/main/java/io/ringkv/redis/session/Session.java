@@ -356,7 +356,8 @@ public final class Session {
     }
 
     private void defer(Reply reply) {
-        boolean fits = deferredBytes + reply.blockBytes() < LARGE_BYTES || mayHold.test(heldBytes() + reply.blockBytes());
+        boolean fits = deferredBytes + reply.blockBytes() < LARGE_BYTES
+                || mayHold.test(heldBytes() + reply.blockBytes());
         deferred.add(fits ? reply : REPLY_DROPPED);
         deferredBytes += fits ? reply.blockBytes() : 0;
     }

@@ -107,7 +107,8 @@ final class Streams {
     /** Checks the name of a new group or consumer. Each pending entry stores its consumer's name. */
     static byte[] name(Args args, int i) throws RespException {
         if (args.bytes(i).length > NAME_BYTES_MAX) {
-            throw new RespException("ERR the name of a group or consumer has at most " + NAME_BYTES_MAX + " bytes");
+            throw new RespException(
+                    "ERR the name of a group or consumer has at most " + NAME_BYTES_MAX + " bytes");
         }
         return args.bytes(i);
     }

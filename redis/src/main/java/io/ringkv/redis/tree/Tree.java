@@ -248,7 +248,8 @@ public final class Tree {
      */
     private void rebalance(TreePath path, int changedLevel, int edge, boolean hasShrunk) {
         isChanged = true;
-        pages.spend((long) STEPS_PER_LEVEL * path.pages.length + path.leaf().length() / BYTES_PER_STEP);
+        pages.spend(
+                (long) STEPS_PER_LEVEL * path.pages.length + path.leaf().length() / BYTES_PER_STEP);
         for (int level = changedLevel; level < root.level(); level++) {
             Page page = path.pages[level];
             Page parent = path.pages[level + 1];

@@ -94,7 +94,9 @@ public final class SimCollectionClient implements RequestSender.Outcome {
             return;
         }
         if (isBusy && !inFlight) {
-            String members = IntStream.range(0, 1_500).mapToObj(i -> " " + i + " " + random.nextInt(2_000)).collect(Collectors.joining());
+            String members = IntStream.range(0, 1_500)
+                    .mapToObj(i -> " " + i + " " + random.nextInt(2_000))
+                    .collect(Collectors.joining());
             adding = -1;
             send(Request.builder(Verb.CALL).value(RespArray.encode(words("ZADD copy0" + members))));
         } else if (!inFlight && random.nextBoolean()) {

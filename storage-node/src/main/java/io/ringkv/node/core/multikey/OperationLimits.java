@@ -24,6 +24,9 @@ public record OperationLimits(
     /** @param heldBytes the memory that the replies of earlier operations still take */
     public static OperationLimits inBackground(NodeBounds bounds, long heldBytes) {
         return new OperationLimits(
-                bounds.limits().valueBytesMax(), bounds.pageBytes(), Math.max(EVENT_LOOP_MEMORY_BYTES, bounds.commandBytes() - heldBytes), true);
+                bounds.limits().valueBytesMax(),
+                bounds.pageBytes(),
+                Math.max(EVENT_LOOP_MEMORY_BYTES, bounds.commandBytes() - heldBytes),
+                true);
     }
 }

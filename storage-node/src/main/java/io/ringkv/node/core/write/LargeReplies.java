@@ -23,7 +23,8 @@ public final class LargeReplies {
     private static final long UNREAD_NANOS_MAX = 2_000_000_000L;
 
     private static final Reply GONE = Reply.error(
-                    ErrorCode.OVERLOADED, "the reply was not read in time, and has been dropped; nothing was applied. Try again")
+                    ErrorCode.OVERLOADED,
+                    "the reply was not read in time, and has been dropped; nothing was applied. Try again")
             .with("retry-after", "50ms");
 
     private static final class Stored {
@@ -85,6 +86,8 @@ public final class LargeReplies {
 
     /** Drops the replies that are no longer being read. */
     public void tick(long now) {
-        replies.values().removeIf(reply -> now - reply.usedAt > (reply.isStarted ? IDLE_NANOS_MAX : UNREAD_NANOS_MAX));
+        replies.values()
+                .removeIf(reply ->
+                        now - reply.usedAt > (reply.isStarted ? IDLE_NANOS_MAX : UNREAD_NANOS_MAX));
     }
 }

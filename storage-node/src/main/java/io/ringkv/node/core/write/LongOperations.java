@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.multikey.NewestRows;
@@ -55,7 +54,8 @@ public final class LongOperations {
             ErrorCode.TOO_LARGE,
             "the command did not finish in time; nothing was written. Split it");
     private static final Reply MEMORY_IN_USE = Reply.error(
-                    ErrorCode.OVERLOADED, "long replies take the memory that this operation needs; nothing was applied. Try again")
+                    ErrorCode.OVERLOADED,
+                    "long replies take the memory that this operation needs; nothing was applied. Try again")
             .with("retry-after", "1s");
     private static final Reply KILLED = Reply.error(
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
@@ -126,7 +126,8 @@ public final class LongOperations {
     private final class Attempt implements Background.Work {
         private final SlotLock slotLock;
         private final Scripts scripts;
-        private final long heldBytes = Objects.requireNonNull(writes).largeReplies().bytes();
+        private final long heldBytes =
+                Objects.requireNonNull(writes).largeReplies().bytes();
         private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
 

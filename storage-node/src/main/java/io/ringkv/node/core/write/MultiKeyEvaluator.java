@@ -144,10 +144,11 @@ public final class MultiKeyEvaluator {
 
     private static Reply outOfMemory(OperationLimits limits) {
         return Reply.error(
-                ErrorCode.TOO_LARGE,
-                "the operation needs more than the " + (limits.memoryBytes() >> 20)
-                        + " MiB of memory that one may use on this node; nothing was written. Split it, or give the"
-                        + " node a larger heap").with(MEMORY_FIELD, limits.memoryBytes());
+                        ErrorCode.TOO_LARGE,
+                        "the operation needs more than the " + (limits.memoryBytes() >> 20)
+                                + " MiB of memory that one may use on this node; nothing was written. Split it, or give the"
+                                + " node a larger heap")
+                .with(MEMORY_FIELD, limits.memoryBytes());
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
@@ -186,7 +185,9 @@ public final class MultiKeyWrites {
 
     /** Appends the next pages of a large operation. Returns false if the operation was refused instead. */
     boolean stage(Operation operation, PrimaryRole role, PageStaging staging) {
-        if (refuseIfFormatTooOld(operation) || admission.refuseIfNoSpace(operation, role) || admission.refuseIfReserveIsLow(operation)) {
+        if (refuseIfFormatTooOld(operation)
+                || admission.refuseIfNoSpace(operation, role)
+                || admission.refuseIfReserveIsLow(operation)) {
             return false;
         }
         staging.appendNext(slotLog, role);
@@ -231,7 +232,9 @@ public final class MultiKeyWrites {
             return;
         }
         // Commands such as XREADGROUP are accepted by a full store, so that a queue can drain.
-        if (hasCollection && decision.rows().growth() > 0 && admission.refuseIfReserveIsLow(operation)) {
+        if (hasCollection
+                && decision.rows().growth() > 0
+                && admission.refuseIfReserveIsLow(operation)) {
             return;
         }
         // A script can call commands that are newer than the request that carries it.
