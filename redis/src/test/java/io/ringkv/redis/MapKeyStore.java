@@ -27,10 +27,14 @@ final class MapKeyStore implements KeyStore {
     private long allocated;
     private int changes;
     private int pagesRead;
+    private long steps;
+    private long memoryMax;
     private int pagesWritten;
 
     static List<byte[]> words(String command) {
-        return Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
+        return Stream.of(command.split(" "))
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList();
     }
 
     /** Returns how often a key or a page was written or deleted. */
@@ -44,6 +48,15 @@ final class MapKeyStore implements KeyStore {
 
     int pagesWritten() {
         return pagesWritten;
+    }
+
+    long steps() {
+        return steps;
+    }
+
+    /** Returns the most memory that a command has accounted for. */
+    long memoryMax() {
+        return memoryMax;
     }
 
     int pages() {
@@ -137,7 +150,12 @@ final class MapKeyStore implements KeyStore {
     }
 
     @Override
+    public void spend(long more) {
+        steps += more;
+    }
+
+    @Override
     public void requireMemory(long bytes) {
-        // The tests stay small.
+        memoryMax = Math.max(memoryMax, bytes);
     }
 }

@@ -193,7 +193,7 @@ public final class Keyspace {
 
     /** Returns an empty collection that is never stored. */
     public Head temporary() {
-        return new Head(new PageBuffer(store), Entry.empty());
+        return new Head(pages().temporary(), Entry.empty());
     }
 
     private Head open(byte[] key, ValueType type) throws RespException {
@@ -206,7 +206,9 @@ public final class Keyspace {
         spend(stored.length / 64);
         reserve(stored.length);
         Head head = new Head(pages(), stored);
-        opened.put(ByteBuffer.wrap(key), new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false));
+        opened.put(
+                ByteBuffer.wrap(key),
+                new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false));
         return head;
     }
 

@@ -50,14 +50,17 @@ final class Claim {
         if (claim.lastId.isAfter(group.lastDelivered())) {
             group.setPosition(claim.lastId, group.entriesRead());
         }
-        group.touch(args.bytes(3), keys.nowMs(), false);
+        group.touch(Streams.name(args, 3), keys.nowMs(), false);
         ids.forEach(id -> claim.claim(stream, group, id));
         claim.writeClaimed(stream, out);
     }
 
     private long number(int i, String what) throws RespException {
         return args.integer(
-                i, Long.MIN_VALUE, Long.MAX_VALUE, "Invalid " + what + " argument for " + args.command().title());
+                i,
+                Long.MIN_VALUE,
+                Long.MAX_VALUE,
+                "Invalid " + what + " argument for " + args.command().title());
     }
 
     private void parseOptions(int first) throws RespException {
@@ -97,7 +100,7 @@ final class Claim {
         }
         StreamValue stream = keys.openStream(args.bytes(1));
         ConsumerGroup group = Streams.group(args, stream);
-        group.touch(args.bytes(3), keys.nowMs(), false);
+        group.touch(Streams.name(args, 3), keys.nowMs(), false);
         next = group.firstPendingFrom(next);
         for (long attempts = count * ATTEMPTS_PER_ENTRY;
                 next != null && attempts > 0 && claim.claimed.size() + claim.deleted.size() < count;
@@ -123,7 +126,11 @@ final class Claim {
             return;
         }
         long counted = (pending == null ? 1 : pending.deliveries()) + (onlyIds ? 0 : 1);
-        group.assign(id, group.touch(args.bytes(3), keys.nowMs(), true), deliveredMs, deliveries < 0 ? counted : deliveries);
+        group.assign(
+                id,
+                group.touch(args.bytes(3), keys.nowMs(), true),
+                deliveredMs,
+                deliveries < 0 ? counted : deliveries);
         add(claimed, id);
     }
 

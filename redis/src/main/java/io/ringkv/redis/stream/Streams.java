@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 final class Streams {
     private static final Pattern ID = Pattern.compile("([0-9]{1,20})(?:-([0-9]{1,20}))?");
     private static final int ID_CHARS_MAX = 41;
+    private static final int NAME_BYTES_MAX = 1_024;
     private static final long PENDING_BYTES = 100;
 
     private Streams() {}
@@ -64,7 +65,9 @@ final class Streams {
 
     /** Also accepts {@code -} and {@code +}. */
     static StreamId parseOrExtreme(String text, long defaultSequence) throws RespException {
-        return text.equals("-") ? StreamId.MIN : text.equals("+") ? StreamId.MAX : parse(text, defaultSequence);
+        return text.equals("-")
+                ? StreamId.MIN
+                : text.equals("+") ? StreamId.MAX : parse(text, defaultSequence);
     }
 
     /** Parses a bound of a range, which a {@code (} excludes, and returns the id that is included. */
@@ -75,7 +78,8 @@ final class Streams {
         }
         StreamId id = parse(text.substring(1), isEnd ? -1 : 0);
         if (id.equals(isEnd ? StreamId.MIN : StreamId.MAX)) {
-            throw new RespException("ERR invalid " + (isEnd ? "end" : "start") + " ID for the interval");
+            throw new RespException(
+                    "ERR invalid " + (isEnd ? "end" : "start") + " ID for the interval");
         }
         return isEnd ? id.previous() : id.next();
     }
@@ -84,7 +88,8 @@ final class Streams {
     static ConsumerGroup group(Args args, StreamValue stream) throws RespException {
         ConsumerGroup group = stream.group(args.bytes(2));
         if (group == null) {
-            throw new RespException("NOGROUP No such key '" + args.text(1) + "' or consumer group '" + args.text(2) + "'");
+            throw new RespException("NOGROUP No such key '" + args.text(1) + "' or consumer group '"
+                    + args.text(2) + "'");
         }
         return group;
     }
@@ -93,14 +98,24 @@ final class Streams {
     static ConsumerGroup groupOfSubcommand(Args args, StreamValue stream) throws RespException {
         ConsumerGroup group = stream.group(args.bytes(3));
         if (group == null) {
-            throw new RespException("NOGROUP No such consumer group '" + args.text(3) + "' for key name '" + args.text(2) + "'");
+            throw new RespException("NOGROUP No such consumer group '" + args.text(3)
+                    + "' for key name '" + args.text(2) + "'");
         }
         return group;
     }
 
+    /** Checks the name of a new group or consumer. Each pending entry stores its consumer's name. */
+    static byte[] name(Args args, int i) throws RespException {
+        if (args.bytes(i).length > NAME_BYTES_MAX) {
+            throw new RespException(
+                    "ERR the name of a group or consumer has at most " + NAME_BYTES_MAX + " bytes");
+        }
+        return args.bytes(i);
+    }
+
     static RespException subcommandSyntax(Args args) {
-        return new RespException("ERR unknown subcommand or wrong number of arguments for '" + args.text(1) + "'. Try "
-                + args.text(0).toUpperCase(Locale.ROOT) + " HELP.");
+        return new RespException("ERR unknown subcommand or wrong number of arguments for '"
+                + args.text(1) + "'. Try " + args.text(0).toUpperCase(Locale.ROOT) + " HELP.");
     }
 
     static void write(StreamId id, RespWriter out) {
@@ -114,15 +129,18 @@ final class Streams {
         entry.fields().forEach(out::bulk);
     }
 
-    static void writeRange(StreamValue stream, IndexRange range, boolean backwards, RespWriter out) {
+    static void writeRange(
+            StreamValue stream, IndexRange range, boolean backwards, RespWriter out) {
         out.array(range.size());
         stream.range(range.from(), range.to(), backwards).forEach(entry -> write(entry, out));
     }
 
     /** Copies the first pending entries, so that the caller can change the group while it handles them. */
-    static List<ConsumerGroup.Pending> first(ConsumerGroup.PendingRange range, long count, Keyspace keys) {
+    static List<ConsumerGroup.Pending> first(
+            ConsumerGroup.PendingRange range, long count, Keyspace keys) {
         List<ConsumerGroup.Pending> first = new ArrayList<>();
-        for (Iterator<ConsumerGroup.Pending> all = range.entries().iterator(); first.size() < count && all.hasNext(); ) {
+        for (Iterator<ConsumerGroup.Pending> all = range.entries().iterator();
+                first.size() < count && all.hasNext(); ) {
             first.add(reserved(all.next(), keys));
         }
         return first;

@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +68,7 @@ public final class SimCollectionClient implements RequestSender.Outcome {
     private final World world;
     private final RequestSender sender;
     private final SplittableRandom random;
+    private final boolean isBusy;
 
     /** The bounds of the last number. The upper one includes moves with an unknown outcome. */
     private long lastAtLeast;
@@ -77,7 +80,9 @@ public final class SimCollectionClient implements RequestSender.Outcome {
 
     private boolean inFlight;
 
-    public SimCollectionClient(World world, RequestSender sender) {
+    /** @param isBusy whether to send one large command after the other, so that faults hit their staging */
+    public SimCollectionClient(World world, RequestSender sender, boolean isBusy) {
+        this.isBusy = isBusy;
         this.world = world;
         this.sender = sender;
         this.random = world.stream("collections");
@@ -88,19 +93,26 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         if (world.now() >= end) {
             return;
         }
-        if (!inFlight && random.nextBoolean()) {
+        if (isBusy && !inFlight) {
+            String members = IntStream.range(0, 1_500)
+                    .mapToObj(i -> " " + i + " " + random.nextInt(2_000))
+                    .collect(Collectors.joining());
+            adding = -1;
+            send(Request.builder(Verb.CALL).value(RespArray.encode(words("ZADD copy0" + members))));
+        } else if (!inFlight && random.nextBoolean()) {
             move(random.nextInt(8) == 0 ? 80 : random.nextInt(6));
         } else if (!inFlight) {
             changeCopies();
         }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
+        world.after(random.nextLong(PAUSE_NANOS_MAX / (isBusy ? 10 : 1)), () -> runUntil(end));
     }
 
     /** With a count of 0, this checks the collections. */
     public void move(int count) {
         adding = count;
         lastAtMost += count;
-        ScriptCall call = new ScriptCall(false, bytes(MOVE), words("last"), words(count + " " + random.nextInt(1, 100)));
+        ScriptCall call = new ScriptCall(
+                false, bytes(MOVE), words("last"), words(count + " " + random.nextInt(1, 100)));
         send(Request.builder(Verb.EVAL).argument("last").value(call.encode()));
     }
 
@@ -109,14 +121,18 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         String source = KEYS.get(random.nextInt(KEYS.size()));
         String copy = "copy" + random.nextInt(2);
         Request.Builder call = Request.builder(Verb.CALL);
-        send(switch (random.nextInt(8)) {
-            case 0 -> Request.builder(Verb.PUT).argument(copy).value(bytes("text"));
-            case 1 -> Request.builder(Verb.DELETE).argument(copy);
-            case 2 -> call.value(RespArray.encode(words("PEXPIRE " + copy + " 500")));
-            case 3 -> call.value(RespArray.encode(words("RENAME copy0 copy1")));
-            case 4 -> call.value(RespArray.encode(words("ZUNIONSTORE " + copy + " 2 zset set")));
-            default -> call.value(RespArray.encode(words("COPY " + source + " " + copy + " REPLACE")));
-        });
+        send(
+                switch (random.nextInt(8)) {
+                    case 0 -> Request.builder(Verb.PUT).argument(copy).value(bytes("text"));
+                    case 1 -> Request.builder(Verb.DELETE).argument(copy);
+                    case 2 -> call.value(RespArray.encode(words("PEXPIRE " + copy + " 500")));
+                    case 3 -> call.value(RespArray.encode(words("RENAME copy0 copy1")));
+                    case 4 ->
+                        call.value(RespArray.encode(words("ZUNIONSTORE " + copy + " 2 zset set")));
+                    default ->
+                        call.value(RespArray.encode(
+                                words("COPY " + source + " " + copy + " REPLACE")));
+                });
     }
 
     private void send(Request.Builder request) {
@@ -145,7 +161,9 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         RespValue before = RespValue.parse(Objects.requireNonNull(reply.block()));
         long last = before.type() == RespValue.Type.INTEGER ? Long.parseLong(before.text()) : -1;
         if (last < lastAtLeast || last + adding > lastAtMost) {
-            throw new IllegalStateException("the collections are damaged: a move found " + before.text() + " instead of " + lastAtLeast + " to " + (lastAtMost - adding));
+            throw new IllegalStateException(
+                    "the collections are damaged: a move found " + before.text() + " instead of "
+                            + lastAtLeast + " to " + (lastAtMost - adding));
         }
         lastAtLeast = last + adding;
     }

@@ -47,6 +47,7 @@ public final class Evictions implements StatsSource {
     private long primaryBytesValidUntil;
     private long nothingEvictableUntil;
     private long evicted;
+    private long pagesLeft;
 
     public Evictions(
             NodeConfig config,
@@ -117,6 +118,7 @@ public final class Evictions implements StatsSource {
         // the used space.
         boolean isOverLimit = capacity.overLimit() > 0;
         int rowsLeft = ROWS_PER_TURN;
+        pagesLeft = ROWS_PER_TURN;
         while (rowsLeft > 0 && mustFree(targetBytes)) {
             int read = candidates.read(
                     now,
@@ -131,15 +133,17 @@ public final class Evictions implements StatsSource {
             }
             rowsLeft -= read;
             int evictionsLeft = 1 + read / SAMPLED_PER_EVICTION;
-            while (evictionsLeft > 0 && mustFree(targetBytes)
-                    && evictNext(now, nowMs)) {
+            while (evictionsLeft > 0 && mustFree(targetBytes) && evictNext(now, nowMs)) {
                 evictionsLeft--;
             }
         }
     }
 
-    /** Evicting a large collection frees its space only later. Meanwhile no other keys are evicted in its place. */
+    /** Frees the pages of evicted collections first, so that no other keys are evicted in their place. */
     private boolean mustFree(long targetBytes) {
+        if (slots.bytes().sum() > targetBytes) {
+            pagesLeft = collector.collect(pagesLeft);
+        }
         return slots.bytes().sum() > targetBytes && !collector.hasPendingWork();
     }
 

@@ -49,6 +49,16 @@ public final class OperationPages {
         return bytes + (long) PAGE_OVERHEAD_BYTES * written.size() + garbageBytes();
     }
 
+    long growth() {
+        long growth = bytes;
+        for (PageId id : written.keySet()) {
+            Row before = read.get(id);
+            // The row has no value any more, so its bytes are its header.
+            growth -= before == null ? 0 : before.length() - before.bytes().length;
+        }
+        return growth;
+    }
+
     /** Returns an upper bound for the size of the garbage lists. */
     public long garbageBytes() {
         return (long) GARBAGE_ITEM_BYTES * garbage.size();
@@ -85,7 +95,10 @@ public final class OperationPages {
             return first == null ? List.of() : List.of(first);
         }
         List<Key> keys = ids.stream().takeWhile(id -> !isOwn(id)).map(this::key).toList();
-        return rows.findFirst(keys).stream().takeWhile(Row::isPage).map(Row::value).toList();
+        return rows.findFirst(keys).stream()
+                .takeWhile(Row::isPage)
+                .map(Row::value)
+                .toList();
     }
 
     PageId allocate() {
@@ -125,7 +138,8 @@ public final class OperationPages {
         Iterator<Map.Entry<PageId, byte @Nullable []>> all = written.entrySet().iterator();
         while (all.hasNext() && writes.size() < countMax && taken < bytesMax) {
             Map.Entry<PageId, byte @Nullable []> next = all.next();
-            PageWrite write = new PageWrite(key(next.getKey()), read.get(next.getKey()), next.getValue());
+            PageWrite write =
+                    new PageWrite(key(next.getKey()), read.get(next.getKey()), next.getValue());
             writes.add(write);
             taken += write.bytes();
             all.remove();

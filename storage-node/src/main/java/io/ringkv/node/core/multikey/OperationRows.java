@@ -69,7 +69,8 @@ public final class OperationRows {
     private long bytesRead;
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
-    public OperationRows(NewestRows rows, SlotLogPosition position, long nowMs, OperationLimits limits) {
+    public OperationRows(
+            NewestRows rows, SlotLogPosition position, long nowMs, OperationLimits limits) {
         this.rows = rows;
         this.position = position;
         this.nowMs = nowMs;
@@ -111,6 +112,15 @@ public final class OperationRows {
     /** Returns the size of all rows that the operation produced, including those that it later overwrote. */
     public long bytesProduced() {
         return bytesProduced;
+    }
+
+    /** Returns how many bytes the new rows and pages have more than those that they replace. */
+    public long growth() {
+        long growth = bytes + pages.growth();
+        for (Entry entry : written) {
+            growth -= entry.before == null ? 0 : entry.before.length();
+        }
+        return growth;
     }
 
     /** Returns the number of written keys. */
@@ -227,7 +237,8 @@ public final class OperationRows {
     }
 
     private void write(Entry entry, StoredValue value, long expiryMs) {
-        Row row = Row.withValue(position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
+        Row row = Row.withValue(
+                position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
         replace(entry, row);
         if (row.hasExpiredAt(nowMs)) {
             // The expiry is already in the past, so the rest of the operation must not see the

@@ -46,6 +46,7 @@ public final class MultiKeyEvaluator {
             ErrorCode.TOO_LARGE,
             "only Redis commands can write this much to collections; nothing was written. Use CALL for every write");
 
+    private static final String MEMORY_FIELD = "memory-max";
     private static final int GARBAGE_LISTS_MAX = 1_024;
 
     /**
@@ -57,6 +58,10 @@ public final class MultiKeyEvaluator {
     public record Decision(OperationRows rows, Reply reply, List<byte[]> chunks) {
         Decision(OperationRows rows, Reply reply) {
             this(rows, reply, List.of());
+        }
+
+        boolean isOutOfMemory() {
+            return reply.field(MEMORY_FIELD) != null;
         }
 
         boolean isRefused() {
@@ -82,7 +87,11 @@ public final class MultiKeyEvaluator {
      * @param seed for commands that choose elements at random
      */
     static Decision evaluate(
-            Request request, OperationRows operationRows, Scripts scripts, ScriptBudget budget, long seed) {
+            Request request,
+            OperationRows operationRows,
+            Scripts scripts,
+            ScriptBudget budget,
+            long seed) {
         RowKeyStore store = new RowKeyStore(operationRows, budget::isExhausted, seed);
         MultiKeyEvaluator evaluator =
                 new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(operationRows, budget));
@@ -109,7 +118,9 @@ public final class MultiKeyEvaluator {
 
     /** The replies of a command that is split by slot are merged, so they cannot be passed on in chunks. */
     private static boolean mayReplyInChunks(Request request) {
-        return request.verb() == Verb.CALL && !request.writes() && Args.of(request).command().merge() == null;
+        return request.verb() == Verb.CALL
+                && !request.writes()
+                && Args.of(request).command().merge() == null;
     }
 
     private static Decision joinedIfShort(OperationRows operationRows, List<byte[]> chunks) {
@@ -133,10 +144,11 @@ public final class MultiKeyEvaluator {
 
     private static Reply outOfMemory(OperationLimits limits) {
         return Reply.error(
-                ErrorCode.TOO_LARGE,
-                "the operation needs more than the " + (limits.memoryBytes() >> 20)
-                        + " MiB of memory that one may use on this node; nothing was written. Split it, or give the"
-                        + " node a larger heap");
+                        ErrorCode.TOO_LARGE,
+                        "the operation needs more than the " + (limits.memoryBytes() >> 20)
+                                + " MiB of memory that one may use on this node; nothing was written. Split it, or give the"
+                                + " node a larger heap")
+                .with(MEMORY_FIELD, limits.memoryBytes());
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
@@ -207,7 +219,8 @@ public final class MultiKeyEvaluator {
     }
 
     private static boolean isTooLarge(OperationRows operationRows) {
-        long bytesMax = Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.limits().valueBytesMax());
+        long bytesMax =
+                Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.limits().valueBytesMax());
         return operationRows.count() > Limits.OPERATION_KEYS_MAX
                 || operationRows.pages().garbageLists() > GARBAGE_LISTS_MAX
                 || operationRows.bytes() + PageStaging.unstagedBytes(operationRows) > bytesMax
