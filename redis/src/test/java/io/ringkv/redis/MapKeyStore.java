@@ -1,5 +1,6 @@
 package io.ringkv.redis;
 
+import java.util.function.Consumer;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.Row;
@@ -90,6 +91,11 @@ final class MapKeyStore implements KeyStore {
     @Override
     public Row find(byte[] key) {
         return rows.get(ByteBuffer.wrap(key));
+    }
+
+    @Override
+    public void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) {
+        rows.keySet().forEach(key -> action.accept(key.array()));
     }
 
     @Override

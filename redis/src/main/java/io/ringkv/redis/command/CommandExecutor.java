@@ -37,9 +37,13 @@ public final class CommandExecutor {
 
     /** Executes a command with a {@link Handler.Data} or {@link Handler.Local} function, and returns its reply in RESP. */
     public byte[] execute(Args args, KeyStore store, boolean resp3) {
+        return execute(args, args.command().handler(), store, resp3);
+    }
+
+    byte[] execute(Args args, Handler handler, KeyStore store, boolean resp3) {
         // A command that was stopped has left a part of its reply.
         run(
-                args,
+                args, handler,
                 new Keyspace(store),
                 store.nowMs(),
                 writer.to(buffer.clear(), resp3),
@@ -57,7 +61,7 @@ public final class CommandExecutor {
             chunks.add(ByteBufUtil.getBytes(buffer));
             buffer.clear();
         });
-        if (!run(args, keys, store.nowMs(), writer, limits, CHUNK_BYTES)) {
+        if (!run(args, args.command().handler(), keys, store.nowMs(), writer, limits, CHUNK_BYTES)) {
             chunks.clear();
         }
         chunks.add(takeReply());
@@ -79,12 +83,13 @@ public final class CommandExecutor {
 
     /** Executes a command with a {@link Handler.Local} function, and writes its reply. */
     public static void executeLocal(Args args, long nowMs, RespWriter out, Limits limits) {
-        run(args, null, nowMs, out, limits, limits.operationBytesMax());
+        run(args, args.command().handler(), null, nowMs, out, limits, limits.operationBytesMax());
     }
 
     /** Returns false if the reply is an error. */
     private static boolean run(
             Args args,
+            Handler handler,
             @Nullable Keyspace keys,
             long nowMs,
             RespWriter out,
@@ -94,7 +99,6 @@ public final class CommandExecutor {
         out.limit(start + bytesMax);
         String error = null;
         try {
-            Handler handler = args.command().handler();
             if (handler instanceof Handler.Data function && keys != null) {
                 args.validateKeys(limits);
                 function.run(args, keys, out);

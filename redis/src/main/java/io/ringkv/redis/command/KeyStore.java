@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import java.util.function.Consumer;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.tree.PageStore;
@@ -26,6 +27,9 @@ public interface KeyStore extends PageStore {
     /** Returns null if the key does not exist. */
     @Nullable
     Row find(byte[] key);
+
+    /** Passes on each key of the database with this prefix once, and maybe some that no longer exist. Not for database 0. */
+    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action);
 
     /**
      * Replaces the key's value, and frees the pages of the old one. An expiry time in the past deletes the key.

@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import java.util.function.Consumer;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -73,6 +74,11 @@ public final class Keyspace {
     /** Accounts for memory that the command holds until it ends. */
     public void reserve(long bytes) {
         pages().reserve(bytes);
+    }
+
+    /** See {@link KeyStore#forEachPossibleKey}. */
+    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) {
+        store.forEachPossibleKey(prefix, action);
     }
 
     public boolean exists(byte[] key) {

@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.User;
 import io.ringkv.redis.wire.RespException;
@@ -22,10 +23,16 @@ public record ScriptExecutor(
     /** Returns the reply in RESP. */
     public byte[] call(List<byte[]> words, boolean resp3) {
         try {
-            return executor.execute(validate(words), keys, resp3);
+            Args args = validate(words);
+            return executor.execute(args, handlerOf(args.command()), keys, resp3);
         } catch (RespException e) {
             return executor.error(e.error());
         }
+    }
+
+    private Handler handlerOf(Command command) {
+        Handler scan = Slots.databaseOf(keys.slot()) == 0 ? null : ScriptScans.handlerOf(command);
+        return scan == null ? command.handler() : scan;
     }
 
     private Args validate(List<byte[]> words) throws RespException {
@@ -42,11 +49,12 @@ public record ScriptExecutor(
         if (readOnly && command.has(Flag.WRITE)) {
             throw new RespException("ERR Write commands are not allowed from read-only scripts.");
         }
+        Handler handler = handlerOf(command);
         if (command.has(Flag.NOSCRIPT)
-                || !command.isData() && !(command.handler() instanceof Handler.Local)) {
+                || !(handler instanceof Handler.Data || handler instanceof Handler.Local)) {
             throw new RespException(
                     command.group() == CommandGroup.GENERIC
-                            ? "ERR commands on the whole keyspace are not allowed from a script"
+                            ? "ERR commands on the whole keyspace are not allowed from a script, except KEYS and SCAN in databases 1-15"
                             : "ERR This Redis command is not allowed from script");
         }
         Args args = new Args(command, words);

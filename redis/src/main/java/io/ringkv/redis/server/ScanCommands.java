@@ -1,5 +1,6 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.redis.command.KeyScan;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.Flag.READONLY;
@@ -24,7 +25,6 @@ import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -61,36 +61,15 @@ public final class ScanCommands {
     private ScanCommands() {}
 
     private static void scan(Call call) throws RespException {
-        String cursor = call.text(1);
-        if (!cursor.matches("[0-9]{1,20}") || new BigInteger(cursor).bitLength() > Long.SIZE) {
-            throw new RespException("ERR invalid cursor");
-        }
-        long count = COUNT_MIN;
-        String type = null;
-        byte[] pattern = null;
-        for (int i = 2; i < call.count(); i += 2) {
-            if (i + 1 == call.count()) {
-                throw RespException.syntax();
-            }
-            switch (call.option(i)) {
-                case "match" -> pattern = call.bytes(i + 1);
-                case "count" -> {
-                    count = call.integer(i + 1);
-                    if (count < 1) {
-                        throw RespException.syntax();
-                    }
-                }
-                case "type" -> type = call.option(i + 1);
-                default -> throw RespException.syntax();
-            }
-        }
+        KeyScan options = KeyScan.parse(call.args());
+        String type = options.type();
         if (type != null && ValueType.named(type) == null) {
             call.reply(out -> writePage("0", List.of(), out));
             return;
         }
-        Request.Builder scan = scanRequest(call, pattern)
-                .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + cursor)
-                .option(Option.LIMIT, Math.min(Math.max(count, COUNT_MIN), COUNT_MAX))
+        Request.Builder scan = scanRequest(call, options.pattern())
+                .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + options.cursor())
+                .option(Option.LIMIT, Math.min(Math.max(options.count(), COUNT_MIN), COUNT_MAX))
                 .option(Option.TIMEOUT, "1s");
         if (type != null) {
             scan.option(Option.TYPE, type);

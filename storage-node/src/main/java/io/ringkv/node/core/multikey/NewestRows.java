@@ -1,5 +1,6 @@
 package io.ringkv.node.core.multikey;
 
+import io.ringkv.script.StoppedException;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.Row;
 
@@ -40,5 +41,13 @@ public interface NewestRows {
             bytes += row.length();
         }
         return found;
+    }
+
+    /**
+     * Returns some of the slot's keys with values, in order, from this one on; none only at the end. Listing keys takes
+     * long, so on the event loop it stops the operation, which then continues in the background.
+     */
+    default List<byte[]> keysFrom(byte[] first) {
+        throw new StoppedException();
     }
 }

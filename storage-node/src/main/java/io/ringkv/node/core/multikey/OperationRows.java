@@ -1,5 +1,10 @@
 package io.ringkv.node.core.multikey;
 
+import java.util.function.Consumer;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.PageKeys;
@@ -287,6 +292,28 @@ public final class OperationRows {
         }
         // A pattern of SORT can produce any key.
         return PageKeys.isReserved(key) ? null : live(entry(key));
+    }
+
+    /** Passes on the written and the stored keys that have this prefix. */
+    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) {
+        // That a key is missing may be due to any write that is not committed yet (rule G4).
+        highestSequenceRead = position.lastSequence();
+        KeyRange range = KeyRange.ofPrefix(prefix);
+        Set<Key> own = new LinkedHashSet<>();
+        written.forEach(entry -> own.add(entry.key));
+        own.stream().map(Key::bytes).filter(range::contains).forEach(action);
+        byte[] next = prefix;
+        for (List<byte[]> keys = rows.keysFrom(next); !keys.isEmpty(); keys = rows.keysFrom(next)) {
+            for (byte[] key : keys) {
+                if (!range.contains(key)) {
+                    return;
+                }
+                if (!own.contains(new Key(position.slot(), key))) {
+                    action.accept(key);
+                }
+                next = Arrays.copyOf(key, key.length + 1);
+            }
+        }
     }
 
     /** Writes a value without reading the old one, whose pages are freed. Returns the key's new version. */

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.multikey;
 
+import java.util.function.Consumer;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.KeyStore;
@@ -77,6 +78,11 @@ public final class RowKeyStore implements KeyStore {
     @Override
     public @Nullable Row find(byte[] key) {
         return rows.find(key);
+    }
+
+    @Override
+    public void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) {
+        rows.forEachPossibleKey(prefix, action);
     }
 
     @Override

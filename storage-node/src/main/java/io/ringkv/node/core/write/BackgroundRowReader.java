@@ -1,5 +1,7 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.node.port.KeyCursor;
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -18,6 +20,8 @@ import java.util.List;
 record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) implements NewestRows {
     /** The number of rows that are read in one event loop turn. */
     private static final int ROWS_PER_TURN = 200;
+
+    private static final int KEYS_PER_TURN = 1_000;
 
     private static final class RowHolder {
         @Nullable
@@ -49,5 +53,18 @@ record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) impl
         NewestRows direct = key -> rows.peek(slot, key);
         core.runOnLoop(() -> found.addAll(direct.findFirst(keys)));
         return found;
+    }
+
+    @Override
+    public List<byte[]> keysFrom(byte[] first) {
+        List<byte[]> keys = new ArrayList<>();
+        core.runOnLoop(() -> {
+            try (KeyCursor cursor = rows.listed(Slots.databaseOf(slot), first, false)) {
+                while (keys.size() < KEYS_PER_TURN && cursor.next()) {
+                    keys.add(cursor.key());
+                }
+            }
+        });
+        return keys;
     }
 }

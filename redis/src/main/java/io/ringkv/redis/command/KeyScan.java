@@ -1,0 +1,43 @@
+package io.ringkv.redis.command;
+
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+
+/**
+ * The arguments of {@code SCAN}.
+ *
+ * @param cursor an unsigned number of up to 64 bits
+ * @param count 0 if the command gives none
+ * @param type the name of a type in lower case, which may be unknown
+ */
+public record KeyScan(String cursor, byte @Nullable [] pattern, long count, @Nullable String type) {
+    public static KeyScan parse(Args args) throws RespException {
+        String cursor = args.text(1);
+        if (!cursor.matches("[0-9]{1,20}") || new BigInteger(cursor).bitLength() > Long.SIZE) {
+            throw new RespException("ERR invalid cursor");
+        }
+        long count = 0;
+        String type = null;
+        byte[] pattern = null;
+        for (int i = 2; i < args.count(); i += 2) {
+            if (i + 1 == args.count()) {
+                throw RespException.syntax();
+            }
+            switch (args.option(i)) {
+                case "match" -> pattern = args.bytes(i + 1);
+                case "count" -> {
+                    count = args.integer(i + 1);
+                    if (count < 1) {
+                        throw RespException.syntax();
+                    }
+                }
+                case "type" -> type = args.option(i + 1);
+                default -> throw RespException.syntax();
+            }
+        }
+        return new KeyScan(cursor, pattern, count, type);
+    }
+}
