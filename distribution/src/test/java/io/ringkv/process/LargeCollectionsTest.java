@@ -87,14 +87,20 @@ class LargeCollectionsTest extends SharedClusterTestBase {
             assertThat(wire.call("EVAL", "return redis.call('keys', '*')", "0"))
                     .contains("except KEYS and SCAN in databases 1-15");
             assertThat(wire.call("SELECT", "7")).isEqualTo("+OK\r\n");
-            wire.call("EVAL", "for i = 1, 2500 do redis.call('set', 'n:' .. i, i) end redis.call('set', 'o', 1)", "0");
+            wire.call(
+                    "EVAL",
+                    "for i = 1, 2500 do redis.call('set', 'n:' .. i, i) end redis.call('set', 'o', 1)",
+                    "0");
             assertThat(wire.call(
                             "EVAL",
                             "redis.call('sadd', 'n:set', 'a') redis.call('del', 'n:1', 'n:2') redis.call('set', 'n:3', 0)"
                                     + " return #redis.call('keys', 'n:*')",
                             "0"))
                     .isEqualTo(":2499\r\n");
-            assertThat(wire.call("EVAL_RO", "return redis.call('scan', 0, 'type', 'set', 'count', 3000)", "0"))
+            assertThat(wire.call(
+                            "EVAL_RO",
+                            "return redis.call('scan', 0, 'type', 'set', 'count', 3000)",
+                            "0"))
                     .isEqualTo("*2\r\n$1\r\n0\r\n*1\r\n$5\r\nn:set\r\n");
             String deletePage = "local page = redis.call('scan', ARGV[1], 'match', 'n:*')"
                     + " redis.call('del', unpack(page[2])) return tonumber(page[1])";

@@ -1,6 +1,5 @@
 package io.ringkv.redis;
 
-import java.util.function.Consumer;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.Row;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 

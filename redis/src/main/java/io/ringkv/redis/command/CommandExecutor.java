@@ -43,7 +43,8 @@ public final class CommandExecutor {
     byte[] execute(Args args, Handler handler, KeyStore store, boolean resp3) {
         // A command that was stopped has left a part of its reply.
         run(
-                args, handler,
+                args,
+                handler,
                 new Keyspace(store),
                 store.nowMs(),
                 writer.to(buffer.clear(), resp3),
@@ -61,7 +62,8 @@ public final class CommandExecutor {
             chunks.add(ByteBufUtil.getBytes(buffer));
             buffer.clear();
         });
-        if (!run(args, args.command().handler(), keys, store.nowMs(), writer, limits, CHUNK_BYTES)) {
+        if (!run(
+                args, args.command().handler(), keys, store.nowMs(), writer, limits, CHUNK_BYTES)) {
             chunks.clear();
         }
         chunks.add(takeReply());

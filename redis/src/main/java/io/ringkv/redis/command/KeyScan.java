@@ -13,7 +13,11 @@ import java.math.BigInteger;
  * @param count 0 if the command gives none
  * @param type the name of a type in lower case, which may be unknown
  */
-public record KeyScan(String cursor, byte @Nullable [] pattern, long count, @Nullable String type) {
+public record KeyScan(
+        String cursor,
+        byte @Nullable [] pattern,
+        long count,
+        @Nullable String type) {
     public static KeyScan parse(Args args) throws RespException {
         String cursor = args.text(1);
         if (!cursor.matches("[0-9]{1,20}") || new BigInteger(cursor).bitLength() > Long.SIZE) {

@@ -1,12 +1,12 @@
 package io.ringkv.redis.command;
 
-import java.util.function.Consumer;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.tree.PageStore;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**

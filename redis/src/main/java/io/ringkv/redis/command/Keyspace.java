@@ -1,6 +1,5 @@
 package io.ringkv.redis.command;
 
-import java.util.function.Consumer;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -21,6 +20,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**

@@ -1,18 +1,18 @@
 package io.ringkv.redis.command;
 
-import java.util.zip.CRC32C;
-import java.util.function.Consumer;
-import java.util.TreeMap;
-import java.util.NavigableMap;
-import java.util.List;
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.keys.Glob;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
 
 /** {@code KEYS} and {@code SCAN} for scripts, in a database that is one slot. */
 final class ScriptScans {
@@ -48,7 +48,8 @@ final class ScriptScans {
         KeyScan scan = KeyScan.parse(args);
         long from = Long.parseUnsignedLong(scan.cursor());
         if (from >>> Integer.SIZE != 0) {
-            throw new RespException("ERR invalid cursor; a script can only continue the SCAN of a script");
+            throw new RespException(
+                    "ERR invalid cursor; a script can only continue the SCAN of a script");
         }
         long count = Math.min(Math.max(scan.count(), COUNT_MIN), COUNT_MAX);
         // The last entry of a full map belongs to the next page.
@@ -56,7 +57,8 @@ final class ScriptScans {
         forEachMatch(scan.pattern() == null ? new byte[] {'*'} : scan.pattern(), keys, key -> {
             CRC32C hash = new CRC32C();
             hash.update(key);
-            if (hash.getValue() >= from && (page.size() <= count || hash.getValue() <= page.lastKey())) {
+            if (hash.getValue() >= from
+                    && (page.size() <= count || hash.getValue() <= page.lastKey())) {
                 keys.reserve(key.length + BYTES_PER_KEY);
                 page.computeIfAbsent(hash.getValue(), any -> new ArrayList<>(1)).add(key);
             }
@@ -66,7 +68,8 @@ final class ScriptScans {
         });
         out.array(2);
         out.bulk(Long.toString(page.size() > count ? page.pollLastEntry().getKey() : 0));
-        writeExisting(page.values().stream().flatMap(List::stream).toList(), scan.type(), keys, out);
+        writeExisting(
+                page.values().stream().flatMap(List::stream).toList(), scan.type(), keys, out);
     }
 
     private static void forEachMatch(byte[] pattern, Keyspace keys, Consumer<byte[]> action)

@@ -1,6 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.command.KeyScan;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.Flag.READONLY;
@@ -18,6 +17,7 @@ import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.command.KeyScan;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;

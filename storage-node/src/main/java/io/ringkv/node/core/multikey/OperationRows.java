@@ -1,12 +1,8 @@
 package io.ringkv.node.core.multikey;
 
-import java.util.function.Consumer;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -15,11 +11,15 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The read set and write buffer of one multi-key operation, on top of the newest rows of its slot (rule G2). Nothing

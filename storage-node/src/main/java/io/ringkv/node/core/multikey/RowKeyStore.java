@@ -1,6 +1,5 @@
 package io.ringkv.node.core.multikey;
 
-import java.util.function.Consumer;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.KeyStore;
@@ -12,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Shows the rows of one operation to Redis commands, and stops a command that exceeds the operation's budget. */

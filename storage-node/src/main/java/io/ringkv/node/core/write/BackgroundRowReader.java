@@ -1,11 +1,11 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.node.port.KeyCursor;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.Background;
+import io.ringkv.node.port.KeyCursor;
 import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
