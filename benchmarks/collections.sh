@@ -6,7 +6,7 @@
 # Needs valkey-server, valkey-benchmark and kvrocks (conda-forge has them), and a built checkout.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-setup=${1:?standalone or cluster} runs=${2:-3} requests=${3:-200000} sizes=${4:-10 10000 10000000}
+setup=${1:?standalone or cluster} runs=${2:-3} requests=${3:-100000} sizes=${4:-10 10000 1000000}
 work=$(mktemp -d)
 names=() ports=() pids=()
 finish() {
@@ -75,6 +75,10 @@ row() {
     for server in "${!names[@]}"; do line+=" $(median "result$server" 1) ($(median "result$server" 2)) |"; done
     echo "$line"
 }
+
+# Lets the optimizing compiler finish the paths that all commands share.
+run 0 400000 -P 16 -t set,sadd -r 100000 >/dev/null
+valkey-cli -p "${ports[0]}" del myset >/dev/null
 
 echo "| ops/s (CPU, µs) |$(printf ' %s |' "${names[@]}")"
 echo "|---|$(printf -- '---|%.0s' "${names[@]}")"
