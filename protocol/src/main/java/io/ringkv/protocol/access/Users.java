@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * All users of a cluster, and its function libraries, which servers store and exchange with them. Immutable.
- * Each change increments the version, by which a server notices that its copy is out
- * of date. {@link User#DEFAULT} always exists.
+ * Each change increments the version, by which a server notices that its copy is out of date. {@link User#DEFAULT}
+ * always exists.
  */
 public final class Users {
     /** The warning for operators while any client may do everything. */

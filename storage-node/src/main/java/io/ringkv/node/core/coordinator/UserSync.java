@@ -20,10 +20,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The users that this node enforces, and the function libraries.
- * It fetches them when the coordinator reports a newer version, and saves them
- * before enforcing them, so that a restart without a coordinator enforces the same users. Changes that clients send
- * here are forwarded to the coordinator.
+ * The users that this node enforces, and the function libraries. It fetches them when the coordinator reports a newer
+ * version, and saves them before enforcing them, so that a restart without a coordinator enforces the same users.
+ * Changes that clients send here are forwarded to the coordinator.
  */
 public final class UserSync {
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
