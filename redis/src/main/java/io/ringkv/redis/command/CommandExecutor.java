@@ -40,7 +40,7 @@ public final class CommandExecutor {
         return execute(args, args.command().handler(), store, resp3);
     }
 
-    byte[] execute(Args args, Handler handler, KeyStore store, boolean resp3) {
+    byte[] execute(Args args, @Nullable Handler handler, KeyStore store, boolean resp3) {
         // A command that was stopped has left a part of its reply.
         run(
                 args,
@@ -91,7 +91,7 @@ public final class CommandExecutor {
     /** Returns false if the reply is an error. */
     private static boolean run(
             Args args,
-            Handler handler,
+            @Nullable Handler handler,
             @Nullable Keyspace keys,
             long nowMs,
             RespWriter out,

@@ -30,7 +30,7 @@ public record ScriptExecutor(
         }
     }
 
-    private Handler handlerOf(Command command) {
+    private @Nullable Handler handlerOf(Command command) {
         Handler scan = Slots.databaseOf(keys.slot()) == 0 ? null : ScriptScans.handlerOf(command);
         return scan == null ? command.handler() : scan;
     }
