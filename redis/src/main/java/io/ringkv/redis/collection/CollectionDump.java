@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * Turns a stored collection into the Redis commands that rebuild it from nothing, one command at a time. A missing page
- * causes a {@link DamagedCollectionException}.
+ * causes a {@code DamagedCollectionException}.
  */
 public final class CollectionDump {
     private static final int ELEMENTS_MAX = 4_000;

@@ -66,7 +66,7 @@ public final class Keyspace {
         return store.random();
     }
 
-    /** Accounts for work besides that on collections; see {@link PageReader#spend}. */
+    /** Accounts for work besides that on collections; see {@link KeyStore#spend}. */
     public void spend(long steps) {
         store.spend(steps);
     }
