@@ -110,7 +110,8 @@ final class WrappedCommands {
         String reply = wire.call(eval);
         if (command == null
                 || !command.accepts(words.size())
-                || command.handler() instanceof SessionHandler) {
+                || command.handler() instanceof SessionHandler
+                        && !List.of("keys", "scan").contains(command.name())) {
             assertThat(reply).as("%s", words).matches("-ERR .*script.*\r\n");
             return wire.call(words);
         }
