@@ -115,8 +115,10 @@ class MemoryBudgetTest {
                 List<String> name = List.of(form.title().split(" "));
                 if (form.arity() != name.size()) {
                     int requiredArguments = Math.abs(form.arity()) - name.size();
-                    List<String> arguments = new ArrayList<>(
-                            List.of("k0", "1").subList(0, Math.max(0, requiredArguments - 1)));
+                    List<String> arguments = new ArrayList<>();
+                    for (int i = 1; i < requiredArguments; i++) {
+                        arguments.add(i == 1 ? "k0" : "1");
+                    }
                     arguments.add(LARGE);
                     sendFromAll(name + " with a large argument", command(name, arguments));
                 }
