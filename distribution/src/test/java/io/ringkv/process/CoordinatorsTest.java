@@ -64,7 +64,14 @@ class CoordinatorsTest {
                                 .split("waits to be added to the coordinators", -1)
                                 .length
                         == 3);
-        kv("add", id + "=127.0.0.1:" + port + "/" + logPort);
+        // A starved process can miss the time that it has to catch up, which changes nothing.
+        Await.until(id + " is added", TIMEOUT, () -> {
+            Tool.Result added = coordinators("add", id + "=127.0.0.1:" + port + "/" + logPort);
+            if (added.exitCode() != 0) {
+                assertThat(added.err()).contains("could not catch up");
+            }
+            return added.exitCode() == 0;
+        });
         return coordinator;
     }
 

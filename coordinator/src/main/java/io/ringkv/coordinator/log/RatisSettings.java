@@ -58,6 +58,9 @@ final class RatisSettings {
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 properties, SizeInBytes.valueOf(ENTRY_BYTES_MAX + 2 * ENVELOPE_BYTES_MAX));
         elections(properties, config.initialMembers().size() == 1);
+        // The default, three election timeouts, is too short for a new member on a busy machine.
+        // The failure must still arrive within the five seconds that kv waits.
+        RaftServerConfigKeys.setStagingTimeout(properties, millis(4_000));
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(1, TimeUnit.DAYS));
         return properties;
     }
