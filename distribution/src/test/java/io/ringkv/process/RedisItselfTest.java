@@ -110,7 +110,7 @@ class RedisItselfTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void theTableHasWhatRedisAnswers(int version) throws IOException {
-        RespTable.check(redis.port(), "commands", version);
+        RespTable.check(redis.port(), "commands|collections", version);
         RespTable.check(redis.port(), "functions", version);
     }
 

@@ -35,14 +35,14 @@ class RespInProcessTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void commands_get_the_replies_of_redis(int version) throws IOException {
-        RespTable.check(version == 2 ? PORT : REDIS_PORT, "commands", version);
+        RespTable.check(version == 2 ? PORT : REDIS_PORT, "commands|collections", version);
     }
 
     @ParameterizedTest
     @CsvSource({"MULTI, 2", "MULTI, 3", "SCRIPT, 2", "SCRIPT, 3"})
     void commands_get_the_same_replies_in_a_transaction_and_from_a_script(
             RespTable.Mode mode, int version) throws IOException {
-        RespTable.check(PORT, "commands", version, mode);
+        RespTable.check(PORT, "commands|collections", version, mode);
     }
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ class RespRepliesTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void commandsAreAnsweredAsByRedis(int version) throws IOException {
-        RespTable.check(cluster.nodes().get(version - 1).port(), "commands", version);
+        RespTable.check(cluster.nodes().get(version - 1).port(), "commands|collections", version);
     }
 
     @Test

@@ -42,7 +42,7 @@ final class RespTable {
         boolean inside = false;
         for (String line : resource("replies.txt").split("\n")) {
             if (line.startsWith("[")) {
-                inside = line.equals("[" + section + "]");
+                inside = line.matches("\\[(" + section + ")]");
             } else if (inside && !line.isEmpty() && !line.startsWith("#")) {
                 String[] parts = line.split(ARROW);
                 String version2 = unescaped(parts[1]);
@@ -71,7 +71,7 @@ final class RespTable {
         };
     }
 
-    /** Runs all commands of a section in their order, after deleting every key that they could name. */
+    /** Runs the commands of the matching sections in order, after deleting every key that they could name. */
     static void check(int port, String section, int version) throws IOException {
         check(port, section, version, Mode.PLAIN);
     }
