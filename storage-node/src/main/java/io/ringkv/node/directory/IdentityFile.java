@@ -51,7 +51,7 @@ final class IdentityFile {
         SmallFile.write(file, encode(identity, format).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Raises the format for good, from the next save on. Returns whether it was lower. */
+    /** Raises the format permanently, from the next save on. Returns whether it was lower. */
     boolean allowCollections() {
         boolean isRaised = !allowsCollections;
         allowsCollections = true;
