@@ -53,10 +53,6 @@ class TlsSecretTest {
         assertThat(server.logText()).contains(why);
     }
 
-    private static long lines(RealServer server, String text) {
-        return server.logText().lines().filter(line -> line.contains(text)).count();
-    }
-
     @Test
     void a_node_with_another_secret_exits_and_says_why() throws Exception {
         try (RealCluster cluster = start(1)) {
@@ -70,7 +66,7 @@ class TlsSecretTest {
             member.stop(TIMEOUT);
             member.embedded(false).start();
             assertExitsWith(member, SECRET_MISMATCH);
-            assertThat(lines(cluster.coordinator(), SECRET_MISMATCH)).isBetween(1L, 2L);
+            Await.until("the coordinator logs the reason", TIMEOUT, () -> cluster.coordinator().logText().contains(SECRET_MISMATCH));
         }
     }
 

@@ -32,10 +32,10 @@ final class RefusedServers {
             public void userEventTriggered(ChannelHandlerContext context, Object event) {
                 context.fireUserEventTriggered(event);
                 if (event instanceof SslHandshakeCompletionEvent completion) {
-                    if (HandshakeProblem.isSecretMismatch(completion.cause())
+                    if (!completion.isSuccess()
                             && context.channel().remoteAddress()
                                     instanceof InetSocketAddress from) {
-                        refused(from.getAddress().getHostAddress());
+                        failed(from.getAddress().getHostAddress(), completion.cause());
                     }
                     context.pipeline().remove(this);
                 }
@@ -43,8 +43,12 @@ final class RefusedServers {
         };
     }
 
-    private synchronized void refused(String host) {
-        String what = "refusing a server at " + host + ": " + secret.refusal().text();
+    /** A server that rejects this one's certificate closes the connection at once, and its alert may never be read. */
+    private synchronized void failed(String host, Throwable cause) {
+        String what = (HandshakeProblem.isSecretMismatch(cause)
+                        ? "refusing a server at " + host + ": "
+                        : "a server at " + host + " did not finish its TLS handshake; it has stopped, or ")
+                + secret.refusal().text();
         if (logFilter.shouldLog(System.nanoTime(), what)) {
             LOG.warn(what);
         }
