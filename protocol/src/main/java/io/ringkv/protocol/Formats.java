@@ -19,6 +19,9 @@ public final class Formats {
     /** The first format whose members can store hashes, lists, sets, sorted sets and streams. */
     public static final int COLLECTIONS = 3;
 
+    /** The first format whose members exchange pub/sub messages, and know tracked keys and each other's clients. */
+    public static final int MESSAGES = 3;
+
     private Formats() {}
 
     /** Returns the minimum format that a data request requires. */

@@ -96,6 +96,36 @@ final class KeyHelp {
             "LIBRARIES DELETE carts",
             "OK users=2");
 
+    static final VerbHelp SET_CONFIG = new VerbHelp(
+            "SET_CONFIG notify-keyspace-events [flags]",
+            "Sets which keyspace notifications the cluster publishes, like CONFIG SET.",
+            "SET_CONFIG notify-keyspace-events Ex",
+            "OK users=2");
+
+    static final VerbHelp MESSAGES = new VerbHelp(
+            "MESSAGES --round=stream --pos=frame [--incarnation=n] --length=n",
+            "Carries a node's subscriptions and published messages to another node.",
+            "MESSAGES --round=1 --pos=1 --length=1\nC",
+            "OK");
+
+    static final VerbHelp CANCEL_WAIT = new VerbHelp(
+            "CANCEL_WAIT --pos=waiter",
+            "Removes a node's blocked client from the wait queues of a primary.",
+            "CANCEL_WAIT --pos=7",
+            "OK");
+
+    static final VerbHelp TRACK = new VerbHelp(
+            "TRACK [--db=n] --length=n",
+            "Asks a primary for an INVALIDATE push when one of the keys, a RESP array, changes.",
+            "TRACK --length=11\n*1\r\n$1\r\nk\r\n",
+            "OK");
+
+    static final VerbHelp CLIENTS = new VerbHelp(
+            "CLIENTS --pos=caller --length=n",
+            "Runs CLIENT LIST, KILL or UNBLOCK, a RESP array, on the clients of another node.",
+            "CLIENTS --pos=7 --length=26\n*2\r\n$6\r\nCLIENT\r\n$4\r\nLIST\r\n",
+            "OK count=0");
+
     static final VerbHelp WATCH = new VerbHelp(
             "WATCH [--since=place] [--timeout=2s] key",
             "Returns the log position of the key's slot as place=. In a BATCH, --since aborts the batch if the key has changed after that position.",

@@ -114,7 +114,11 @@ public enum Option {
     POS(OptionKind.NUMBER),
     COUNT(OptionKind.NUMBER),
     ROUND(OptionKind.NUMBER),
-    MODE(OptionKind.TEXT);
+    MODE(OptionKind.TEXT),
+    /** The id of the blocked client for which a node tries a blocking command; 0 to run it without waiting in line. */
+    WAITER(OptionKind.NUMBER),
+    /** The position in the wait queue that a primary gave to the blocked client. */
+    TICKET(OptionKind.NUMBER);
 
     private static final NameTable<Option> NAMES = new NameTable<>();
 

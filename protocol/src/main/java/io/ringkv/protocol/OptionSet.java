@@ -95,7 +95,7 @@ final class OptionSet {
             TRACE,
             REQUEST_ID,
             SETTLED);
-    static final OptionSet CALL = of(
+    static final OptionSet CALL = of(Option.WAITER, Option.TICKET, 
             Option.RESP,
             Option.CURSOR,
             DB,

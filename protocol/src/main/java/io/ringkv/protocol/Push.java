@@ -1,5 +1,9 @@
 package io.ringkv.protocol;
 
+import io.ringkv.protocol.message.Message;
+
+import java.nio.charset.StandardCharsets;
+
 /**
  * A server push, the {@code !} line of the text protocol: an event, its fields, and an optional block. A push is not a
  * reply to a request, and is sent only to connections that subscribed. Immutable. A receiver skips unknown events.
@@ -19,6 +23,16 @@ public record Push(Line line) implements Incoming, Lined {
 
     public static Push of(String event) {
         return new Push(Line.of(event));
+    }
+
+    /** Returns the text protocol's form of a message for a subscriber. */
+    public static Push of(Message message) {
+        if (message.kind() == Message.Kind.MONITORED) {
+            return of("MONITOR").withBlock(message.payload());
+        }
+        byte[] pattern = message.pattern();
+        Push push = new Push(Line.of("MESSAGE", new String(message.channel(), StandardCharsets.UTF_8))).withBlock(message.payload());
+        return pattern == null ? push : push.with("pattern", new String(pattern, StandardCharsets.UTF_8));
     }
 
     public Push with(String name, String value) {

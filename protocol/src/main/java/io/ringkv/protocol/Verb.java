@@ -108,7 +108,12 @@ public enum Verb {
             CHANGES,
             new Shape(1, 2, false, false, true, false),
             OptionSet.NONE,
-            NOW);
+            NOW),
+    SET_CONFIG(CLIENT, COORDINATOR, CHANGES, Shape.words(1, 2), OptionSet.NONE, NOW),
+    MESSAGES(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
+    CANCEL_WAIT(NODE, STORAGE, OTHER, Shape.words(0, 0), OptionSet.PEER, NOW),
+    TRACK(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.KEY_LOCATION, NOW),
+    CLIENTS(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW);
 
     /** Who may send a verb. NODE needs a connection that opened with {@code HELLO --role=node} and the secret. */
     public enum Role {

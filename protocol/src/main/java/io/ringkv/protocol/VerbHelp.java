@@ -243,6 +243,11 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case CALL -> KeyHelp.CALL;
             case SCRIPT -> KeyHelp.SCRIPT;
             case LIBRARIES -> KeyHelp.LIBRARIES;
+            case SET_CONFIG -> KeyHelp.SET_CONFIG;
+            case MESSAGES -> KeyHelp.MESSAGES;
+            case CANCEL_WAIT -> KeyHelp.CANCEL_WAIT;
+            case TRACK -> KeyHelp.TRACK;
+            case CLIENTS -> KeyHelp.CLIENTS;
             case WATCH -> KeyHelp.WATCH;
             case INCR -> KeyHelp.INCR;
             case APPEND -> KeyHelp.APPEND;

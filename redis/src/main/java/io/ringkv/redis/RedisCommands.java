@@ -6,10 +6,12 @@ import io.ringkv.redis.bits.HyperLogLogCommands;
 import io.ringkv.redis.command.CommandTable;
 import io.ringkv.redis.geo.GeoCommands;
 import io.ringkv.redis.server.AclCommands;
+import io.ringkv.redis.server.ClientCommands;
 import io.ringkv.redis.server.ClusterCommands;
 import io.ringkv.redis.server.ConnectionCommands;
 import io.ringkv.redis.server.FunctionCommands;
 import io.ringkv.redis.server.IntrospectionCommands;
+import io.ringkv.redis.server.PubSubCommands;
 import io.ringkv.redis.server.ScanCommands;
 import io.ringkv.redis.server.ScriptCommands;
 import io.ringkv.redis.server.ServerCommands;
@@ -25,6 +27,7 @@ import io.ringkv.redis.types.HashCommands;
 import io.ringkv.redis.types.KeyCommands;
 import io.ringkv.redis.types.LcsCommand;
 import io.ringkv.redis.types.ListCommands;
+import io.ringkv.redis.types.ListPopCommands;
 import io.ringkv.redis.types.SetCommands;
 import io.ringkv.redis.types.SortCommand;
 import io.ringkv.redis.types.StringCommands;
@@ -41,7 +44,7 @@ public final class RedisCommands {
                     StringCommands.ALL,
                     CounterCommands.ALL,
                     HashCommands.ALL,
-                    ListCommands.ALL,
+                    ListCommands.ALL, ListPopCommands.ALL,
                     SetCommands.ALL,
                     SortedSetCommands.ALL,
                     RangeCommands.ALL,
@@ -63,7 +66,7 @@ public final class RedisCommands {
                     TransactionCommands.ALL,
                     ScriptCommands.ALL,
                     FunctionCommands.ALL,
-                    ConnectionCommands.ALL,
+                    ConnectionCommands.ALL, ClientCommands.ALL, PubSubCommands.ALL,
                     new IntrospectionCommands(() -> RedisCommands.TABLE).all(),
                     ClusterCommands.ALL,
                     AclCommands.ALL,

@@ -8,11 +8,14 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.codec.ClientCodec;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.MessageWriter;
 import io.ringkv.redis.session.Session;
 import io.ringkv.redis.wire.CommandReader;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespProtocolException;
+import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,8 @@ public final class RespCodec implements ClientCodec {
     private static final byte[] POST = "post".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] HOST = "host:".getBytes(StandardCharsets.US_ASCII);
 
+    private final RespWriter messageWriter = new RespWriter();
+    private final ClientState client;
     private final Login login;
     private final CommandReader reader;
     private final Session session;
@@ -40,6 +45,7 @@ public final class RespCodec implements ClientCodec {
             Limits limits,
             LongPredicate mayHold,
             WallClock clock) {
+        this.client = client;
         this.login = login;
         this.reader = new CommandReader(limits, bytes -> mayHold.test(bytes + sessionBytes()));
         this.session = new Session(
@@ -132,6 +138,19 @@ public final class RespCodec implements ClientCodec {
     @Override
     public void write(Reply reply, ByteBuf out) {
         session.write(reply, out);
+    }
+
+    @Override
+    public boolean acceptsMessages() {
+        return session.acceptsMessages();
+    }
+
+    @Override
+    public void write(Message message, ByteBuf out) {
+        // Without a subscription, a RESP2 client would take an invalidation for a reply.
+        if (message.kind() != Message.Kind.INVALIDATION || client.resp3() || client.subscriptions().count() > 0) {
+            MessageWriter.write(message, messageWriter.to(out, client.resp3()));
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -13,8 +14,10 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.codec.ClientCodec;
+import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.session.ClientState;
@@ -78,6 +81,7 @@ public final class TextCodec implements ClientCodec {
             LongPredicate mayHold,
             WallClock clock) {
         this.client = client;
+        client.useText();
         this.login = login;
         this.limits = limits;
         this.mayHold = mayHold;
@@ -143,6 +147,7 @@ public final class TextCodec implements ClientCodec {
     }
 
     private Inbound authorized(Request request) {
+        client.received(request);
         Reply refusal = VerbPermissions.refusal(login, request);
         return refusal == null
                 ? login.withPermissions(request).in(client.database())
@@ -163,7 +168,7 @@ public final class TextCodec implements ClientCodec {
                 && command != null
                 && command.isData()
                 && command.accepts(words.size())
-                && new Args(command, words).isInOneSlot(database)) {
+                && goesToPrimary(new Args(command, words), call, database)) {
             // The primary's reply needs no translation, so the request keeps its tag and may
             // overtake others.
             return authorized(CallRequests.resolve(call, words, limits));
@@ -176,6 +181,11 @@ public final class TextCodec implements ClientCodec {
                 database,
                 call.has(Option.RESP) ? call.longOption(Option.RESP, 2) == 3 : client.resp3());
         return null;
+    }
+
+    /** A blocking command waits on this node, unless it is the attempt of another node. */
+    private static boolean goesToPrimary(Args args, Request call, int database) {
+        return args.isInOneSlot(database) && (!args.blocks() || call.has(Option.WAITER));
     }
 
     /** Runs a command with the database and the RESP version from its options, then restores the connection's own. */
@@ -225,6 +235,19 @@ public final class TextCodec implements ClientCodec {
             return session.write(reply, resp) ? ByteBufUtil.getBytes(resp) : null;
         } finally {
             resp.release();
+        }
+    }
+
+    /** A push cannot be mistaken for a reply. */
+    @Override
+    public boolean acceptsMessages() {
+        return true;
+    }
+
+    @Override
+    public void write(Message message, ByteBuf out) {
+        if (message.kind() != Message.Kind.INVALIDATION) {
+            PushEncoder.encode(Push.of(message), out);
         }
     }
 

@@ -53,10 +53,7 @@ public final class TextReplies {
         if (error != null) {
             return error(error);
         }
-        boolean isNil = resp != null
-                && resp.length > 1
-                && (resp[0] == '_' || (resp[0] == '$' || resp[0] == '*') && resp[1] == '-');
-        return isNil ? Reply.notFound() : reply;
+        return RespValue.isNil(resp) ? Reply.notFound() : reply;
     }
 
     /** Maps a Redis error, by its first word, to the equivalent text protocol error. */

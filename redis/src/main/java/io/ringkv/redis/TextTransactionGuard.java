@@ -3,7 +3,9 @@ package io.ringkv.redis;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -83,10 +85,18 @@ public final class TextTransactionGuard {
             deferredError = error == null ? optionError(name, line, database) : error;
         } else if (name.equals("select") && line.has(Option.DB)) {
             throw new RespException("ERR SELECT takes no --db; write SELECT n");
-        } else if (name.startsWith("flush") && line.has(Option.REQUEST_ID)) {
+        } else if (line.has(Option.REQUEST_ID) && ignoresRequestId(command, line)) {
             throw new RespException(
                     "ERR " + command + " takes no --request-id; nothing was applied");
         }
+    }
+
+    private static boolean ignoresRequestId(@Nullable Command command, Request line) throws RespException {
+        if (command == null) {
+            return false;
+        }
+        List<byte[]> words = CallRequests.words(line);
+        return command.name().startsWith("flush") || command.has(Flag.PUBSUB) || command.accepts(words.size()) && new Args(command, words).blocks();
     }
 
     /** Returns the error for an option that a line of a transaction would ignore; null if it has none. */

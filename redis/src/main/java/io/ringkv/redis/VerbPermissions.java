@@ -142,6 +142,7 @@ public final class VerbPermissions {
             case FOLLOW -> "follow";
             case DELETE_ALL -> "flushall";
             case SLOWLOG -> "slowlog|get";
+            case SET_CONFIG -> "config|set";
             case LOG_LEVEL -> "log_level";
             case LIST_USERS -> "acl|list";
             case SET_USER -> "acl|setuser";
@@ -180,7 +181,7 @@ public final class VerbPermissions {
                     FETCH_SLOT,
                     SYNC_SLOT,
                     GOSSIP,
-                    FORWARD -> null;
+                    FORWARD, MESSAGES, CANCEL_WAIT, TRACK, CLIENTS -> null;
         };
     }
 }

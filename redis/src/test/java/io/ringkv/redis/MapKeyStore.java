@@ -2,6 +2,7 @@ package io.ringkv.redis;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
@@ -66,6 +67,21 @@ final class MapKeyStore implements KeyStore {
 
     void loseAllPages() {
         pages.clear();
+    }
+
+    @Override
+    public boolean publishesEvents() {
+        return true;
+    }
+
+    @Override
+    public void addEvent(char eventClass, String event, byte[] key) {
+        // Only the node publishes.
+    }
+
+    @Override
+    public long publish(Message message) {
+        return 0;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.ringkv.simulation.fault.FaultInjector;
 import io.ringkv.simulation.history.GaveUpException;
 import io.ringkv.simulation.history.Linearizability;
 import io.ringkv.simulation.history.Operation;
+import io.ringkv.simulation.messaging.MessagingClients;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
@@ -208,6 +209,12 @@ public final class Simulation {
                 workload.subscriber()::matchesCluster);
         requireUsersEverywhere();
         requireCollectionsIntact();
+        MessagingClients messaging = workload.messaging();
+        if (messaging != null) {
+            List<String> violations = messaging.finish(convergence.boundNanos());
+            safetyViolated |= !violations.isEmpty();
+            problems.addAll(violations);
+        }
     }
 
     private void requireCollectionsIntact() {

@@ -21,6 +21,7 @@ import io.ringkv.simulation.client.SimSubscriber;
 import io.ringkv.simulation.client.SimTransferClient;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.history.Operation;
+import io.ringkv.simulation.messaging.MessagingClients;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.settings.WorkloadSettings;
 import io.ringkv.simulation.world.SimHost;
@@ -50,6 +51,7 @@ final class Workload {
     private final SimLocker locker;
     private final @Nullable SimCounterPair counterPair;
     private final @Nullable SimCollectionClient collections;
+    private final @Nullable MessagingClients messaging;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
 
@@ -112,6 +114,7 @@ final class Workload {
         counterHost.boot(counterSender);
         collections =
                 evicts || !settings.usesCollections() ? null : collectionClient(network, cluster);
+        messaging = evicts || !settings.usesMessages() ? null : new MessagingClients(world, network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
@@ -160,6 +163,11 @@ final class Workload {
         return collections;
     }
 
+    @Nullable
+    MessagingClients messaging() {
+        return messaging;
+    }
+
     List<SimClient> clients() {
         return clients;
     }
@@ -184,6 +192,9 @@ final class Workload {
         }
         if (collections != null) {
             collections.runUntil(end);
+        }
+        if (messaging != null) {
+            messaging.runUntil(end);
         }
         backup.backUpUntil(end);
     }

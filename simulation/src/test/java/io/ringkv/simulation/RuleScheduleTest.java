@@ -83,6 +83,13 @@ class RuleScheduleTest {
             case G6 -> MultiKeySchedules.anExpiredLockIsAcquiredByAnotherClient(fixture);
             case C1 -> CollectionSchedules.aSetIsOverwritten(fixture);
             case C2 -> CollectionSchedules.thePrimaryDiesWhileItStagesPages(fixture);
+            case K2 -> MessagingSchedules.thePrimaryOfABlockedClientDies(fixture);
+            case K3 -> MessagingSchedules.theReplyToAPopIsLost(fixture);
+            case K4 -> MessagingSchedules.aClientLeavesDuringItsPop(fixture);
+            case K5 -> MessagingSchedules.thePrimaryOfACachedKeyDies(fixture);
+            case P1 -> MessagingSchedules.aSubscriptionIsSlowToReachAnotherNode(fixture);
+            case P3 -> MessagingSchedules.theAcknowledgementOfAMessageIsLost(fixture);
+            case P4 -> MessagingSchedules.aScriptPublishesAndIsNeverCommitted(fixture);
             case G7 -> MultiKeySchedules.aWatchedKeyChanges(fixture);
         }
         int differing = fixture.cluster().replicas().differingSlot();

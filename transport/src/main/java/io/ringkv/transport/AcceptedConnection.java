@@ -12,7 +12,10 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.codec.PushEncoder;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.VerbPermissions;
 import io.ringkv.transport.auth.PasswordRequests;
 import io.ringkv.transport.flow.OrderingBarrier;
 import io.ringkv.transport.flow.Pipeline;
@@ -20,6 +23,8 @@ import io.ringkv.transport.flow.ReadSlice;
 import io.ringkv.transport.stats.RequestTimes;
 import io.ringkv.transport.tls.CertifiedUser;
 import io.ringkv.transport.tls.TlsDetector;
+
+import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
 
@@ -55,6 +60,9 @@ final class AcceptedConnection extends PausableConnection {
     private final RequestTimes times;
     private final OutputBudget.Share outputShare;
     private final InputBudget.Share inputShare;
+    private final Mailboxes.Mailbox mailbox;
+    private @Nullable BlockedRequest blocked;
+    private long lastRequestAt = System.nanoTime();
     private long serverHelloSequence = -1;
     private boolean isServer;
 
@@ -73,7 +81,8 @@ final class AcceptedConnection extends PausableConnection {
         this.admission = new Admission(owner.users());
         this.passwordRequests = owner.passwordRequests();
         this.negotiator = new ProtocolNegotiator(
-                id, clientAddress, admission.login(), limits, inputShare, owner.clientCounts());
+                clusterMode -> owner.newClient(id, channel, clusterMode), admission.login(), limits, inputShare, owner.clientCounts());
+        this.mailbox = owner.mailboxes().of(this);
         this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
         this.times = owner.requestTimes(clientAddress);
     }
@@ -93,15 +102,36 @@ final class AcceptedConnection extends PausableConnection {
         negotiator.useResp(onClusterPort);
     }
 
-    /**
-     * Applies a changed user list. If the connection's user was deleted, or may no longer run its FOLLOW, the
-     * connection closes after its pending replies.
-     */
+    /** Applies a changed user list, and closes the connection if its user was deleted, or may no longer run its FOLLOW or its blocking command. */
     void updateUsers(Users users) {
-        if (!admission.updateUsers(users) && !isServer) {
-            closeAfterReplies();
+        boolean isAllowed = admission.updateUsers(users)
+                && (blocked == null || VerbPermissions.refusal(admission.login(), blocked.request()) == null);
+        if (!isAllowed && !isServer) {
+            closeGracefully();
         }
         checkResume();
+    }
+
+    /** Closes the connection after its pending replies, without waiting for data. */
+    void closeGracefully() {
+        cancelWait();
+        closeAfterReplies();
+    }
+
+    private void cancelWait() {
+        if (blocked != null) {
+            turns().input(actor -> actor.cancelWait(id()));
+        }
+    }
+
+    /** Returns null for a server, and for a connection that is closing. */
+    @Nullable
+    ClientInfo info() {
+        return isServer || closing() ? null : negotiator.client().info(id(), admission.login(), (System.nanoTime() - lastRequestAt) / 1_000_000_000);
+    }
+
+    boolean isEvictable() {
+        return !negotiator.client().noEvict();
     }
 
     @Override
@@ -162,6 +192,7 @@ final class AcceptedConnection extends PausableConnection {
                 return;
             }
             long now = slice.countRequest(found);
+            lastRequestAt = now;
             clock.invalidate();
             if (slice.isExhausted(isServer)) {
                 yieldLoop();
@@ -189,11 +220,18 @@ final class AcceptedConnection extends PausableConnection {
         boolean waits = barrier.hasWaitingRequest()
                 ? !pipeline.isEmpty()
                 : negotiator.codec().isPaused();
-        if (isReadBlocked() || waits) {
+        // Queued messages go before the replies to later commands.
+        boolean sendsMessages = !mailbox.isEmpty() && negotiator.codec().isBetweenCommands();
+        if (isReadBlocked() || waits || sendsMessages) {
             return true;
         }
         boolean unsent = !writable() || outBytes() >= WATER_MARK.high();
         return unsent || !isServer && (pipeline.isFull(paused()) || outputShare.mustWait());
+    }
+
+    @Override
+    boolean watchesForClose() {
+        return blocked != null && received().readableBytes() < READ_BYTES_MAX;
     }
 
     private void serve(long now, Actor actor, Request request) {
@@ -221,6 +259,9 @@ final class AcceptedConnection extends PausableConnection {
         if (request.verb() == Verb.FOLLOW) {
             // Not timed: FOLLOW waits for changes, so it is not a slow request.
             admission.follows(request);
+        } else if (BlockedRequest.waits(request)) {
+            blocked = new BlockedRequest(sequence, request);
+            pipeline.waitsForData(true);
         } else if (request.verb().role() != Verb.Role.NODE) {
             times.started(sequence, now, request);
         }
@@ -231,6 +272,9 @@ final class AcceptedConnection extends PausableConnection {
                 throw malformed;
             }
             closeNow(request.verb() + " cannot be read: " + malformed.getMessage());
+        }
+        if (isInputClosed()) {
+            cancelWait();
         }
     }
 
@@ -270,6 +314,7 @@ final class AcceptedConnection extends PausableConnection {
 
     @Override
     void inputEnded() {
+        cancelWait();
         turns().input(actor -> {
             if (negotiator.isResp() && times.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
                 actor.abandoned(id());
@@ -297,6 +342,11 @@ final class AcceptedConnection extends PausableConnection {
     void sendReply(long sequence, Reply reply) {
         if (closing() || channel() == null) {
             return;
+        }
+        if (blocked != null && blocked.sequence() == sequence) {
+            times.started(sequence, clock.now(), blocked.request());
+            pipeline.waitsForData(false);
+            blocked = null;
         }
         Reply bounded = outputShare.replyOrError(times.inFlight(sequence), reply);
         long before = pipeline.parkedBytes() + outBytes();
@@ -336,6 +386,38 @@ final class AcceptedConnection extends PausableConnection {
         pipeline.allowOutOfOrderReplies();
     }
 
+    void deliver(Message message) {
+        if (!closing() && !draining()) {
+            scheduleFlush();
+            mailbox.add(message);
+        }
+    }
+
+    @Override
+    void beforeFlush() {
+        if (!mailbox.isEmpty() && !closing() && negotiator.codec().acceptsMessages()) {
+            mailbox.drain(this::tryWrite);
+        }
+    }
+
+    private boolean tryWrite(Message message) {
+        Channel to = channel();
+        if (to == null || !writable() || outBytes() >= WATER_MARK.high() || !outputShare.fits(message.bytes())) {
+            return false;
+        }
+        int before = outBytes();
+        negotiator.codec().write(message, out(to));
+        outputShare.grew((long) outBytes() - before);
+        return true;
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (writable() && (paused() || !mailbox.isEmpty())) {
+            scheduleFlush();
+        }
+    }
+
     void push(Push push) {
         Channel to = channel();
         if (closing() || to == null) {
@@ -364,6 +446,7 @@ final class AcceptedConnection extends PausableConnection {
 
     @Override
     void freeResources() {
+        mailbox.clear();
         negotiator.release();
         times.clientDisconnected();
         pipeline.release();

@@ -107,6 +107,7 @@ public final class ActorLoop implements AutoCloseable {
     private void tick() {
         turns.input(actor -> actor.tick(now()));
         connections.outputBudget().tick();
+        connections.mailboxes().tick();
     }
 
     /**
@@ -142,6 +143,7 @@ public final class ActorLoop implements AutoCloseable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
+                        Sockets.probeWhenIdle(channel);
                         connections.accept(channel, kind);
                     }
                 })

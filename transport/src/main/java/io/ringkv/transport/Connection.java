@@ -150,7 +150,13 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Called when this turn's output is about to be flushed, so that more can be added. */
+    void beforeFlush() {
+        // Only subscribers have output that is encoded late.
+    }
+
     final void flush() {
+        beforeFlush();
         flushScheduled = false;
         ByteBuf bytes = out;
         out = null;

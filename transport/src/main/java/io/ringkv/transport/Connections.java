@@ -1,7 +1,6 @@
 package io.ringkv.transport;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -15,8 +14,12 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.CommandMonitor;
 import io.ringkv.transport.auth.PasswordRequests;
 import io.ringkv.transport.auth.PasswordWorker;
 import io.ringkv.transport.flow.GlobalInFlightLimit;
@@ -33,7 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** All connections of one process, by the ids under which its actor knows them. For the event loop thread only. */
@@ -78,6 +85,12 @@ final class Connections implements Network {
     private final OutputBudget outputBudget;
     private final InputBudget inputBudget;
     private final Map<Long, Connection> byId = new HashMap<>();
+    private final Mailboxes mailboxes;
+    private final CommandMonitor monitor = new CommandMonitor(System::currentTimeMillis);
+
+    /** Random, so that client ids are unique in the cluster; small enough that a double holds them exactly. */
+    private final long firstClientId = ThreadLocalRandom.current().nextLong(1L << 52);
+
     private long nextId = 1;
     private final InProcessRequests inProcessRequests;
     private final InProcessSubscriptions subscriptions;
@@ -95,9 +108,10 @@ final class Connections implements Network {
             LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
-        this.localReplies = new LocalReplies(slowLog, latencies, clientCounts);
+        this.localReplies = new LocalReplies(slowLog, latencies, clientCounts, counts);
         this.turns = turns;
         this.outputBudget = new OutputBudget(bytesMax, stallClock);
+        this.mailboxes = new Mailboxes(bytesMax, limits);
         this.inputBudget = new InputBudget(bytesMax, stallClock);
         this.limits = limits;
         // A record is longer than the value in it, and a batch is longer than a record.
@@ -127,6 +141,14 @@ final class Connections implements Network {
 
     OutputBudget outputBudget() {
         return outputBudget;
+    }
+
+    Mailboxes mailboxes() {
+        return mailboxes;
+    }
+
+    ClientState newClient(long connection, Channel channel, boolean clusterMode) {
+        return new ClientState(firstClientId + connection, Sockets.text(channel.remoteAddress()), Sockets.text(channel.localAddress()), clusterMode, monitor, System::currentTimeMillis);
     }
 
     InputBudget inputBudget() {
@@ -299,6 +321,40 @@ final class Connections implements Network {
             accepted.push(push);
         } else {
             subscriptions.push(connection, push);
+        }
+    }
+
+    @Override
+    public void deliver(long connection, Message message) {
+        if (byId.get(connection) instanceof AcceptedConnection accepted) {
+            accepted.deliver(message);
+        }
+    }
+
+    @Override
+    public List<ClientInfo> clients() {
+        return byId.keySet().stream().sorted().map(this::client).filter(Objects::nonNull).toList();
+    }
+
+    @Override
+    public @Nullable ClientInfo client(long connection) {
+        return byId.get(connection) instanceof AcceptedConnection accepted ? accepted.info() : null;
+    }
+
+    @Override
+    public void monitor(@Nullable Consumer<byte[]> receiver) {
+        monitor.sendTo(receiver);
+    }
+
+    @Override
+    public void disconnect(long connection, @Nullable String reason) {
+        if (!(byId.get(connection) instanceof AcceptedConnection accepted)) {
+            return;
+        }
+        if (reason == null) {
+            accepted.closeGracefully();
+        } else {
+            accepted.closeNow(reason);
         }
     }
 

@@ -12,6 +12,7 @@ import io.ringkv.transport.auth.PasswordHash;
 import io.ringkv.transport.stats.ClientCounts;
 import io.ringkv.transport.stats.Latencies;
 import io.ringkv.transport.stats.ProcessInfo;
+import io.ringkv.transport.stats.RequestCounts;
 import io.ringkv.transport.stats.SlowLog;
 
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,10 @@ final class LocalReplies {
     private final SlowLog slowLog;
     private final Latencies latencies;
     private final ClientCounts clients;
+    private final RequestCounts counts;
 
-    LocalReplies(SlowLog slowLog, Latencies latencies, ClientCounts clients) {
+    LocalReplies(SlowLog slowLog, Latencies latencies, ClientCounts clients, RequestCounts counts) {
+        this.counts = counts;
         this.clients = clients;
         this.slowLog = slowLog;
         this.latencies = latencies;
@@ -80,6 +83,7 @@ final class LocalReplies {
             case ProcessInfo.SECTION -> ProcessInfo.reply(clients);
             case PASSWORD ->
                 Reply.ok().withItem(Item.of(PASSWORD, PasswordHash.randomHex(PASSWORD_BYTES)));
+            case RequestCounts.SECTION -> counts.reply();
             case Latencies.SECTION -> latencies.reply(System.nanoTime());
             default -> null;
         };

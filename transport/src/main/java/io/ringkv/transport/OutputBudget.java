@@ -4,6 +4,8 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
 
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +94,7 @@ final class OutputBudget {
 
     private void closeStalled(long now) {
         List<Share> stalled = new ArrayList<>(waiting);
-        stalled.removeIf(share -> now - share.lastProgressAt < STALLED_NANOS);
+        stalled.removeIf(share -> now - share.lastProgressAt < STALLED_NANOS || !share.connection.isEvictable());
         stalled.sort(Comparator.comparingLong(share -> share.lastProgressAt));
         for (int i = 0; i < stalled.size() && isUnderPressure(); i++) {
             stalled.get(i).close();
@@ -131,13 +133,17 @@ final class OutputBudget {
             if (clock.getAsLong() - recountedAt > RECOUNT_NANOS) {
                 recount();
             }
-            if (request != null && request.changes()) {
+            if (request != null && (request.changes() || changesConnection(request))) {
                 return bytes + size <= 2 * bytesMax ? reply : WRITE_REPLY_DROPPED;
             }
             return fits(size) ? reply : refusal();
         }
 
-        private boolean fits(long size) {
+        private static boolean changesConnection(Request request) {
+            return request.invocation() instanceof Args args && args.command().has(Flag.STATEFUL);
+        }
+
+        boolean fits(long size) {
             return bytes + size <= (unsent > 0 ? bytesMax / 4 * 3 : bytesMax);
         }
 

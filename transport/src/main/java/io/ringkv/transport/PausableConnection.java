@@ -1,7 +1,6 @@
 package io.ringkv.transport;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +24,9 @@ abstract class PausableConnection extends Connection {
     /** Whether the next request must wait. */
     abstract boolean mustPause();
 
+    /** Whether the socket is read even during a pause, because the end of the input must be noticed. */
+    abstract boolean watchesForClose();
+
     /** Handles the end of the input, once all requests before it have been read. */
     abstract void finishInput();
 
@@ -39,6 +41,10 @@ abstract class PausableConnection extends Connection {
 
     final void markInputClosed() {
         inputClosed = true;
+    }
+
+    final boolean isInputClosed() {
+        return inputClosed;
     }
 
     final boolean isReadBlocked() {
@@ -72,11 +78,9 @@ abstract class PausableConnection extends Connection {
     }
 
     final void pause(boolean on) {
-        if (paused != on) {
-            paused = on;
-            // A socket cannot be read after its input has been closed.
-            autoRead(!on && !inputClosed);
-        }
+        paused = on;
+        // A socket cannot be read after its input has been closed.
+        autoRead((!on || watchesForClose()) && !inputClosed);
         if (on) {
             scheduleFlush();
         }
@@ -106,10 +110,5 @@ abstract class PausableConnection extends Connection {
         }
     }
 
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (paused && writable()) {
-            scheduleFlush();
-        }
-    }
+
 }

@@ -22,6 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 
 /**
  * Detects a client's protocol, text protocol or RESP, from the first byte of its connection, and holds the matching
@@ -37,37 +38,36 @@ final class ProtocolNegotiator {
             "this cluster requires TLS between servers, which make their certificates from the"
                     + " cluster secret; give all processes the same --secret-file";
 
-    private final long connection;
-    private final String clientAddress;
+    private final Function<Boolean, ClientState> newClient;
     private final Login login;
     private final Limits clientLimits;
     private final InputBudget.Share inputShare;
     private final ClientCounts counts;
+    private ClientState client;
     private ClientCodec codec;
     private boolean isCounted = true;
     private boolean isDetected;
     private boolean lacksTls;
 
-    ProtocolNegotiator(
-            long connection,
-            String clientAddress,
-            Login login,
-            Limits clientLimits,
-            InputBudget.Share inputShare,
-            ClientCounts counts) {
-        this.connection = connection;
-        this.clientAddress = clientAddress;
+    /** @param newClient returns the connection's state, in cluster mode or not */
+    ProtocolNegotiator(Function<Boolean, ClientState> newClient, Login login, Limits clientLimits, InputBudget.Share inputShare, ClientCounts counts) {
+        this.newClient = newClient;
+        this.client = newClient.apply(false);
         this.login = login;
         this.clientLimits = clientLimits;
         this.inputShare = inputShare;
         this.counts = counts;
         this.codec = new TextCodec(
-                new ClientState(connection, clientAddress, false),
+                client,
                 login,
                 clientLimits,
                 inputShare::tryHold,
                 System::currentTimeMillis);
         counts.connected();
+    }
+
+    ClientState client() {
+        return client;
     }
 
     ClientCodec codec() {
@@ -80,7 +80,7 @@ final class ProtocolNegotiator {
             codec.write(reply, out);
             return true;
         } catch (RuntimeException e) {
-            LOG.error("cannot encode a reply for {}", clientAddress, e);
+            LOG.error("cannot encode a reply for client {}", client.id(), e);
             return false;
         }
     }
@@ -92,8 +92,9 @@ final class ProtocolNegotiator {
     /** Uses RESP, without further detection. */
     void useResp(boolean onClusterPort) {
         isDetected = true;
+        client = newClient.apply(onClusterPort);
         codec = new RespCodec(
-                new ClientState(connection, clientAddress, onClusterPort),
+                client,
                 login,
                 clientLimits,
                 inputShare::tryHold,

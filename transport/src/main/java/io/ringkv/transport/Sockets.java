@@ -28,6 +28,13 @@ record Sockets(
                 : String.valueOf(address);
     }
 
+    /** A blocked client or a subscriber sends nothing, so only keepalive probes show that its machine is gone. */
+    static void probeWhenIdle(Channel channel) {
+        if (channel instanceof EpollSocketChannel socket) {
+            socket.config().setTcpKeepIdle(60).setTcpKeepIntvl(20).setTcpKeepCnt(3);
+        }
+    }
+
     static Sockets best() {
         return Epoll.isAvailable()
                 ? new Sockets(

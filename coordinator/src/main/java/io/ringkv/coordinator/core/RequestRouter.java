@@ -82,8 +82,8 @@ final class RequestRouter {
                         parts.now,
                         request,
                         reply -> parts.network.sendReply(connection, sequence, reply));
-            case LIBRARIES ->
-                parts.userChanges.changeLibraries(
+            case LIBRARIES, SET_CONFIG ->
+                parts.userChanges.changeShared(
                         parts.now,
                         request,
                         reply -> parts.network.sendReply(connection, sequence, reply));

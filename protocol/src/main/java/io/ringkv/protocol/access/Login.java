@@ -51,7 +51,7 @@ public final class Login {
         user = newUser;
         loggedIn = true;
         authenticated = true;
-        unrestricted = user.isUnrestricted();
+        unrestricted = user.isUnrestricted() && user.mayUseAllChannels();
     }
 
     /**

@@ -1,6 +1,10 @@
 package io.ringkv.protocol.access;
 
+import io.ringkv.protocol.keys.Glob;
+
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 
@@ -9,7 +13,7 @@ import java.util.function.Function;
  *
  * @param on whether the user is enabled, and so can log in
  * @param nopass whether any password is accepted
- * @param channels the patterns from {@code &} rules; RingKV has no Pub/Sub channels, so they have no effect
+ * @param channels the patterns from {@code &} rules
  */
 public record User(
         String name,
@@ -74,6 +78,18 @@ public record User(
         return keys.stream().anyMatch(pattern -> pattern.coversPrefix(prefix, reads, writes));
     }
 
+    boolean mayUseAllChannels() {
+        return channels.contains("*");
+    }
+
+    /** As in Redis, a pattern is allowed only by a rule with the same text, or by the rule for all channels. */
+    public boolean mayUseChannel(byte[] name, boolean isPattern) {
+        return mayUseAllChannels()
+                || channels.stream()
+                        .map(rule -> rule.getBytes(StandardCharsets.UTF_8))
+                        .anyMatch(rule -> isPattern ? Arrays.equals(rule, name) : new Glob(rule).matches(name));
+    }
+
     /** Returns "on" or "off", and "nopass" if any password is accepted. */
     public List<String> flags() {
         return nopass ? List.of(on ? "on" : "off", "nopass") : List.of(on ? "on" : "off");
@@ -93,9 +109,9 @@ public record User(
         return commands.text();
     }
 
-    /** Returns the rules about keys and commands. */
+    /** Returns the rules about keys, channels and commands. */
     String permissions() {
-        return keyRules() + (keys.isEmpty() ? "" : " ") + commandRules();
+        return keyRules() + (keys.isEmpty() ? "" : " ") + channelRules() + (channels.isEmpty() ? "" : " ") + commandRules();
     }
 
     /** Returns a temporary user with the permissions that are attached to a script request. */

@@ -1,5 +1,7 @@
 package io.ringkv.protocol.access;
 
+import io.ringkv.protocol.message.KeyEvents;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -11,7 +13,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * All users of a cluster, and its function libraries, which servers store and exchange with them. Immutable.
+ * All users of a cluster, with its function libraries and its settings, which servers store and exchange with them. Immutable.
  * Each change increments the version, by which a server notices that its copy is out of date. {@link User#DEFAULT}
  * always exists.
  */
@@ -30,6 +32,7 @@ public final class Users {
     /** Starts the line of the libraries. No user's name starts with a space. */
     public static final String LIBRARIES_LINE = " libraries ";
 
+    private static final String KEY_EVENTS_LINE = " " + KeyEvents.NAME + " ";
     private static final int NAME_CHARACTERS_MAX = 128;
     private static final int COUNT_MAX = 1_000;
 
@@ -45,12 +48,14 @@ public final class Users {
     private final Map<String, User> byName;
 
     private final Libraries libraries;
+    private final KeyEvents keyEvents;
 
     private Users(long version, Map<String, User> byName) {
-        this(version, byName, Libraries.NONE);
+        this(version, byName, Libraries.NONE, KeyEvents.NONE);
     }
 
-    private Users(long version, Map<String, User> byName, Libraries libraries) {
+    private Users(long version, Map<String, User> byName, Libraries libraries, KeyEvents keyEvents) {
+        this.keyEvents = keyEvents;
         this.libraries = libraries;
         this.version = version;
         this.byName = byName;
@@ -65,7 +70,15 @@ public final class Users {
     }
 
     public Users with(Libraries next) {
-        return new Users(version + 1, byName, next);
+        return new Users(version + 1, byName, next, keyEvents);
+    }
+
+    public KeyEvents keyEvents() {
+        return keyEvents;
+    }
+
+    public Users with(KeyEvents next) {
+        return next.equals(keyEvents) ? this : new Users(version + 1, byName, libraries, next);
     }
 
     public boolean areKnown() {
@@ -115,7 +128,7 @@ public final class Users {
         if (next.size() > COUNT_MAX) {
             throw new BadRuleException(name, "A cluster has at most " + COUNT_MAX + " users");
         }
-        return new Users(version + 1, next, libraries);
+        return new Users(version + 1, next, libraries, keyEvents);
     }
 
     private static void requireName(String name) throws BadRuleException {
@@ -133,7 +146,7 @@ public final class Users {
     public Users without(List<String> names) {
         Map<String, User> next = new TreeMap<>(byName);
         names.stream().filter(name -> !name.equals(User.DEFAULT)).forEach(next::remove);
-        return next.size() == byName.size() ? this : new Users(version + 1, next, libraries);
+        return next.size() == byName.size() ? this : new Users(version + 1, next, libraries, keyEvents);
     }
 
     /** Returns the text that servers store and exchange. It includes the password hashes. */
@@ -149,6 +162,9 @@ public final class Users {
                     .append(new String(libraries.encode(), StandardCharsets.US_ASCII))
                     .append('\n');
         }
+        if (!keyEvents.isEmpty()) {
+            text.append(KEY_EVENTS_LINE).append(keyEvents).append('\n');
+        }
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -160,7 +176,12 @@ public final class Users {
         }
         Map<String, User> byName = new TreeMap<>();
         Libraries libraries = Libraries.NONE;
+        KeyEvents keyEvents = KeyEvents.NONE;
         for (int i = 1; i < lines.length - 1; i++) {
+            if (lines[i].startsWith(KEY_EVENTS_LINE)) {
+                keyEvents = KeyEvents.parse(lines[i].substring(KEY_EVENTS_LINE.length()));
+                continue;
+            }
             if (lines[i].startsWith(LIBRARIES_LINE)) {
                 libraries = Libraries.decode(lines[i].substring(LIBRARIES_LINE.length())
                         .getBytes(StandardCharsets.US_ASCII));
@@ -178,7 +199,7 @@ public final class Users {
         if (!byName.containsKey(User.DEFAULT)) {
             throw new IllegalArgumentException("a list of users lacks " + User.DEFAULT);
         }
-        return new Users(Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries);
+        return new Users(Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries, keyEvents);
     }
 
     @Override

@@ -45,6 +45,11 @@ public interface Actor {
         // Most requests are executed at once, so there is nothing to cancel.
     }
 
+    /** A client that waits in a blocking command has closed its output, or its connection is about to be closed. */
+    default void cancelWait(long connection) {
+        // Only storage nodes let clients wait.
+    }
+
     /** The timer tick; called at least every {@link #TICK_NANOS}. */
     void tick(long now);
 

@@ -4,6 +4,12 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.message.Message;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The network operations available to an {@link Actor}. No call blocks, and none fails: a connection that cannot be
@@ -31,6 +37,35 @@ public interface Network {
 
     /** Sends a push on a connection that subscribed to it. */
     void push(long connection, Push push);
+
+    /** Queues a message for a client. It is sent after the replies to the client's earlier requests, except for a wait. */
+    default void deliver(long connection, Message message) {
+        throw new UnsupportedOperationException("this process has no subscribers");
+    }
+
+    /** Returns the connections of clients. */
+    default List<ClientInfo> clients() {
+        return List.of();
+    }
+
+    /** Returns null unless this is an open connection of a client. */
+    default @Nullable ClientInfo client(long connection) {
+        return null;
+    }
+
+    /** Sets the receiver of a line for each command of a client, for {@code MONITOR}; null removes it. */
+    default void monitor(@Nullable Consumer<byte[]> receiver) {
+        // A process that accepts no connections has no commands to report.
+    }
+
+    /**
+     * Closes a client's connection. Unlike after {@link #close}, {@link Actor#disconnected} follows.
+     *
+     * @param reason for the log; null to send the pending replies first, and log nothing
+     */
+    default void disconnect(long connection, @Nullable String reason) {
+        throw new UnsupportedOperationException("this process has no clients");
+    }
 
     /** Returns the approximate number of bytes that are buffered for sending on an accepted connection. */
     default long unsentBytes(long connection) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.message.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,12 @@ public interface ClientCodec {
     default boolean isInReply() {
         return false;
     }
+
+    /** Whether a message may be written now: it would neither split a reply nor overtake one that the client expects first. */
+    boolean acceptsMessages();
+
+    /** Writes a message for a subscriber. */
+    void write(Message message, ByteBuf out);
 
     /** Writes the reply to the oldest request or refusal that has no reply yet. */
     void write(Reply reply, ByteBuf out);

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.wire.Doubles;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -153,6 +155,10 @@ public final class Args implements Invocation {
             command.parser().parse(this);
             throw RespException.syntax();
         }
+        if (command.channels() != Declaration.Channels.NONE
+                && channels().stream().anyMatch(channel -> channel.length > limits.keyBytesMax())) {
+            throw new RespException("ERR a channel may have at most " + limits.keyBytesMax() + " bytes");
+        }
         for (int i = 0; i < keys.size(); i++) {
             if (PageKeys.isReserved(keys.get(i))) {
                 throw new RespException("ERR " + PageKeys.RESERVED);
@@ -197,6 +203,11 @@ public final class Args implements Invocation {
         if (!user.may(command.acl())) {
             return new Denial(command.acl(), null);
         }
+        for (byte[] channel : channels()) {
+            if (!user.mayUseChannel(channel, command.channels() == Declaration.Channels.ALL_AS_PATTERNS)) {
+                return new Denial(command.acl(), channel, true);
+            }
+        }
         if (user.mayUseAllKeys()) {
             return null;
         }
@@ -219,6 +230,31 @@ public final class Args implements Invocation {
             }
         }
         return null;
+    }
+
+    /** Returns the channels or patterns that the command publishes or subscribes to. */
+    public List<byte[]> channels() {
+        return switch (command.channels()) {
+            case NONE -> List.of();
+            case FIRST -> words.subList(1, 2);
+            case ALL, ALL_AS_PATTERNS -> from(1);
+        };
+    }
+
+    /** Returns the message of {@code PUBLISH} or {@code SPUBLISH}. */
+    public Message message() {
+        return new Message(name().equals("publish") ? Message.Kind.PUBLISHED : Message.Kind.SHARD_PUBLISHED, bytes(1), bytes(2));
+    }
+
+    /** Whether the command waits if there is no data. */
+    public boolean blocks() {
+        Blocking blocking = command.blocking();
+        return blocking != null && blocking.waits(this);
+    }
+
+    /** Validates a command that {@link #blocks}, and returns its timeout; 0 for none. */
+    public long blockMillis() throws RespException {
+        return Objects.requireNonNull(command.blocking()).timeoutMillis(this);
     }
 
     private boolean hasReadOption() {

@@ -22,6 +22,7 @@ public final class Command {
     private final List<KeySpec> keySpecs;
     private final AclCommand acl;
     private final int format;
+    private final String event;
     private final List<Command> subcommands;
 
     Command(Declaration declared, CommandGroup group, @Nullable Command parent) {
@@ -37,6 +38,7 @@ public final class Command {
         this.keySpecs = List.copyOf(declared.keySpecs);
         this.acl = new AclCommand(name, categories(), has(Flag.UNRESTRICTED));
         this.format = AclNames.format(name);
+        this.event = declared.event == null ? name.replace('|', '-') : declared.event;
         List<Declaration> children = new ArrayList<>(declared.subcommands);
         if (!children.isEmpty()) {
             children.add(help());
@@ -66,6 +68,9 @@ public final class Command {
             categories.add("dangerous");
         }
         categories.add(has(Flag.FAST) ? "fast" : "slow");
+        if (has(Flag.BLOCKING)) {
+            categories.add("blocking");
+        }
         return List.copyOf(categories);
     }
 
@@ -147,8 +152,22 @@ public final class Command {
         return declared.merge;
     }
 
-    Declaration.Parser parser() {
+    public Declaration.Parser parser() {
         return declared.parser;
+    }
+
+    /** Returns null if the command never waits. */
+    public @Nullable Blocking blocking() {
+        return declared.blocking;
+    }
+
+    /** Returns the name of the keyspace notification; empty for none. */
+    String event() {
+        return event;
+    }
+
+    Declaration.Channels channels() {
+        return declared.channels;
     }
 
     boolean readsPatterns() {

@@ -45,7 +45,7 @@ public final class CommandExecutor {
         run(
                 args,
                 handler,
-                new Keyspace(store),
+                new Keyspace(store, args.command().event()),
                 store.nowMs(),
                 writer.to(buffer.clear(), resp3),
                 limits,

@@ -17,6 +17,7 @@ public enum CommandGroup {
     HYPERLOGLOG("hyperloglog"),
     GEO("geo"),
     GENERIC("keyspace"),
+    PUBSUB("pubsub"),
     TRANSACTIONS("transaction"),
     SCRIPTING("scripting"),
     CONNECTION("connection"),

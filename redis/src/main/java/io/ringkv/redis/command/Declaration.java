@@ -28,6 +28,14 @@ public final class Declaration {
         ALL_OK
     }
 
+    /** Which arguments are channels, for which a user needs permission. */
+    public enum Channels {
+        NONE,
+        FIRST,
+        ALL,
+        ALL_AS_PATTERNS
+    }
+
     /** Throws the error for invalid arguments. */
     @FunctionalInterface
     public interface Parser {
@@ -48,8 +56,10 @@ public final class Declaration {
     @Nullable
     Merge merge;
 
-    @Nullable
-    String readOption;
+    @Nullable String readOption;
+    @Nullable Blocking blocking;
+    @Nullable String event;
+    Channels channels = Channels.NONE;
 
     /** @param handler null for a command that only has subcommands */
     public Declaration(String syntax, int arity, @Nullable Handler handler) {
@@ -149,6 +159,29 @@ public final class Declaration {
     /** Declares an option, in lower case, with which the command also needs read permission on its keys. */
     public Declaration readsWith(String option) {
         readOption = option;
+        return this;
+    }
+
+    /** Lets the command wait for data, unless it is part of a transaction or a script. */
+    public Declaration blocking(Blocking how) {
+        blocking = how;
+        return flags(Flag.BLOCKING);
+    }
+
+    /** Sets the keyspace notification for the changed keys, if it is not the command's name; empty for none. */
+    public Declaration event(String name) {
+        event = name;
+        return this;
+    }
+
+    public Declaration channels(Channels arguments) {
+        channels = arguments;
+        return this;
+    }
+
+    /** Declares that all arguments but the last are keys. */
+    public Declaration keysBeforeLast(KeySpec.Access access) {
+        keySpecs.add(new KeySpec(1, KeySpec.BEFORE_LAST, 1, access, null));
         return this;
     }
 

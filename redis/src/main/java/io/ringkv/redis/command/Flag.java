@@ -6,7 +6,9 @@ public enum Flag {
     READONLY,
     DENYOOM,
     ADMIN,
+    PUBSUB,
     NOSCRIPT,
+    BLOCKING,
     MAY_REPLICATE,
     LOADING,
     STALE,
@@ -25,6 +27,8 @@ public enum Flag {
     /** The command runs immediately between {@code MULTI} and {@code EXEC}, instead of being queued. */
     NOT_QUEUED,
 
+    /** The command is refused between {@code MULTI} and {@code EXEC}. */
+    NO_MULTI,
     /** The arguments may contain a password. */
     SECRET;
 

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Where the keys are among a command's arguments, and how it accesses them. The command's name is argument 0.
  *
- * @param last the index of the last key, {@link #TO_END}, {@link #COUNTED} or {@link #FIRST_HALF}
+ * @param last the index of the last key, {@link #TO_END}, {@link #BEFORE_LAST}, {@link #COUNTED} or {@link #FIRST_HALF}
  * @param keyword in lower case, if the keys follow one; it is searched from {@code first} on
  */
 public record KeySpec(
@@ -26,7 +26,10 @@ public record KeySpec(
     public static final int TO_END = -1;
 
     /** The argument before the first key is the number of keys. */
-    public static final int COUNTED = -2;
+    public static final int COUNTED = -4;
+
+    /** The keys end before the last argument. */
+    public static final int BEFORE_LAST = -2;
 
     /** The permission that a user needs on a key. */
     public enum Access {
@@ -56,7 +59,7 @@ public record KeySpec(
             addKeysAfter(keyword, words, keys);
             return;
         }
-        long end = last == TO_END ? words.size() : last + 1L;
+        long end = last == TO_END || last == BEFORE_LAST ? words.size() + last + 1L : last + 1L;
         if (last == COUNTED) {
             byte[] count = words.get(first - 1);
             boolean isValid =

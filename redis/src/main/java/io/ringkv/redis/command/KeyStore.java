@@ -1,8 +1,10 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.tree.PageStore;
+import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,15 @@ public interface KeyStore extends PageStore {
 
     /** Like {@link #put}, but the old value's pages stay, because the new value or another key has them now. */
     void update(byte[] key, StoredValue value, long expiryMs);
+
+    /** Whether anybody may receive keyspace notifications. */
+    boolean publishesEvents();
+
+    /** Adds a keyspace notification, which is published once the operation is committed. */
+    void addEvent(char eventClass, String event, byte[] key);
+
+    /** Adds a message, which is published once the operation is committed. Returns the number of receivers. */
+    long publish(Message message) throws RespException;
 
     /** Deletes a key that exists, and frees its pages unless they were moved or freed already. */
     void delete(byte[] key, boolean freesPages);

@@ -1,6 +1,8 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
@@ -39,8 +41,33 @@ public final class Keyspace {
     private @Nullable Opened replacement;
     private @Nullable PageBuffer pages;
 
+    private String event;
+
     public Keyspace(KeyStore store) {
+        this(store, "");
+    }
+
+    /** @param event the keyspace notification for the values that are written; empty for none */
+    Keyspace(KeyStore store, String event) {
         this.store = store;
+        this.event = event;
+    }
+
+    /** Replaces the keyspace notification of the command's declaration. */
+    public void event(String name) {
+        event = name;
+    }
+
+    /** Adds a keyspace notification, for a command that has several kinds. */
+    public void addEvent(ValueType type, String name, byte[] key) {
+        if (!name.isEmpty()) {
+            store.addEvent(KeyEvents.classOf(type), name, key);
+        }
+    }
+
+    /** See {@link KeyStore#publish}. */
+    long publish(Message message) throws RespException {
+        return store.publish(message);
     }
 
     public int database() {
@@ -117,6 +144,10 @@ public final class Keyspace {
 
     /** Replaces whatever the key holds by a string. An expiry time in the past deletes it. */
     public void set(byte[] key, byte[] value, long expiryMs) {
+        addEvent(ValueType.STRING, event, key);
+        if (store.publishesEvents() && expiryMs != NO_EXPIRY && expiryMs != expiryMs(key)) {
+            store.addEvent(KeyEvents.GENERIC, "expire", key);
+        }
         store.put(key, StoredValue.ofString(value), expiryMs);
     }
 
@@ -125,6 +156,7 @@ public final class Keyspace {
         boolean exists = exists(key);
         if (exists) {
             store.delete(key, true);
+            store.addEvent(KeyEvents.GENERIC, "del", key);
         }
         return exists;
     }
@@ -138,12 +170,15 @@ public final class Keyspace {
     /** Changes the expiry time of an existing key. A time in the past deletes it. */
     public void expire(byte[] key, long expiryMs) {
         store.update(key, StoredValue.of(existing(key)), expiryMs);
+        store.addEvent(KeyEvents.GENERIC, KeyEvents.ofExpiry(expiryMs, nowMs()), key);
     }
 
     /** Replaces the destination with the value and the expiry time of an existing key. */
     public void copy(byte[] source, byte[] destination) {
         Row row = existing(source);
         StoredValue value = StoredValue.of(row);
+        event = "";
+        store.addEvent(KeyEvents.GENERIC, "copy_to", destination);
         if (row.hasPages()) {
             Head head = new Head(pages(), value.bytes());
             head.copyPages();
@@ -159,6 +194,8 @@ public final class Keyspace {
             Row row = existing(source);
             store.delete(source, false);
             store.put(destination, StoredValue.of(row), row.expiryMs());
+            store.addEvent(KeyEvents.GENERIC, "rename_from", source);
+            store.addEvent(KeyEvents.GENERIC, "rename_to", destination);
         }
     }
 
@@ -237,9 +274,13 @@ public final class Keyspace {
     private void write(Opened collection) {
         Head head = collection.head;
         StoredValue value = new StoredValue(collection.type, head.encode(), head.hasPages());
+        if (!head.isEmpty() || !collection.replaces && exists(collection.key)) {
+            addEvent(collection.type, event, collection.key);
+        }
         if (head.isEmpty()) {
             if (exists(collection.key)) {
                 store.delete(collection.key, collection.replaces);
+                store.addEvent(KeyEvents.GENERIC, "del", collection.key);
             }
         } else if (collection.replaces) {
             store.put(collection.key, value, collection.expiryMs);

@@ -31,8 +31,15 @@ public record ScriptExecutor(
     }
 
     private @Nullable Handler handlerOf(Command command) {
+        if (publishes(command)) {
+            return (Handler.Data) (args, keyspace, out) -> out.integer(keyspace.publish(args.message()));
+        }
         Handler scan = Slots.databaseOf(keys.slot()) == 0 ? null : ScriptScans.handlerOf(command);
         return scan == null ? command.handler() : scan;
+    }
+
+    private static boolean publishes(Command command) {
+        return command.channels() == Declaration.Channels.FIRST;
     }
 
     private Args validate(List<byte[]> words) throws RespException {
@@ -46,7 +53,7 @@ public record ScriptExecutor(
         if (!command.accepts(words.size())) {
             throw new RespException("ERR Wrong number of args calling Redis command from script");
         }
-        if (readOnly && command.has(Flag.WRITE)) {
+        if (readOnly && (command.has(Flag.WRITE) || publishes(command))) {
             throw new RespException("ERR Write commands are not allowed from read-only scripts.");
         }
         Handler handler = handlerOf(command);
@@ -69,6 +76,9 @@ public record ScriptExecutor(
 
     private void authorize(Args args) throws RespException {
         Denial denial = user == null ? null : args.denial(user);
+        if (denial != null && denial.isChannel()) {
+            throw new RespException("ERR The user executing the script can't publish to the specified channel");
+        }
         if (denial != null) {
             throw new RespException(
                     denial.key() == null

@@ -199,7 +199,7 @@ public final class AclCommands {
                                 + denial.command().name() + "' command"
                         : "This user has no permissions to access the '"
                                 + new String(key, StandardCharsets.UTF_8)
-                                + "' key"));
+                                + (denial.isChannel() ? "' channel" : "' key")));
     }
 
     /**

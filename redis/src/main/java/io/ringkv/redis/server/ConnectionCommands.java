@@ -1,6 +1,5 @@
 package io.ringkv.redis.server;
 
-import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.Flag.LOADING;
@@ -27,7 +26,6 @@ import io.ringkv.redis.session.SessionHandler;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The commands about the connection: its protocol version, user, name and database. */
@@ -70,26 +68,7 @@ public final class ConnectionCommands {
             // sent.
             local("ASKING", 1, (args, nowMs, out) -> out.ok())
                     .flags(FAST, UNRESTRICTED)
-                    .summary("Has no effect."),
-            container(
-                            "CLIENT",
-                            session("ID", 2, ConnectionCommands::clientId)
-                                    .summary("Returns the id of the connection."),
-                            session("GETNAME", 2, ConnectionCommands::getName)
-                                    .summary("Returns the name of the connection."),
-                            session("SETNAME name", 3, ConnectionCommands::setName)
-                                    .flags(STATEFUL)
-                                    .summary("Names the connection."),
-                            session(
-                                            "SETINFO (LIB-NAME name|LIB-VER version)",
-                                            4,
-                                            ConnectionCommands::setInfo)
-                                    .flags(STATEFUL)
-                                    .summary("Records the client library."),
-                            session("INFO", 2, ConnectionCommands::clientInfo)
-                                    .summary("Describes the connection."))
-                    .flags(NOSCRIPT, LOADING, STALE, UNRESTRICTED)
-                    .summary("Inspects and names the connection."));
+                    .summary("Has no effect."));
 
     /** Bounds the memory of a connection, which keeps three such names. */
     private static final int NAME_BYTES_MAX = 512;
@@ -172,7 +151,7 @@ public final class ConnectionCommands {
         out.array(0);
     }
 
-    private static String checkedName(String name) throws RespException {
+    static String checkedName(String name) throws RespException {
         if (name.length() > NAME_BYTES_MAX) {
             throw new RespException(
                     "ERR a client name may have at most " + NAME_BYTES_MAX + " bytes");
@@ -219,35 +198,6 @@ public final class ConnectionCommands {
         }
     }
 
-    private static void clientId(Call call) {
-        call.reply(out -> out.integer(call.client().id()));
-    }
-
-    private static void getName(Call call) {
-        String name = call.client().name();
-        call.reply(out ->
-                out.bulkOrNil(name.isEmpty() ? null : name.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private static void setName(Call call) throws RespException {
-        call.client().name(checkedName(call.text(2)));
-        call.ok();
-    }
-
-    private static void clientInfo(Call call) {
-        String info = call.client().info(call.login().user().name());
-        call.reply(out -> out.verbatim(info));
-    }
-
-    private static void setInfo(Call call) throws RespException {
-        switch (call.option(2)) {
-            case "lib-name" -> call.client().library(checkedName(call.text(3)));
-            case "lib-ver" -> call.client().libraryVersion(checkedName(call.text(3)));
-            default -> throw new RespException("ERR Unrecognized option '" + call.text(2) + "'");
-        }
-        call.ok();
-    }
-
     private static SessionHandler readOnly(boolean enabled) {
         return call -> {
             call.client().readOnly(enabled);
@@ -261,11 +211,17 @@ public final class ConnectionCommands {
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, UNRESTRICTED, STATEFUL);
     }
 
-    private static void reset(Call call) {
-        call.client().reset();
+    private static void reset(Call call) throws RespException {
+        ClientState client = call.client();
+        boolean isKnownToNode = client.tracking() != null || client.subscriptions().count() > 0 || client.subscriptions().monitors();
+        client.reset();
         call.login().reset();
         call.transaction().discard();
-        call.reply(out -> out.simple("RESET"));
+        if (isKnownToNode) {
+            call.sendAndPause(List.of(call.toNode()), ReplyHandlers.single((reply, out) -> out.simple("RESET")));
+        } else {
+            call.reply(out -> out.simple("RESET"));
+        }
     }
 
     private static void quit(Call call) throws RespException {

@@ -31,20 +31,19 @@ final class InfoCommand {
         List<Request> requests = new ArrayList<>();
         requests.add(Request.builder(Verb.INFO).argument("process").build());
         requests.add(Request.of(Verb.STATS));
-        // Clients send a plain INFO when they connect. It must not wait for the primaries.
-        if (sections.contains("keyspace")
-                || sections.contains("all")
-                || sections.contains("everything")) {
+        requests.add(Request.builder(Verb.INFO).argument("commands").build());
+        boolean isDefault = sections.isEmpty() || sections.contains("default");
+        boolean isComplete = sections.contains("all") || sections.contains("everything");
+        if (isDefault || isComplete || sections.contains("keyspace")) {
             // The reply counts the other databases too.
-            requests.add(Request.builder(Verb.COUNT)
-                    .option(Option.DB, 0)
-                    .option(Option.SAMPLE)
-                    .build());
+            Request.Builder count = Request.builder(Verb.COUNT).option(Option.DB, 0).option(Option.SAMPLE);
+            // Clients send a plain INFO when they connect. It must not wait for a failover.
+            requests.add((isComplete || sections.contains("keyspace") ? count : count.option(Option.TIMEOUT, "200ms")).build());
         }
         call.send(
                 requests,
                 call.gather(
-                        requests, 2, (all, out) -> out.verbatim(info(all, sections, clusterMode))));
+                        requests, 3, (all, out) -> out.verbatim(info(all, sections, clusterMode))));
     }
 
     private static String info(List<Reply> replies, List<String> sections, boolean clusterMode) {
@@ -63,7 +62,10 @@ final class InfoCommand {
                         "uptime_in_seconds:" + uptime));
         texts.put(
                 "clients",
-                lines("connected_clients:" + item(process, "clients", "0"), "blocked_clients:0"));
+                lines("connected_clients:" + item(process, "clients", "0"),
+                        "blocked_clients:" + item(stats, "blocked-clients", "0"),
+                        "pubsub_clients:" + item(stats, "subscribers", "0"),
+                        "tracking_clients:" + item(stats, "tracking-clients", "0")));
         texts.put(
                 "memory",
                 lines(
@@ -79,26 +81,29 @@ final class InfoCommand {
                         "total_writes_processed:" + item(stats, "writes", "0"),
                         "total_reads_processed:" + item(stats, "reads", "0"),
                         "expired_keys:" + item(stats, "expired", "0"),
-                        "evicted_keys:" + item(stats, "evicted", "0")));
+                        "evicted_keys:" + item(stats, "evicted", "0"),
+                        "keyspace_hits:" + item(stats, "hits", "0"),
+                        "keyspace_misses:" + item(stats, "misses", "0"),
+                        "pubsub_channels:" + item(stats, "channels", "0"),
+                        "pubsub_patterns:" + item(stats, "patterns", "0"),
+                        "pubsubshard_channels:" + item(stats, "shard-channels", "0"),
+                        "tracking_total_keys:" + item(stats, "tracked-keys", "0")));
+        texts.put("commandstats", commandStats(replies.get(2)));
         texts.put("replication", lines("role:master"));
         texts.put("cluster", lines("cluster_enabled:" + (clusterMode ? 1 : 0)));
-        texts.put("keyspace", replies.size() < 3 ? "" : keyspace(replies.get(2)));
+        texts.put("keyspace", replies.size() < 4 ? "" : keyspace(replies.get(3)));
         StringBuilder text = new StringBuilder();
-        boolean everything = sections.isEmpty()
-                || sections.contains("all")
-                || sections.contains("default")
-                || sections.contains("everything");
+        boolean everything = sections.contains("all") || sections.contains("everything");
         for (String name : List.of(
                 "server",
                 "clients",
                 "memory",
                 "persistence",
                 "stats",
-                "replication",
-                "cluster",
+                "replication", "commandstats", "cluster",
                 "keyspace")) {
-            boolean isRequested = everything || sections.contains(name);
-            if (isRequested && (!name.equals("keyspace") || replies.size() > 2)) {
+            boolean isDefault = !name.equals("commandstats") && (sections.isEmpty() || sections.contains("default"));
+            if (everything || isDefault || sections.contains(name)) {
                 text.append(text.length() == 0 ? "" : "\r\n")
                         .append("# ")
                         .append(name.substring(0, 1).toUpperCase(Locale.ROOT))
@@ -106,6 +111,19 @@ final class InfoCommand {
                         .append("\r\n")
                         .append(texts.get(name));
             }
+        }
+        return text.toString();
+    }
+
+    private static String commandStats(Reply commands) {
+        StringBuilder text = new StringBuilder();
+        for (Item command : commands.items()) {
+            long calls = command.longField("calls", 0);
+            long micros = command.longField("took-us", 0);
+            text.append(String.format(
+                    Locale.ROOT,
+                    "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=0,failed_calls=%d\r\n",
+                    command.word(0), calls, micros, (double) micros / calls, command.longField("failed", 0)));
         }
         return text.toString();
     }

@@ -18,6 +18,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.Glob;
+import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -42,6 +43,7 @@ public final class ServerCommands {
             session("INFO [section...]", -1, InfoCommand::run)
                     .flags(LOADING, STALE, DANGEROUS, UNRESTRICTED)
                     .summary("Returns statistics of this node."),
+            PubSubCommands.MONITOR,
             local("TIME", 1, ServerCommands::time)
                     .flags(LOADING, STALE, FAST, UNRESTRICTED)
                     .summary("Returns the time in seconds and microseconds since 1970."),
@@ -53,7 +55,7 @@ public final class ServerCommands {
                             session("SET (parameter value)...", -4, ServerCommands::configSet)
                                     .flags(ADMIN, SECRET)
                                     .summary(
-                                            "Succeeds if the parameters already have these values."))
+                                            "Sets notify-keyspace-events; other parameters must have their values already."))
                     .flags(NOSCRIPT, LOADING, STALE)
                     .summary("Reads the parameters that clients ask for."),
             container(
@@ -84,7 +86,7 @@ public final class ServerCommands {
         parameters.put("databases", Integer.toString(Slots.DATABASES));
         parameters.put("maxmemory", InfoCommand.item(stats, "store-bytes-max", "0"));
         parameters.put("maxmemory-policy", InfoCommand.item(stats, "eviction", "noeviction"));
-        parameters.put("notify-keyspace-events", "");
+        parameters.put(KeyEvents.NAME, InfoCommand.item(stats, KeyEvents.NAME, ""));
         parameters.put("save", "");
         parameters.put("timeout", "0");
         return parameters;
@@ -109,10 +111,14 @@ public final class ServerCommands {
                         new Glob(call.option(i).getBytes(StandardCharsets.UTF_8)).matches(bytes));
     }
 
-    /** No parameter can change while a server runs, but some clients set them when they connect. */
+    /** Only the keyspace notifications can change while a server runs, but some clients set other parameters when they connect. */
     private static void configSet(Call call) throws RespException {
         if (call.count() % 2 != 0) {
             throw RespException.wrongArity(call.args().name());
+        }
+        if (call.count() == 4 && call.option(2).equals(KeyEvents.NAME)) {
+            setKeyEvents(call);
+            return;
         }
         call.send(Request.builder(Verb.STATS), ReplyHandlers.single((stats, out) -> {
             String error = configSetError(call, parameters(stats));
@@ -124,6 +130,17 @@ public final class ServerCommands {
         }));
     }
 
+    private static void setKeyEvents(Call call) throws RespException {
+        KeyEvents events;
+        try {
+            events = KeyEvents.parse(call.text(3));
+        } catch (IllegalArgumentException e) {
+            throw new RespException("ERR CONFIG SET failed (possibly related to argument '" + call.text(2) + "') - " + e.getMessage());
+        }
+        Request.Builder request = Request.builder(Verb.SET_CONFIG).argument(KeyEvents.NAME);
+        call.send(events.isEmpty() ? request : request.argument(events.toString()), ReplyHandlers.OK);
+    }
+
     private static @Nullable String configSetError(Call call, Map<String, String> parameters) {
         for (int i = 2; i < call.count(); i += 2) {
             String value = parameters.get(call.option(i));
@@ -133,7 +150,7 @@ public final class ServerCommands {
             }
             if (!value.equals(call.text(i + 1))) {
                 return "ERR CONFIG SET failed (possibly related to argument '" + call.text(i)
-                        + "') - can't set immutable config";
+                        + "') - " + (call.option(i).equals(KeyEvents.NAME) ? "set it in a command of its own" : "can't set immutable config");
             }
         }
         return null;

@@ -78,6 +78,16 @@ public final class Call {
         session.send(requests, handler);
     }
 
+    /** Like {@link #send(List, ReplyHandler)}, for a command whose reply decides how the next one is handled. */
+    public void sendAndPause(List<Request> requests, ReplyHandler handler) throws RespException {
+        session.sendAndPause(requests, handler);
+    }
+
+    /** Returns the request with which this node, and not a primary, executes the command. */
+    public Request toNode() {
+        return DataCommands.inClientProtocol(args, client());
+    }
+
     /** Returns a handler that calls the writer once with the replies to all these requests, unless one is an error. */
     public ReplyHandler gather(List<Request> requests, BiConsumer<List<Reply>, RespWriter> writer) {
         return new GatheredReplies(session, requests, requests.size(), writer);

@@ -1,12 +1,49 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.actor.ClientInfo;
+import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.redis.command.Args;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
 
 /** The settings of one client connection, such as its name, its protocol version and its selected database. */
 public final class ClientState {
+    /** The modes of {@code CLIENT REPLY}. */
+    public enum ReplyMode {
+        ON,
+        OFF,
+        SKIP
+    }
+
+    /** The counts of what a connection has subscribed to. The node has the names. */
+    public record Subscriptions(long channels, long patterns, long shardChannels, boolean monitors) {
+        static final Subscriptions NONE = new Subscriptions(0, 0, 0, false);
+
+        public static Subscriptions of(Reply reply) {
+            return new Subscriptions(reply.longField("sub", 0), reply.longField("psub", 0), reply.longField("ssub", 0), reply.longField("monitor", 0) > 0);
+        }
+
+        public Reply addTo(Reply reply) {
+            return reply.with("sub", channels).with("psub", patterns).with("ssub", shardChannels).with("monitor", monitors ? 1 : 0);
+        }
+
+        public long count() {
+            return channels + patterns + shardChannels;
+        }
+    }
+
     private final long id;
     private final String address;
+    private final String localAddress;
     private final boolean clusterMode;
+    private final CommandMonitor monitor;
+    private final WallClock clock;
+    private final long connectedMs;
     private String name = "";
     private String library = "";
     private String libraryVersion = "";
@@ -14,15 +51,32 @@ public final class ClientState {
     private boolean readOnly;
     private int database;
     private int lastWriteReplicas;
+    private boolean usesText;
+    private String lastCommand = "NULL";
+    private ReplyMode replyMode = ReplyMode.ON;
+    private boolean silent;
+    private boolean blocked;
+    private boolean noEvict;
+    private Subscriptions subscriptions = Subscriptions.NONE;
+    private @Nullable Tracking tracking;
+
+    /** Creates the state of a connection that has no socket. */
+    public ClientState(long id, String address, boolean clusterMode) {
+        this(id, address, "", clusterMode, new CommandMonitor(() -> 0), () -> 0);
+    }
 
     /**
-     * @param id the connection's number, unique in its process
+     * @param id unique in the cluster
      * @param clusterMode whether the client treats this node as one of a Redis Cluster, and follows {@code MOVED}
      */
-    public ClientState(long id, String address, boolean clusterMode) {
+    public ClientState(long id, String address, String localAddress, boolean clusterMode, CommandMonitor monitor, WallClock clock) {
         this.id = id;
         this.address = address;
+        this.localAddress = localAddress;
         this.clusterMode = clusterMode;
+        this.monitor = monitor;
+        this.clock = clock;
+        this.connectedMs = clock.millis();
     }
 
     public long id() {
@@ -79,6 +133,92 @@ public final class ClientState {
         name = "";
         resp3 = false;
         readOnly = false;
+        noEvict = false;
+        tracking = null;
+        subscriptions = Subscriptions.NONE;
+        replyMode(ReplyMode.ON);
+    }
+
+    /** Marks the connection as one of the text protocol, in which each request has exactly one reply. */
+    public void useText() {
+        usesText = true;
+    }
+
+    public boolean usesText() {
+        return usesText;
+    }
+
+    /** Sets the mode, which also applies to the reply to the current command. */
+    public void replyMode(ReplyMode mode) {
+        replyMode = mode == ReplyMode.SKIP && replyMode == ReplyMode.OFF ? ReplyMode.OFF : mode;
+        silent = mode != ReplyMode.ON;
+    }
+
+    /** Whether the current command gets no reply. */
+    boolean isSilent() {
+        return silent;
+    }
+
+    void beginCommand() {
+        silent = replyMode != ReplyMode.ON;
+        replyMode = replyMode == ReplyMode.SKIP ? ReplyMode.ON : replyMode;
+    }
+
+    void received(Args args) {
+        lastCommand = args.name();
+        monitor.report(args, database, address);
+    }
+
+    /** Records a request of the text protocol that does not pass through a session. */
+    public void received(Request request) {
+        lastCommand = request.verb().name();
+        monitor.report(request, database, address);
+    }
+
+    void endCommand(boolean inTransaction) {
+        if (tracking != null && !inTransaction) {
+            tracking.endCommand();
+        }
+    }
+
+    /** Whether a blocking command has no reply yet. */
+    public boolean isBlocked() {
+        return blocked;
+    }
+
+    void blocked(boolean waits) {
+        blocked = waits;
+    }
+
+    /** Whether the connection stays open when clients leave too many replies unread. */
+    public boolean noEvict() {
+        return noEvict;
+    }
+
+    public void noEvict(boolean enabled) {
+        noEvict = enabled;
+    }
+
+    public Subscriptions subscriptions() {
+        return subscriptions;
+    }
+
+    public void subscriptions(Subscriptions counts) {
+        subscriptions = counts;
+    }
+
+    /** Whether only the commands of subscribers are allowed, because RESP2 cannot tell other replies from messages. */
+    boolean isInSubscribedMode() {
+        return subscriptions.count() > 0 && !resp3 && !usesText;
+    }
+
+    /** Returns null while tracking is off. */
+    public @Nullable Tracking tracking() {
+        return tracking;
+    }
+
+    public void tracking(@Nullable Tracking options) {
+        tracking = options;
     }
 
     /** Remembers the acknowledgements of a write, for {@code WAIT}. The field reads like {@code 2/3}, and counts the primary. */
@@ -94,10 +234,19 @@ public final class ClientState {
         return lastWriteReplicas;
     }
 
-    /** Returns the reply to {@code CLIENT INFO}. */
-    public String info(String user) {
-        return "id=" + id + " addr=" + address + " name=" + name + " db=" + database + " resp="
-                + (resp3 ? 3 : 2) + " lib-name=" + library + " lib-ver=" + libraryVersion + " user="
-                + user + "\n";
+    public ClientInfo info(long connection, Login login, long idleSeconds) {
+        String line = "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name
+                + " age=" + Math.max(0, clock.millis() - connectedMs) / 1000 + " idle=" + idleSeconds + " flags=" + flags()
+                + " db=" + database + " sub=" + subscriptions.channels + " psub=" + subscriptions.patterns
+                + " ssub=" + subscriptions.shardChannels + " cmd=" + (lastCommand.equals("NULL") ? lastCommand : lastCommand.toLowerCase(Locale.ROOT))
+                + " user=" + login.user().name() + " redir=" + (tracking == null ? -1 : tracking.redirect())
+                + " resp=" + (resp3 ? 3 : 2) + " lib-name=" + library + " lib-ver=" + libraryVersion + "\n";
+        return new ClientInfo(connection, id, address, localAddress, login.isAuthenticated() ? login.user() : null, subscriptions.count() > 0, line);
+    }
+
+    private String flags() {
+        String flags = (subscriptions.monitors ? "O" : "") + (subscriptions.count() > 0 ? "P" : "") + (blocked ? "b" : "")
+                + (tracking == null ? "" : tracking.prefixes().isEmpty() ? "t" : "tB") + (readOnly ? "r" : "") + (noEvict ? "e" : "");
+        return flags.isEmpty() ? "N" : flags;
     }
 }

@@ -7,6 +7,9 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.wire.RespException;
 
+import java.util.List;
+import java.util.Objects;
+
 /** Sends a command on keys to the primary of their slot, or splits it if its keys are in several slots. */
 final class DataCommands {
     private static final Request RESP3_OPTIONS =
@@ -18,6 +21,10 @@ final class DataCommands {
         ClientState client = session.client();
         args.validateKeys(session.limits());
         boolean inOneSlot = args.isInOneSlot(client.database());
+        if (args.blocks() && !session.isPreparingExec()) {
+            sendBlocking(args, inOneSlot, session);
+            return;
+        }
         Declaration.Merge merge = args.command().merge();
         if (!inOneSlot && merge == null) {
             throw KeyRouting.crossSlot();
@@ -44,6 +51,18 @@ final class DataCommands {
                 });
     }
 
+    /** The node tries the keys of several slots one by one, which is not possible for a move. */
+    private static void sendBlocking(Args args, boolean inOneSlot, Session session) throws RespException {
+        ClientState client = session.client();
+        args.blockMillis();
+        boolean waitsForAllKeys = Objects.requireNonNull(args.command().blocking()).waitedKeys(args).size() == args.keys().size();
+        if (!inOneSlot && (client.clusterMode() || !waitsForAllKeys)) {
+            throw KeyRouting.crossSlot();
+        }
+        session.sendAndPause(List.of(call(args, session)), ReplyHandlers.andThen(ReplyHandlers.RAW, () -> client.blocked(false)));
+        client.blocked(true);
+    }
+
     /**
      * Returns the request for a command whose keys are in one slot. Reading or writing one string without options takes the
      * short path: the verbs {@code GET} and {@code PUT}, which need no executor.
@@ -62,7 +81,11 @@ final class DataCommands {
 
     private static Request call(Args args, Session session) throws RespException {
         args.requireWithinOperationLimits(session.limits());
+        return inClientProtocol(args, session.client());
+    }
+
+    static Request inClientProtocol(Args args, ClientState client) {
         Request call = Request.call(args);
-        return session.client().resp3() ? call.withOptionsOf(RESP3_OPTIONS) : call;
+        return client.resp3() ? call.withOptionsOf(RESP3_OPTIONS) : call;
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * The requests of one {@code EXEC}, and its reply. The commands on keys become one atomic batch. {@code SCRIPT LOAD} is sent
- * before the batch, so that the batch can run the script. Other commands, such as {@code DBSIZE}, are sent after the batch
+ * before the batch, so that the batch can run the script. Other commands, such as {@code PUBLISH}, are sent after the batch
  * has been applied, so that they see its writes.
  */
 final class Exec implements ReplyHandler {
@@ -65,7 +65,7 @@ final class Exec implements ReplyHandler {
             Request request = requests.get(i);
             boolean loadsScript =
                     request.verb() == Verb.SCRIPT && request.argument(0).equals("LOAD");
-            (request.verb().isData() ? inBatch : loadsScript ? beforeBatch : afterBatch).add(i);
+            (request.verb().isData() && request.hasKey() ? inBatch : loadsScript ? beforeBatch : afterBatch).add(i);
         }
         this.batchPending = !inBatch.isEmpty() || !watches.isEmpty();
     }

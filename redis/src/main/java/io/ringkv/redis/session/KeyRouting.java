@@ -27,7 +27,7 @@ final class KeyRouting {
     static void checkClusterMode(List<Request> requests, ClientState client) throws RespException {
         if (client.clusterMode()
                 && requests.stream()
-                                .filter(request -> request.verb().isData())
+                                .filter(request -> request.verb().isData() && request.hasKey())
                                 .mapToInt(Request::slot)
                                 .distinct()
                                 .count()
@@ -37,8 +37,8 @@ final class KeyRouting {
     }
 
     static Request withOptions(Request request, ClientState client) {
-        boolean fromReplica =
-                client.readOnly() && !request.writes() && request.verb() != Verb.WATCH;
+        // A replica could return an old value after its invalidation, which would then stay cached.
+        boolean fromReplica = client.readOnly() && client.tracking() == null && !request.writes() && request.verb() != Verb.WATCH;
         if (!client.clusterMode() && !fromReplica || !request.verb().isData()) {
             return request.in(client.database());
         }

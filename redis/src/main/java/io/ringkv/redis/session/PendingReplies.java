@@ -15,9 +15,13 @@ final class PendingReplies {
         /** The protocol version at the time of the command. A later {@code HELLO} does not affect its reply. */
         final boolean resp3;
 
+        /** Whether the client has turned the reply off with {@code CLIENT REPLY}. */
+        final boolean silent;
+
         long bytes;
 
-        Pending(ReplyHandler handler, boolean resp3) {
+        Pending(ReplyHandler handler, boolean resp3, boolean silent) {
+            this.silent = silent;
             this.handler = handler;
             this.resp3 = resp3;
         }
@@ -33,7 +37,11 @@ final class PendingReplies {
     }
 
     void add(ReplyHandler handler) {
-        queue.add(new Pending(handler, client.resp3()));
+        queue.add(new Pending(handler, client.resp3(), client.isSilent()));
+    }
+
+    int size() {
+        return queue.size();
     }
 
     long heldBytes() {
@@ -61,7 +69,12 @@ final class PendingReplies {
             writer.to(out, client.resp3()).error(ReplyHandlers.error(reply));
             return true;
         }
-        if (!oldest.handler.accept(reply, writer.to(out, oldest.resp3))) {
+        int start = out.writerIndex();
+        boolean isComplete = oldest.handler.accept(reply, writer.to(out, oldest.resp3));
+        if (oldest.silent) {
+            out.writerIndex(start);
+        }
+        if (!isComplete) {
             return false;
         }
         queue.remove();

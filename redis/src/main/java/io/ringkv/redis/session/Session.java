@@ -8,7 +8,6 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.redis.command.Args;
@@ -65,6 +64,7 @@ public final class Session {
     private final Deque<Reply> deferred = new ArrayDeque<>(0);
 
     private long deferredBytes;
+    private int pausingCommands;
     private boolean awaitsChunk;
     private boolean canFetchChunks = true;
 
@@ -112,6 +112,7 @@ public final class Session {
 
     /** Takes the client's next command. Its requests to the node can then be {@linkplain #poll polled}. */
     public void run(List<byte[]> words) {
+        client.beginCommand();
         Args args;
         try {
             args = table.parse(words);
@@ -119,6 +120,7 @@ public final class Session {
             rejectMalformed(words, e.error());
             return;
         }
+        client.received(args);
         long requestBytes = (long) REQUEST_BYTES
                 * (args.count() + (isExec(args) ? transaction.argumentCount() : 0));
         if (Transaction.memoryOf(args) + requestBytes < LARGE_BYTES) {
@@ -126,6 +128,7 @@ public final class Session {
         } else {
             runLarge(args, requestBytes);
         }
+        client.endCommand(transaction.isOpen());
     }
 
     private boolean isExec(Args args) {
@@ -176,7 +179,7 @@ public final class Session {
     }
 
     private void dispatch(Args args) {
-        String denied = login.isUnrestricted() ? null : denied(args);
+        String denied = CommandGuard.refusal(args, this);
         if (denied != null) {
             reject(denied);
             return;
@@ -186,6 +189,11 @@ public final class Session {
             if (transaction.isOpen() && !args.command().has(Flag.NOT_QUEUED)) {
                 transaction.queue(args, client.database());
                 reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
+                return;
+            }
+            track(args);
+            if (client.isInSubscribedMode() && args.name().equals("ping")) {
+                reply(ReplyHandlers.local(out -> MessageWriter.writePong(args, out)), false);
             } else if (handler instanceof Handler.Data) {
                 DataCommands.send(args, this);
             } else if (handler instanceof SessionHandler function) {
@@ -202,21 +210,14 @@ public final class Session {
         }
     }
 
-    /** Returns the error if the connection's user may not run the command, else null. */
-    private @Nullable String denied(Args args) {
-        if (!login.users().areKnown() && !args.name().equals("quit")) {
-            return "LOADING " + Login.USERS_UNKNOWN;
+    /** Asks the node to track the keys of a read. The request goes first, so that no change after the read is missed. */
+    private void track(Args args) {
+        Tracking tracking = client.tracking();
+        Request track = tracking == null ? null : tracking.requestFor(args);
+        if (track != null) {
+            pending.add((reply, out) -> true);
+            enqueue(track);
         }
-        if (!login.isAuthenticated()) {
-            return args.command().has(Flag.NO_AUTH) ? null : "NOAUTH Authentication required.";
-        }
-        Denial denial = args.denial(login.user());
-        if (denial == null) {
-            return null;
-        }
-        return denial.key() == null
-                ? "NOPERM this user has no permissions to run the '" + args.name() + "' command"
-                : "NOPERM this user has no permissions to access one of the keys used as arguments";
     }
 
     /** Runs the commands of a transaction without sending anything, and returns their requests and reply handlers. */
@@ -249,6 +250,12 @@ public final class Session {
             pending.add(handler);
             requests.forEach(this::enqueue);
         }
+    }
+
+    /** Like {@link #send(List, ReplyHandler)}, but no further command is read until the reply is written. */
+    void sendAndPause(List<Request> requests, ReplyHandler handler) throws RespException {
+        send(requests, ReplyHandlers.andThen(handler, () -> pausingCommands--));
+        pausingCommands++;
     }
 
     /** Sends a request for the newest command. */
@@ -324,12 +331,12 @@ public final class Session {
     }
 
     /**
-     * Whether the next command must wait: for the replies that a transaction needs, for memory, or for the user list.
+     * Whether the next command must wait: for the reply to a command that it depends on, for memory, or for the user list.
      */
     public boolean mustWait() {
         return outbox.isEmpty()
                 && (awaitsChunk
-                        || transaction.blocksNextCommand()
+                        || pausingCommands > 0
                         || login.waitsForUsers()
                         || pending.heldBytes() > PENDING_BYTES_MAX);
     }
@@ -371,6 +378,11 @@ public final class Session {
             boolean unused = mayHold.test(heldBytes());
         }
         return complete;
+    }
+
+    /** Whether all commands have their replies, except for one that waits for data. */
+    public boolean acceptsMessages() {
+        return pending.size() == (client.isBlocked() ? 1 : 0);
     }
 
     public long heldBytes() {

@@ -27,7 +27,6 @@ public final class Transaction {
     private int watchedDatabase;
     private boolean open;
     private boolean failed;
-    private int blockingCommands;
     private long queuedBytes;
     private long watchedBytes;
 
@@ -37,11 +36,6 @@ public final class Transaction {
 
     public boolean isOpen() {
         return open;
-    }
-
-    /** Whether no further command may be read, because {@code WATCH} has no reply yet or {@code EXEC} has more to send. */
-    boolean blocksNextCommand() {
-        return blockingCommands > 0;
     }
 
     long heldBytes() {
@@ -107,7 +101,7 @@ public final class Transaction {
         List<byte[]> keys = call.args().keys();
         List<Request> requests =
                 keys.stream().map(key -> Request.of(Verb.WATCH, key, null)).toList();
-        sendBlocking(call, requests, call.gather(requests, (replies, out) -> {
+        call.sendAndPause(requests, call.gather(requests, (replies, out) -> {
             for (int i = 0; i < keys.size(); i++) {
                 watches.add(Request.builder(Verb.WATCH)
                         .option(Option.SINCE, String.valueOf(replies.get(i).field("place")))
@@ -117,12 +111,6 @@ public final class Transaction {
             out.ok();
         }));
         watchedBytes += memoryOf(call.args()) + WATCH_BYTES * keys.size();
-    }
-
-    private void sendBlocking(Call call, List<Request> requests, ReplyHandler handler)
-            throws RespException {
-        call.send(requests, ReplyHandlers.andThen(handler, () -> blockingCommands--));
-        blockingCommands++;
     }
 
     private void requireWatchedDatabase(Call call) throws RespException {
@@ -153,7 +141,7 @@ public final class Transaction {
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));
         } else if (exec.sendsMoreLater()) {
-            sendBlocking(call, requests, exec);
+            call.sendAndPause(requests, exec);
         } else {
             call.send(requests, exec);
         }

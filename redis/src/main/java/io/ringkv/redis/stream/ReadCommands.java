@@ -31,21 +31,21 @@ import java.util.Set;
 public final class ReadCommands {
     public static final List<Command> ALL = CommandGroup.STREAM.of(
             read(
-                            "XREAD [COUNT count] STREAMS key... id...",
+                            "XREAD [COUNT count] [BLOCK milliseconds] STREAMS key... id...",
                             -4,
                             (args, keys, out) -> new ReadCommands(args).run(keys, out))
                     .streamKeys(1, READ)
                     .parsedBy(ReadCommands::new)
-                    .categories("stream", "blocking")
+                    .blocking(new BlockingRead())
                     .summary("Returns the entries after an id from each stream."),
             write(
-                            "XREADGROUP GROUP group consumer [COUNT count] [NOACK] STREAMS key... id...",
+                            "XREADGROUP GROUP group consumer [COUNT count] [BLOCK milliseconds] [NOACK] STREAMS key... id...",
                             -7,
                             (args, keys, out) -> new ReadCommands(args).run(keys, out))
                     .streamKeys(4, READ_WRITE)
                     .parsedBy(ReadCommands::new)
-                    .categories("stream", "blocking")
-                    .summary(
+                    .blocking(new BlockingRead())
+                    .event("").summary(
                             "Delivers new entries to a consumer for the id >, and otherwise its pending ones."));
 
     /** @param after null for the entries that the group has not delivered yet */
@@ -61,13 +61,13 @@ public final class ReadCommands {
 
     private final Args args;
     private long count = -1;
-    private boolean blocks;
+    private long blockMillis;
     private boolean acknowledges;
 
     /** The index of the group's name, which the consumer's follows; 0 for none. */
     private int groupIndex;
 
-    private ReadCommands(Args args) throws RespException {
+    ReadCommands(Args args) throws RespException {
         this.args = args;
         boolean needsGroup = args.name().equals("xreadgroup");
         int at = 1;
@@ -100,8 +100,7 @@ public final class ReadCommands {
                     Long.MIN_VALUE,
                     Long.MAX_VALUE,
                     "timeout is not an integer or out of range");
-            args.integer(at + 1, 0, Long.MAX_VALUE, "timeout is negative");
-            blocks = true;
+            blockMillis = args.integer(at + 1, 0, Long.MAX_VALUE, "timeout is negative");
             return at + 2;
         }
         boolean isGroup = args.is(at, "group", 2);
@@ -115,6 +114,15 @@ public final class ReadCommands {
         groupIndex = isGroup ? at + 1 : groupIndex;
         acknowledges |= !isGroup;
         return isGroup ? at + 3 : at + 1;
+    }
+
+    long blockMillis() {
+        return blockMillis;
+    }
+
+    /** Returns null for {@code XREAD}. */
+    byte @Nullable [] group() {
+        return groupIndex == 0 ? null : args.bytes(groupIndex);
     }
 
     private void run(Keyspace keys, RespWriter out) throws RespException {
@@ -134,10 +142,6 @@ public final class ReadCommands {
             if (source.readsHistory() || !isRepeated && newEntries(source).size() > 0) {
                 ready.add(source);
             }
-        }
-        if (ready.isEmpty() && blocks) {
-            throw new RespException(
-                    "ERR there are no entries, and BLOCK is not supported yet; poll without it");
         }
         if (ready.isEmpty()) {
             out.nilArray();

@@ -8,6 +8,7 @@ import static io.ringkv.redis.command.KeySpec.Access.METADATA;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
@@ -34,7 +35,7 @@ public final class StreamCommands {
                             StreamCommands::xadd)
                     .key(1, WRITE)
                     .flags(DENYOOM, FAST)
-                    .summary("Appends an entry and returns its id, which is generated for *."),
+                    .event("").summary("Appends an entry and returns its id, which is generated for *."),
             read(
                             "XLEN key",
                             2,
@@ -107,7 +108,10 @@ public final class StreamCommands {
         }
         StreamId id = newId(stream.lastId(), given, generatesSequence, keys.nowMs());
         stream.add(id, args.from(at + 1));
-        trim.apply(stream);
+        keys.addEvent(ValueType.STREAM, "xadd", args.bytes(1));
+        if (trim.apply(stream) > 0) {
+            keys.addEvent(ValueType.STREAM, "xtrim", args.bytes(1));
+        }
         Streams.write(id, out);
     }
 

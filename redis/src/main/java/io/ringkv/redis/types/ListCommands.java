@@ -6,7 +6,6 @@ import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.KeySpec.Access.METADATA;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
-import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
 import io.ringkv.redis.collection.ListValue;
@@ -24,42 +23,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** The commands on lists. */
+/** The commands on lists, except for {@link ListPopCommands}. */
 public final class ListCommands {
     public static final List<Command> ALL = CommandGroup.LIST.of(
             push("LPUSH", true, false).summary("Prepends elements and returns the new length."),
             push("RPUSH", false, false).summary("Appends elements and returns the new length."),
-            push("LPUSHX", true, true).summary("Prepends elements if the list exists."),
-            push("RPUSHX", false, true).summary("Appends elements if the list exists."),
-            write("LPOP key [count]", -2, (args, keys, out) -> pop(args, keys, out, true))
-                    .key(1, READ_WRITE)
-                    .flags(FAST)
-                    .summary("Removes and returns the first elements."),
-            write("RPOP key [count]", -2, (args, keys, out) -> pop(args, keys, out, false))
-                    .key(1, READ_WRITE)
-                    .flags(FAST)
-                    .summary("Removes and returns the last elements."),
-            write("LMPOP numkeys key... (LEFT|RIGHT) [COUNT count]", -4, ListCommands::lmpop)
-                    .countedKeys(1, READ_WRITE)
-                    .parsedBy(args -> MultiPop.parse(args, "left", "right"))
-                    .summary("Removes and returns elements of the first list that has any."),
-            write(
-                            "LMOVE source destination (LEFT|RIGHT) (LEFT|RIGHT)",
-                            5,
-                            (args, keys, out) ->
-                                    move(args, keys, out, isLeft(args, 3), isLeft(args, 4)))
-                    .key(1, READ_WRITE)
-                    .key(2, WRITE)
-                    .flags(DENYOOM)
-                    .summary("Moves an element from one list to another, and returns it."),
-            write(
-                            "RPOPLPUSH source destination",
-                            3,
-                            (args, keys, out) -> move(args, keys, out, false, true))
-                    .key(1, READ_WRITE)
-                    .key(2, WRITE)
-                    .flags(DENYOOM)
-                    .summary("Is the same as LMOVE with RIGHT LEFT."),
+            push("LPUSHX", true, true).event("lpush").summary("Prepends elements if the list exists."),
+            push("RPUSHX", false, true).event("rpush").summary("Appends elements if the list exists."),
             read(
                             "LLEN key",
                             2,
@@ -108,63 +78,6 @@ public final class ListCommands {
             out.integer(list.size());
         };
         return write(name + " key element...", -3, function).key(1, WRITE).flags(DENYOOM, FAST);
-    }
-
-    private static void pop(Args args, Keyspace keys, RespWriter out, boolean left)
-            throws RespException {
-        if (args.count() > 3) {
-            throw RespException.wrongArity(args.name());
-        }
-        long count = args.count() == 3 ? args.notNegative(2) : 1;
-        ListValue list = keys.openList(args.bytes(1));
-        if (args.count() == 2) {
-            out.bulkOrNil(list.size() == 0 ? null : list.pop(left));
-        } else if (list.size() == 0) {
-            out.nilArray();
-        } else {
-            popSeveral(list, left, count, out);
-        }
-    }
-
-    private static void popSeveral(ListValue list, boolean left, long count, RespWriter out) {
-        IndexRange range = new IndexRange(0, list.size()).limited(0, count, !left);
-        out.array(range.size());
-        list.range(range.from(), range.to(), !left).forEach(out::bulk);
-        list.removeRange(range.from(), range.to());
-    }
-
-    private static void lmpop(Args args, Keyspace keys, RespWriter out) throws RespException {
-        MultiPop pop = MultiPop.parse(args, "left", "right");
-        for (byte[] key : args.keys()) {
-            ListValue list = keys.openList(key);
-            if (list.size() > 0) {
-                out.array(2);
-                out.bulk(key);
-                popSeveral(list, pop.fromStart(), pop.count(), out);
-                return;
-            }
-        }
-        out.nilArray();
-    }
-
-    private static boolean isLeft(Args args, int i) throws RespException {
-        if (!args.is(i, "left", 0) && !args.is(i, "right", 0)) {
-            throw RespException.syntax();
-        }
-        return args.is(i, "left", 0);
-    }
-
-    private static void move(
-            Args args, Keyspace keys, RespWriter out, boolean fromLeft, boolean toLeft)
-            throws RespException {
-        ListValue source = keys.openList(args.bytes(1));
-        if (source.size() == 0) {
-            out.nil();
-            return;
-        }
-        byte[] element = source.pop(fromLeft);
-        keys.openList(args.bytes(2)).push(toLeft, element);
-        out.bulk(element);
     }
 
     /** Returns -1 for an index outside the list. */

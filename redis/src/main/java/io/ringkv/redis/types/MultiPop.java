@@ -1,18 +1,21 @@
 package io.ringkv.redis.types;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 
 /**
- * The arguments of {@code LMPOP} or {@code ZMPOP}.
+ * The arguments of {@code LMPOP} or {@code ZMPOP}, or of their blocking forms.
  *
  * @param fromStart whether elements are taken from the left, or with the lowest scores
  */
 public record MultiPop(boolean fromStart, long count) {
-    /** The options for the two ends are in lower case. */
-    public static MultiPop parse(Args args, String start, String end) throws RespException {
-        long keyCount = args.integer(1, 1, Long.MAX_VALUE, "numkeys should be greater than 0");
-        int at = (int) Math.min(keyCount, args.count()) + 2;
+    public static MultiPop parse(Args args, ValueType type) throws RespException {
+        String start = type == ValueType.LIST ? "left" : "min";
+        String end = type == ValueType.LIST ? "right" : "max";
+        int keyCountAt = args.blocks() ? 2 : 1;
+        long keyCount = args.integer(keyCountAt, 1, Long.MAX_VALUE, "numkeys should be greater than 0");
+        int at = (int) Math.min(keyCount, args.count()) + keyCountAt + 1;
         if (!args.is(at, start, 0) && !args.is(at, end, 0)) {
             throw RespException.syntax();
         }
@@ -25,6 +28,9 @@ public record MultiPop(boolean fromStart, long count) {
         }
         if (args.count() > at + 3) {
             throw RespException.syntax();
+        }
+        if (args.blocks()) {
+            BlockingPop.parseTimeout(args, 1);
         }
         return new MultiPop(args.is(at, start, 0), count);
     }

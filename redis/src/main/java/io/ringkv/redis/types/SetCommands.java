@@ -82,7 +82,7 @@ public final class SetCommands {
                     .key(1, READ_WRITE)
                     .key(2, WRITE)
                     .flags(FAST)
-                    .summary("Moves a member from one set to another."),
+                    .event("").summary("Moves a member from one set to another."),
             write("SPOP key [count]", -2, SetCommands::spop)
                     .key(1, READ_WRITE)
                     .flags(FAST)
@@ -158,7 +158,10 @@ public final class SetCommands {
         boolean isMember = source.contains(args.bytes(3));
         if (isMember && !Arrays.equals(args.bytes(1), args.bytes(2))) {
             source.remove(args.bytes(3));
-            destination.add(args.bytes(3));
+            keys.addEvent(ValueType.SET, "srem", args.bytes(1));
+            if (destination.add(args.bytes(3))) {
+                keys.addEvent(ValueType.SET, "sadd", args.bytes(2));
+            }
         }
         out.integer(isMember);
     }

@@ -53,7 +53,7 @@ public final class RespCursor {
             }
             case '$' -> bulk(0);
             case '=' -> bulk(FORMAT_BYTES);
-            case '*', '~' -> array(length(), depth);
+            case '*', '~', '>' -> array(length(), depth);
             case '%' -> array(2 * length(), depth);
             default -> throw new IllegalArgumentException("unknown RESP type at byte " + (at - 1));
         };

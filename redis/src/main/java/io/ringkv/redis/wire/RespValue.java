@@ -36,6 +36,11 @@ public record RespValue(Type type, byte[] bytes, List<RespValue> elements) {
                 : null;
     }
 
+    /** Whether the encoded reply is nil, in either version of RESP. */
+    public static boolean isNil(byte @Nullable [] reply) {
+        return reply != null && reply.length > 1 && (reply[0] == '_' || (reply[0] == '$' || reply[0] == '*') && reply[1] == '-');
+    }
+
     /** Returns {@link #bytes} decoded as UTF-8. */
     public String text() {
         return new String(bytes, StandardCharsets.UTF_8);

@@ -190,6 +190,11 @@ public final class RespWriter {
         header(resp3 ? '%' : '*', resp3 ? pairs : 2 * pairs);
     }
 
+    /** Starts a push, which is an array in RESP2. */
+    public void push(int size) {
+        header(resp3 ? '>' : '*', size);
+    }
+
     public void set(long size) {
         header(resp3 ? '~' : '*', size);
     }

@@ -40,6 +40,10 @@ public final class ScoreUpdate {
         return true;
     }
 
+    boolean increments() {
+        return increments;
+    }
+
     public boolean hasNxAndXx() {
         return nx && xx;
     }

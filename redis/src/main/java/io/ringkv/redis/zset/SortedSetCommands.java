@@ -9,12 +9,16 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.ScoredMember;
 import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.command.Handler;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.types.BlockingPop;
 import io.ringkv.redis.types.CollectionScan;
 import io.ringkv.redis.types.IndexRange;
 import io.ringkv.redis.types.MultiPop;
@@ -92,8 +96,15 @@ public final class SortedSetCommands {
                     .summary("Removes and returns the members with the highest scores."),
             write("ZMPOP numkeys key... (MIN|MAX) [COUNT count]", -4, SortedSetCommands::zmpop)
                     .countedKeys(1, READ_WRITE)
-                    .parsedBy(args -> MultiPop.parse(args, "min", "max"))
+                    .parsedBy(args -> MultiPop.parse(args, ValueType.ZSET))
                     .summary("Removes and returns members of the first sorted set that has any."),
+            blockingPop("BZPOPMIN", false).event("zpopmin").summary("Removes and returns the lowest member of the first sorted set that has one, or waits."),
+            blockingPop("BZPOPMAX", true).event("zpopmax").summary("Removes and returns the highest member of the first sorted set that has one, or waits."),
+            write("BZMPOP timeout numkeys key... (MIN|MAX) [COUNT count]", -5, SortedSetCommands::zmpop)
+                    .countedKeys(2, READ_WRITE)
+                    .parsedBy(args -> MultiPop.parse(args, ValueType.ZSET))
+                    .blocking(new BlockingPop(ValueType.ZSET, BlockingPop.Form.MULTIPLE))
+                    .summary("Is like ZMPOP, but waits for members."),
             read("ZRANDMEMBER key [count [WITHSCORES]]", -2, SortedSetCommands::zrandmember)
                     .key(1, READ)
                     .summary("Returns random members; with a negative count they may repeat."),
@@ -114,6 +125,7 @@ public final class SortedSetCommands {
             throw RespException.syntax();
         }
         update.validate(words / 2);
+        keys.event(update.increments() ? "zincr" : "zadd");
         List<ScoredMember> elements = new ArrayList<>(words / 2);
         for (int i = first; i < args.count(); i += 2) {
             elements.add(new ScoredMember(args.bytes(i + 1), args.decimal(i)));
@@ -173,8 +185,31 @@ public final class SortedSetCommands {
         set.removeRange(range.from(), range.to());
     }
 
+    private static Declaration blockingPop(String name, boolean highest) {
+        Handler.Data function = (args, keys, out) -> {
+            args.blockMillis();
+            for (byte[] key : args.keys()) {
+                SortedSetValue set = keys.openSortedSet(key);
+                if (set.size() > 0) {
+                    long rank = highest ? set.size() - 1 : 0;
+                    out.array(3);
+                    out.bulk(key);
+                    ScoredReplies.writeFlat(set.at(rank), out);
+                    set.removeRange(rank, rank + 1);
+                    return;
+                }
+            }
+            out.nilArray();
+        };
+        return write(name + " key... timeout", -3, function)
+                .keysBeforeLast(READ_WRITE)
+                .flags(FAST)
+                .blocking(new BlockingPop(ValueType.ZSET, BlockingPop.Form.SINGLE));
+    }
+
     private static void zmpop(Args args, Keyspace keys, RespWriter out) throws RespException {
-        MultiPop pop = MultiPop.parse(args, "min", "max");
+        MultiPop pop = MultiPop.parse(args, ValueType.ZSET);
+        keys.event(pop.fromStart() ? "zpopmin" : "zpopmax");
         for (byte[] key : args.keys()) {
             SortedSetValue set = keys.openSortedSet(key);
             if (set.size() > 0) {

@@ -10,6 +10,7 @@ import io.ringkv.node.core.config.StoreLimit;
 
 import java.util.Collection;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * All settings of one run. They are drawn at random from its seed, and printed first.
@@ -165,6 +166,13 @@ public record SimSettings(
         return rules.allEnabled()
                 ? seed % 3 == 1
                 : !rules.isEnabled(Rule.C1) || !rules.isEnabled(Rule.C2);
+    }
+
+    /** Whether clients wait, subscribe and cache: in another run of three. */
+    public boolean usesMessages() {
+        return rules.allEnabled()
+                ? seed % 3 == 2
+                : Stream.of(Rule.K2, Rule.K3, Rule.K4, Rule.K5, Rule.P1, Rule.P3, Rule.P4).anyMatch(rule -> !rules.isEnabled(rule));
     }
 
     /** Returns the time of one sync of a disk. */

@@ -8,18 +8,24 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.ReplyOrder;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.session.ClientState;
 import io.ringkv.simulation.check.Invariants;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,6 +58,9 @@ final class ConnectionEnd {
     @Nullable
     RespCodec resp;
 
+    private final Deque<Message> mailbox = new ArrayDeque<>(0);
+    private @Nullable ClientState client;
+
     ConnectionEnd(
             SimNetwork network,
             World world,
@@ -67,6 +76,36 @@ final class ConnectionEnd {
         this.owner = owner;
         this.initiator = initiator;
         this.accessControl = accessControl;
+    }
+
+    /** Makes this the server's end of a Redis client's connection. */
+    void useResp() {
+        client = new ClientState(id, other.owner.name(), false);
+        resp = new RespCodec(client, Login.ofServer(), SimNetwork.LIMITS, any -> true, () -> world.now() / 1_000_000);
+    }
+
+    @Nullable
+    ClientInfo clientInfo() {
+        return client == null || !open ? null : client.info(id, Login.ofServer(), 0);
+    }
+
+    void deliver(Message message) {
+        mailbox.add(message);
+        sendMessages();
+    }
+
+    private void sendMessages() {
+        while (resp != null && resp.acceptsMessages() && !mailbox.isEmpty()) {
+            ByteBuf bytes = Unpooled.buffer();
+            resp.write(mailbox.remove(), bytes);
+            send(bytes);
+        }
+    }
+
+    /** Closes this end's output. Its input stays open. */
+    void endOutput() {
+        // An empty buffer stands for the end, so that it keeps its order among the bytes.
+        send(Unpooled.EMPTY_BUFFER);
     }
 
     void send(ByteBuf bytes) {
@@ -101,6 +140,9 @@ final class ConnectionEnd {
             return;
         }
         owner.deliver(actor -> {
+            if (bytes.capacity() == 0) {
+                actor.cancelWait(id);
+            }
             while (open && bytes.isReadable()) {
                 int fragmentBytes =
                         1 + world.network().nextInt(Math.min(bytes.readableBytes(), 4096));
@@ -121,6 +163,7 @@ final class ConnectionEnd {
             send(bytes);
         });
         if (resp != null) {
+            sendMessages();
             // The reply may allow the codec to resume decoding, or to send the rest of a
             // transaction.
             world.after(0, () -> owner.deliver(this::decode));
@@ -136,7 +179,7 @@ final class ConnectionEnd {
     }
 
     private void decodeResp(RespCodec codec, Actor actor) {
-        while (open && !codec.isPaused()) {
+        while (open && !codec.isPaused() && (mailbox.isEmpty() || !codec.isBetweenCommands())) {
             Inbound in = codec.next(received);
             if (in == null) {
                 return;

@@ -8,14 +8,17 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.codec.RequestEncoder;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.redis.RespCodec;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.settings.NetworkSettings;
 import io.ringkv.simulation.settings.SimSettings;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
@@ -79,6 +82,14 @@ public final class SimNetwork {
         }
     }
 
+    /** Closes the output of a connection from {@link #connectResp}, which can still receive. */
+    public void endOutput(long connection) {
+        ConnectionEnd end = endpoints.get(connection);
+        if (end != null && end.other != end) {
+            end.endOutput();
+        }
+    }
+
     // ---- faults
 
     /**
@@ -93,7 +104,7 @@ public final class SimNetwork {
                 if (!silently) {
                     disconnectLater(end.other);
                 } else {
-                    world.after(settings.network().silentBreakNanos(), () -> disconnect(end.other));
+                    world.after(settings.network().silentBreakNanos(), () -> breakEnd(end.other));
                 }
             }
         }
@@ -104,16 +115,16 @@ public final class SimNetwork {
         if (!endpoints.isEmpty()) {
             List<ConnectionEnd> all = List.copyOf(endpoints.values());
             ConnectionEnd end = all.get(random.nextInt(all.size()));
-            disconnect(end);
-            disconnect(end.other);
+            breakEnd(end);
+            breakEnd(end.other);
         }
     }
 
     private void disconnectLater(ConnectionEnd end) {
-        route(end.other.owner, end.owner, () -> disconnect(end));
+        route(end.other.owner, end.owner, () -> breakEnd(end));
     }
 
-    private void disconnect(ConnectionEnd end) {
+    private void breakEnd(ConnectionEnd end) {
         if (end.open) {
             end.open = false;
             endpoints.remove(end.id);
@@ -170,7 +181,7 @@ public final class SimNetwork {
             SimHost to = byAddress.get(toHost + ":" + port);
             long generation = host.generation();
             if (to == null) {
-                world.after(delay(host, host), () -> disconnect(local));
+                world.after(delay(host, host), () -> breakEnd(local));
                 return local.id;
             }
             route(host, to, () -> accept(local, to, generation));
@@ -182,13 +193,13 @@ public final class SimNetwork {
                 return;
             }
             if (!to.running()) {
-                route(to, host, () -> disconnect(local));
+                route(to, host, () -> breakEnd(local));
                 return;
             }
             ConnectionEnd remote = newEnd(to, false);
             remote.other = local;
             if (local.redisClient != null) {
-                remote.resp = RespCodec.forClient(LIMITS, () -> world.now() / 1_000_000);
+                remote.useResp();
             }
             local.other = remote;
             endpoints.put(remote.id, remote);
@@ -244,6 +255,38 @@ public final class SimNetwork {
         }
 
         @Override
+        public void deliver(long connection, Message message) {
+            ConnectionEnd end = endpoints.get(connection);
+            if (end != null) {
+                end.deliver(message);
+            }
+        }
+
+        @Override
+        public List<ClientInfo> clients() {
+            return endpoints.values().stream().filter(end -> end.owner == host).map(ConnectionEnd::clientInfo).filter(Objects::nonNull).toList();
+        }
+
+        @Override
+        public @Nullable ClientInfo client(long connection) {
+            ConnectionEnd end = endpoints.get(connection);
+            return end == null ? null : end.clientInfo();
+        }
+
+        @Override
+        public void disconnect(long connection, @Nullable String reason) {
+            if (endpoints.containsKey(connection)) {
+                close(connection);
+                long generation = host.generation();
+                world.after(0, () -> {
+                    if (host.generation() == generation) {
+                        host.deliver(actor -> actor.disconnected(host.clock(), connection));
+                    }
+                });
+            }
+        }
+
+        @Override
         public void enforceUsers(Users changed) {
             users.put(host.name(), changed);
             for (ConnectionEnd end : endpoints.values()) {
@@ -263,7 +306,7 @@ public final class SimNetwork {
                 if (other != end) {
                     long at =
                             Math.max(end.deliverNotBefore, world.now() + delay(host, other.owner));
-                    route(host, other.owner, at - world.now(), () -> disconnect(other));
+                    route(host, other.owner, at - world.now(), () -> breakEnd(other));
                 }
             }
         }

@@ -85,7 +85,7 @@ public final class NodeCore implements Actor, DiskEvents {
         Peer peer = parts.peers.byConnection(connection);
         if (parts.coordinator.owns(connection)) {
             parts.coordinator.push(now, push);
-        } else if (peer != null) {
+        } else if (peer != null && !parts.clients.push(peer, push)) {
             parts.frameSender.replies(now, peer, push);
         }
     }
@@ -98,7 +98,13 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.probes.complete(connection, false);
         } else {
             parts.peers.disconnected(now, connection);
+            boolean wasPeer = parts.handshakes.inboundPeer(connection) != null;
             parts.handshakes.disconnected(connection);
+            if (wasPeer) {
+                parts.clients.inboundPeersChanged();
+            } else {
+                parts.clients.clientDisconnected(connection);
+            }
             parts.reports.disconnected(connection);
             parts.chunkRequests.disconnected(connection);
             parts.frameReceiver.disconnected(connection);
@@ -112,6 +118,11 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void abandoned(long connection) {
         parts.data.abandon(connection);
+    }
+
+    @Override
+    public void cancelWait(long connection) {
+        parts.clients.cancelWait(connection);
     }
 
     @Override
@@ -239,6 +250,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.sessionFloors.tick(now);
         parts.purges.tick(now);
         parts.expiries.tick(now);
+        parts.clients.tick(now);
         parts.pageCollector.tick(now);
         parts.scans.tick(now);
         parts.backups.tick(now);
@@ -254,7 +266,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     @Override
     public boolean hasPendingWork() {
-        return parts.scans.hasPendingWork()
+        return parts.clients.hasPendingWork() || parts.scans.hasPendingWork()
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
                 || parts.expiries.hasPendingWork()
@@ -272,6 +284,7 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void endTurn(long now) {
         parts.data.routeArrivals(now);
+        parts.clients.beginTurnEnd(now);
         parts.scans.beginTurnEnd(now);
         parts.backups.beginTurnEnd(now);
         parts.subscriptions.beginTurnEnd(now);
@@ -292,6 +305,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.peers.endTurn();
         parts.durableEffects.endTurn(now);
         parts.data.endTurn(now);
+        parts.clients.endTurn(now);
         parts.scans.endTurn(now);
         parts.backups.endTurn(now);
         parts.subscriptions.endTurn(now);

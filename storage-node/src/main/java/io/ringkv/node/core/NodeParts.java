@@ -1,6 +1,8 @@
 package io.ringkv.node.core;
 
+import io.ringkv.http.Endpoint;
 import io.ringkv.node.core.backup.Backups;
+import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.DurableView;
@@ -29,6 +31,7 @@ import io.ringkv.node.core.move.SizeReport;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.recovery.TermRecovery;
 import io.ringkv.node.core.replica.ChunkRequests;
@@ -55,6 +58,7 @@ import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.TransferInstaller;
 import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.node.core.write.ScriptKill;
+import io.ringkv.node.core.write.UncommittedMessages;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.actor.Network;
 
@@ -108,6 +112,7 @@ final class NodeParts {
     final OperationReplies replies;
     final FrameSender frameSender;
     final FrameReceiver frameReceiver;
+    final ClientServices clients;
     final Scans scans;
     final Backups backups;
     final Subscriptions subscriptions;
@@ -132,6 +137,9 @@ final class NodeParts {
         RoleTable roleTable = new RoleTable();
         StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());
         AccessTimes accessTimes = new AccessTimes(config);
+        viewFetch = new ViewFetch(views);
+        gossip = new GossipLink(config, ports.random(), peers, views, viewFetch, clock);
+        Broker broker = new Broker(config, network, views, peers, gossip::isSuspected);
         data = new DataRequests(
                 config,
                 ports.background(),
@@ -144,8 +152,7 @@ final class NodeParts {
                 peers,
                 frameSender,
                 replies,
-                clock,
-                readRepairQueue);
+                clock, readRepairQueue, new UncommittedMessages(broker, replies, config.bounds()));
         scriptKill = data.scriptKill(network);
         TransferWriter writer =
                 new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
@@ -206,12 +213,11 @@ final class NodeParts {
                 new CoordinatorRedirect(config, () -> knownCoordinator()));
         peerRequests = new PeerRequests(network, handshakes, stream, reports, chunkRequests);
         probes = new Probes(network);
-        viewFetch = new ViewFetch(views);
         peerReplies = new PeerReplies(peers, primaryRoles, termRecovery, data.reads(), viewFetch);
-        gossip = new GossipLink(config, ports.random(), peers, views, viewFetch, clock);
         sessionFloors = new SessionFloors(primaryRoles, data.writes(), clock, config.timing());
         purges = new Purges(primaryRoles, rows, data.writes(), config);
-        expiries = new Expiries(primaryRoles, rows, data.writes(), clock, config);
+        expiries = new Expiries(primaryRoles, roleTable, rows, data.writes(), clock, config);
+        clients = new ClientServices(config, ports, views, peers, handshakes, roleTable, data, replies, clock, broker, expiries);
         scans = new Scans(
                 config,
                 network,
@@ -257,13 +263,12 @@ final class NodeParts {
                         purges,
                         expiries,
                         evictions,
-                        pageCollector,
-                        gossip));
+pageCollector, clients, gossip));
         HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());
         heartbeat.countWrites(data.writes()::count);
-        users = new UserSync(network, ports.disk(), coordinator);
+        users = new UserSync(network, ports.disk(), coordinator, clients::usersChanged);
         data.scripts().functions().use(users);
         backups = new Backups(
                 config,
@@ -310,6 +315,7 @@ final class NodeParts {
         views.listen((now, before, view) -> termRecovery.recheck());
         views.listen((now, before, view) -> reports.viewAdopted());
         views.listen((now, before, view) -> data.viewAdopted(now));
+        views.listen((now, before, view) -> clients.viewAdopted(now));
         views.listen(accessTimes::adopted);
         peers.listen(frameSender);
         peers.listen(primaryRoles);
@@ -336,6 +342,7 @@ final class NodeParts {
 
     private void activated(PrimaryRole role) {
         catchUp.recheckSoon();
+        expiries.activated(role);
         coordinator.active(role.slot().number(), role.term());
     }
 }

@@ -1,6 +1,8 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.write.ScriptKill;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -18,6 +20,11 @@ final class RequestRouter {
     }
 
     void request(long now, long connection, long sequence, Request request) {
+        if (request.verb() == Verb.CALL && parts.clients.serves(connection, request)) {
+            parts.data.routeArrivals(now);
+            parts.clients.call(now, connection, sequence, request);
+            return;
+        }
         if (request.verb().isData()) {
             parts.data.admit(now, connection, sequence, request);
             return;
@@ -51,7 +58,12 @@ final class RequestRouter {
             case SCAN, COUNT, DELETE_ALL -> parts.scans.request(now, connection, sequence, request);
             case BACKUP -> parts.backups.request(now, connection, sequence, request);
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
-            case HELLO -> parts.handshakes.hello(now, connection, sequence, request);
+            case HELLO -> {
+                parts.handshakes.hello(now, connection, sequence, request);
+                if (parts.handshakes.inboundPeer(connection) != null) {
+                    parts.clients.inboundPeersChanged();
+                }
+            }
             case PROBE ->
                 parts.probes.request(now, connection, sequence, isServer(connection), request);
             case GOSSIP ->
@@ -61,6 +73,8 @@ final class RequestRouter {
                         parts.gossip.handle(
                                 now, parts.handshakes.inboundPeer(connection) != null, request));
             case SET_USER, DELETE_USER -> parts.users.change(now, connection, sequence, request);
+            case SET_CONFIG -> setConfig(now, connection, sequence, request);
+            case MESSAGES, CANCEL_WAIT, TRACK, CLIENTS -> parts.network.sendReply(connection, sequence, parts.clients.request(now, connection, request));
             case GET_USERS ->
                 parts.network.sendReply(
                         connection,
@@ -80,6 +94,15 @@ final class RequestRouter {
                                 .with("node", parts.config.id())
                                 .with("cluster-port", parts.config.clusterPort()));
             default -> parts.network.sendReply(connection, sequence, simpleReply(request));
+        }
+    }
+
+    /** Older coordinators do not know the verb, and clients turn the notifications off although they are off. */
+    private void setConfig(long now, long connection, long sequence, Request request) {
+        if (parts.views.view().format() >= Formats.MESSAGES) {
+            parts.users.change(now, connection, sequence, request);
+        } else {
+            parts.network.sendReply(connection, sequence, request.argumentCount() == 1 ? Reply.ok() : OperationReplies.UNSUPPORTED_FORMAT);
         }
     }
 

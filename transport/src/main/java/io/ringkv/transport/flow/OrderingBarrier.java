@@ -22,7 +22,7 @@ public final class OrderingBarrier {
      * read until then.
      */
     public boolean tryStart(Request request, boolean othersInFlight) {
-        Verb verb = needsOrder(request.verb()) ? request.verb() : null;
+        Verb verb = needsOrder(request) ? request.verb() : null;
         if (othersInFlight && verb != inFlightVerb) {
             waiting = request;
             return false;
@@ -31,10 +31,11 @@ public final class OrderingBarrier {
         return true;
     }
 
-    /** A change of users or libraries goes to a coordinator, and could be overtaken in the same way. */
-    private static boolean needsOrder(Verb verb) {
-        return switch (verb) {
-            case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER, LIBRARIES -> true;
+    /** A change of users or libraries goes to a coordinator, and could be overtaken in the same way. A subscriber expects the writes before a message to be visible. */
+    private static boolean needsOrder(Request request) {
+        return switch (request.verb()) {
+            case CALL -> request.writes() && !request.hasKey();
+            case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG -> true;
             default -> false;
         };
     }

@@ -20,6 +20,7 @@ public final class Pipeline {
     private final GlobalInFlightLimit inFlightLimit;
     private final Consumer<Reply> out;
     private long parkedBytes;
+    private int waiting;
     private boolean released;
 
     /** @param out receives each reply when it is next in order */
@@ -46,6 +47,13 @@ public final class Pipeline {
     private long next(@Nullable String tag) {
         inFlightLimit.add(released ? 0 : 1);
         return order.register(tag);
+    }
+
+    /** Takes a request out of the global limit while it waits for data, or counts it again. */
+    public void waitsForData(boolean waits) {
+        int change = waits ? 1 : -1;
+        waiting += change;
+        inFlightLimit.add(released ? 0 : -change);
     }
 
     public void complete(long sequence, Reply reply) {
@@ -93,7 +101,7 @@ public final class Pipeline {
 
     /** Removes this pipeline's requests from the global count, because the connection is closed. */
     public void release() {
-        inFlightLimit.add(released ? 0 : -order.pending());
+        inFlightLimit.add(released ? 0 : waiting - order.pending());
         released = true;
     }
 }

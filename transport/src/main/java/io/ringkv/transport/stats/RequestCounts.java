@@ -2,6 +2,7 @@ package io.ringkv.transport.stats;
 
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Invocation;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
@@ -15,12 +16,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * Counts the outcomes and latencies of data requests since the process started. Must be used only on the event loop
  * thread.
  */
 public final class RequestCounts {
+    /** The section of {@code INFO} with the counts. */
+    public static final String SECTION = "commands";
+
     private static final long[] BUCKET_BOUNDS_MICROS =
             LoopStats.BOUNDS_MICROS.stream().mapToLong(Long::longValue).toArray();
 
@@ -83,6 +89,22 @@ public final class RequestCounts {
         }
         counts.buckets[bucket]++;
         counts.nanos += tookNanos;
+    }
+
+    /** Returns an item for each command that was used. {@code PUT} counts as {@code SET}, whose short path it is. */
+    public Reply reply() {
+        Map<String, long[]> sums = new TreeMap<>();
+        byName.forEach((name, counts) -> {
+            long[] sum = sums.computeIfAbsent(name.equals("put") ? "set" : name, any -> new long[3]);
+            sum[0] += LongStream.of(counts.buckets).sum();
+            sum[1] += counts.nanos / 1_000;
+            sum[2] += LongStream.of(counts.errors).sum();
+        });
+        List<Item> items = sums.entrySet().stream()
+                .filter(sum -> sum.getValue()[0] > 0)
+                .map(sum -> Item.of(sum.getKey()).with("calls", sum.getValue()[0]).with("took-us", sum.getValue()[1]).with("failed", sum.getValue()[2]))
+                .toList();
+        return Reply.ok().withItems(items).with("section", SECTION);
     }
 
     public List<LoopStats.CommandStats> read() {

@@ -6,6 +6,7 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -13,12 +14,13 @@ import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.message.KeyEvents;
 
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Changes the users and the function libraries at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
+/** Changes the users, the function libraries and the settings at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
 public final class UserChanges {
     /** Earlier formats do not support users. */
     private static final int FORMAT = 2;
@@ -56,14 +58,15 @@ public final class UserChanges {
                 });
     }
 
-    public void changeLibraries(long now, Request request, Consumer<Reply> onReply) {
+    /** Serves {@code LIBRARIES} and {@code SET_CONFIG}. */
+    public void changeShared(long now, Request request, Consumer<Reply> onReply) {
         if (!request.changes()) {
             onReply.accept(Reply.ok().withBlock(metadata.users().libraries().encode()));
             return;
         }
-        proposals.submit(() -> decideLibraries(request), reply -> {
+        proposals.submit(() -> request.verb() == Verb.SET_CONFIG ? decideSetting(request) : decideLibraries(request), reply -> {
             if (reply.isOk()) {
-                propagation.awaitLibraries(now, reply.longField("users", 0), reply, onReply);
+                propagation.awaitAllUp(now, reply.longField("users", 0), reply, onReply);
             } else {
                 onReply.accept(reply);
             }
@@ -82,6 +85,24 @@ public final class UserChanges {
                     Reply.ok().with("users", next.version()));
         } catch (IllegalArgumentException e) {
             return Decision.replyOnly(LibraryChange.refusal(e));
+        }
+    }
+
+    private Decision decideSetting(Request request) {
+        if (!request.argument(0).equalsIgnoreCase(KeyEvents.NAME)) {
+            return Decision.refused("the only setting is " + KeyEvents.NAME + "; nothing was changed");
+        }
+        if (metadata.view().format() < Formats.MESSAGES) {
+            return upgradePending("keyspace notifications");
+        }
+        try {
+            Users next = metadata.users().with(KeyEvents.parse(request.argumentCount() == 1 ? "" : request.argument(1)));
+            Reply done = Reply.ok().with("users", next.version());
+            return next.version() == metadata.users().version()
+                    ? Decision.replyOnly(done)
+                    : new Decision(List.of(new MetadataRecord.UsersChanged(next)), done);
+        } catch (IllegalArgumentException e) {
+            return Decision.refused(e.getMessage() + " Nothing was changed");
         }
     }
 

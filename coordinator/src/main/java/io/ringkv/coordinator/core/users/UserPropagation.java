@@ -20,14 +20,14 @@ public final class UserPropagation {
     private static final long TIMEOUT_NANOS = 1_500_000_000L;
 
     /** Shorter than the timeouts of the servers that forward the change. */
-    private static final long LIBRARIES_TIMEOUT_NANOS = 2_700_000_000L;
+    private static final long ALL_UP_TIMEOUT_NANOS = 2_700_000_000L;
 
     private record Waiting(
             long version,
             Reply reply,
             Consumer<Reply> onReply,
             long deadline,
-            boolean ofLibraries) {}
+            boolean needsAllUp) {}
 
     private final Metadata metadata;
     private final NodeStates nodeStates;
@@ -42,9 +42,9 @@ public final class UserPropagation {
         pending.add(new Waiting(version, reply, onReply, now + TIMEOUT_NANOS, false));
     }
 
-    /** Succeeds only once every node that is up has the libraries, because clients then call them through any node. */
-    void awaitLibraries(long now, long version, Reply reply, Consumer<Reply> onReply) {
-        pending.add(new Waiting(version, reply, onReply, now + LIBRARIES_TIMEOUT_NANOS, true));
+    /** Succeeds only once every node that is up has the change, because clients then rely on it through any node. */
+    void awaitAllUp(long now, long version, Reply reply, Consumer<Reply> onReply) {
+        pending.add(new Waiting(version, reply, onReply, now + ALL_UP_TIMEOUT_NANOS, true));
     }
 
     public void tick(long now) {
@@ -59,10 +59,10 @@ public final class UserPropagation {
             } else if (change.deadline <= now) {
                 String names = String.join(",", missing);
                 change.onReply.accept(
-                        change.ofLibraries
+                        change.needsAllUp
                                 ? Reply.error(
                                         ErrorCode.TIMEOUT,
-                                        "the libraries were changed, but these nodes have not confirmed it yet: "
+                                        "the change was made, but these nodes have not confirmed it yet: "
                                                 + names)
                                 : change.reply.with("missing", names));
             } else {
@@ -77,7 +77,7 @@ public final class UserPropagation {
         return metadata.view().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)
                 .filter(member -> nodeStates.of(member.id()).usersVersion < change.version)
-                .filter(member -> !change.ofLibraries || member.state().isUp())
+                .filter(member -> !change.needsAllUp || member.state().isUp())
                 .map(Member::id)
                 .toList();
     }

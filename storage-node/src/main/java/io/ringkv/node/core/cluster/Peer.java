@@ -146,7 +146,7 @@ public final class Peer {
         return new Disk(id, dataId);
     }
 
-    long incarnation() {
+    public long incarnation() {
         return incarnation;
     }
 

@@ -104,6 +104,16 @@ public record NodeBounds(
         return Math.max(heldValuesBytes, rowCacheBytes / 3);
     }
 
+    /** Returns the limit for each of these: the cluster's subscriptions, blocked clients, wait queues, and tracked keys. */
+    public long subscriptionBytes() {
+        return Math.max(1 << 20, scanBytes() / 4);
+    }
+
+    /** Returns the limit for the messages that wait for their commit, for other nodes, or for one node's acknowledgement. */
+    public long messageBytes() {
+        return Math.max(1 << 20, heldValuesBytes / 4);
+    }
+
     /**
      * Adapts the limits to the heap and the maximum value size. The backlog of a peer can hold two values of that size.
      *

@@ -35,6 +35,13 @@ public enum Rule {
     G7("a watched key is compared with the log position that its client has seen"),
     C1("a head is deleted or replaced together with a garbage list for its pages"),
     C2("pages that are appended before their head have a garbage list until the head is written"),
+    K2("a blocked client tries again after a broken connection or the end of a term"),
+    K3("a pop with an unknown outcome is repeated under its request id"),
+    K4("what was popped for a client that has left is put back"),
+    K5("cached keys are invalidated after a broken connection or the end of a term"),
+    P1("a subscription is confirmed once all living nodes know it"),
+    P3("messages that are sent again after a broken connection are delivered once"),
+    P4("the messages of a write are published after its commit"),
     DOUBT("a store that may lack its newest writes is excluded from quorums until it is in sync");
 
     private final String meaning;

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The users that this node enforces, and the function libraries. It fetches them when the coordinator reports a newer
+ * The users that this node enforces, the function libraries and the settings. It fetches them when the coordinator reports a newer
  * version, and saves them before enforcing them, so that a restart without a coordinator enforces the same users.
  * Changes that clients send here are forwarded to the coordinator.
  */
@@ -34,13 +34,15 @@ public final class UserSync {
     private final NodeDisk disk;
     private final CoordinatorLink coordinator;
     private final Map<Long, Change> pending = new LinkedHashMap<>();
+    private final Consumer<Users> onChange;
     private Users users = Users.NONE;
     private long fetchedVersion;
     private long lastChangeId;
     private long reportedVersion = Long.MAX_VALUE;
     private long lastTick;
 
-    public UserSync(Network network, NodeDisk disk, CoordinatorLink coordinator) {
+    public UserSync(Network network, NodeDisk disk, CoordinatorLink coordinator, Consumer<Users> onChange) {
+        this.onChange = onChange;
         this.network = network;
         this.disk = disk;
         this.coordinator = coordinator;
@@ -73,6 +75,7 @@ public final class UserSync {
     private void enforce(Users next) {
         users = next;
         network.enforceUsers(next);
+        onChange.accept(next);
     }
 
     /** Handles the version that the leading coordinator reports, and fetches the users if it is newer. */
@@ -171,7 +174,7 @@ public final class UserSync {
         return Reply.error(
                 ErrorCode.TIMEOUT,
                 "the coordinator did not answer in time, so the change may have been made. See"
-                        + " LIST_USERS or FUNCTION LIST, then try again");
+                        + " LIST_USERS, FUNCTION LIST or CONFIG GET, then try again");
     }
 
     /** The coordinator would close this node's connection at such a line. RESP clients are not bound by its limit. */

@@ -95,6 +95,11 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
         return String.join(",", all.subList(0, Math.min(all.size(), SUSPECTS_MAX)));
     }
 
+    /** Whether some node could reach this one neither directly nor through others. */
+    public boolean isSuspected(String node) {
+        return gossip.isSuspected(node);
+    }
+
     @Override
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("gossip-sent", gossip.sent()))

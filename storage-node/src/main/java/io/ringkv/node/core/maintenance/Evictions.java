@@ -162,7 +162,7 @@ public final class Evictions implements StatsSource {
         if (expiryMs != Row.NEVER && expiryMs <= nowMs) {
             writes.expire(next.role(), next.key(), next.row());
         } else {
-            writes.delete(next.role(), next.key(), next.row());
+            writes.evict(next.role(), next.key(), next.row());
             evicted++;
         }
         purges.purgeSoon(next.role());

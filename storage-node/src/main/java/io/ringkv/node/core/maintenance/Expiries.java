@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -18,12 +19,13 @@ import io.ringkv.protocol.record.Row;
 import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
 
 /**
  * Active expiry: deletes expired values that no client accesses, to free their disk space. Slots are scanned one after
  * the other, a few rows per event loop turn, so that requests are not delayed however many values expire at the same
- * time.
+ * time. Once clients depend on when keys expire, the scans also look ahead and fill an {@link ExpiryQueue}.
  */
 public final class Expiries implements StatsSource {
     private static final int ROWS_PER_TURN = 100;
@@ -35,6 +37,18 @@ public final class Expiries implements StatsSource {
 
     private static final int QUICK_ROWS_MAX = 20_000;
 
+    private static final long RETRY_MS = 100;
+
+    private final PrimaryRoles roles;
+    private final RoleTable roleTable;
+    private final ExpiryQueue queue;
+
+    /** Every slot is scanned twice within this time. */
+    private final long lookAheadMs;
+
+    private boolean isPrompt;
+    private boolean isQueueDue;
+    private long tickMs;
     private final RolePasses passes;
     private final RolePasses quickPasses;
     private long quickRowsLeft;
@@ -49,7 +63,11 @@ public final class Expiries implements StatsSource {
     private boolean paused;
 
     public Expiries(
-            PrimaryRoles roles, Rows rows, Writes writes, ClusterClock clock, NodeConfig config) {
+            PrimaryRoles roles, RoleTable roleTable, Rows rows, Writes writes, ClusterClock clock, NodeConfig config) {
+        this.roles = roles;
+        this.roleTable = roleTable;
+        this.queue = new ExpiryQueue(config.bounds().subscriptionBytes());
+        this.lookAheadMs = 2 * config.timing().housekeeping().purgeIntervalNanos() / 1_000_000;
         this.passes = new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roles);
         this.backlogBytesMax = config.bounds().peerBacklogBytes() / 4;
@@ -63,9 +81,34 @@ public final class Expiries implements StatsSource {
         return stats.withItem(StatsSource.count("expired", writes.expirations()));
     }
 
+    /** From now on, deletes keys as soon as they expire, for keyspace notifications and client-side caches. */
+    public void expirePromptly() {
+        if (!isPrompt) {
+            isPrompt = true;
+            roles.all().forEach(this::activated);
+        }
+    }
+
+    /** Queues the next expiries of a slot whose term has started. */
+    public void activated(PrimaryRole role) {
+        if (isPrompt && role.slot().counts().firstExpiryMs() <= tickMs + lookAheadMs) {
+            due.add(role);
+        }
+    }
+
+    public void keyChanged(PrimaryRole role, Key key, Row row) {
+        if (isPrompt && row.expiryMs() != Row.NEVER && row.expiryMs() <= tickMs + lookAheadMs) {
+            queue.put(role.slotNumber(), key, row.expiryMs());
+        } else if (isPrompt) {
+            queue.remove(key);
+        }
+    }
+
     public void tick(long now) {
+        tickMs = clock.millis(now);
+        isQueueDue = isPrompt;
         for (PrimaryRole role : passes.due(now)) {
-            if (mayHaveExpired(now, role)) {
+            if (role.slot().counts().firstExpiryMs() <= tickMs + (isPrompt ? lookAheadMs : 0)) {
                 due.add(role);
             }
         }
@@ -87,18 +130,18 @@ public final class Expiries implements StatsSource {
 
     /** Whether there is more to delete in the next turn. */
     public boolean hasPendingWork() {
-        return !due.isEmpty() && !paused;
+        return isQueueDue || !due.isEmpty() && !paused;
     }
 
     public void endTurn(long now) {
         int rowsLeft = ROWS_PER_TURN;
-        while (rowsLeft > 0 && hasPendingWork()) {
+        for (int i = 0; i < ROWS_PER_TURN && isQueueDue; i++) {
+            isQueueDue = expireNextQueued();
+        }
+        while (rowsLeft > 0 && !due.isEmpty() && !paused) {
             PrimaryRole role = due.iterator().next();
             paused = !role.followersKeepUp(backlogBytesMax);
-            boolean serves = role.active()
-                    && !role.switchingTerm()
-                    && !role.hasEnded()
-                    && !writes.isLocked(role);
+            boolean serves = serves(role);
             rowsLeft -= serves ? read(clock.millis(now), role, rowsLeft) : 0;
             if (!serves && lastScannedKey != null) {
                 // The scan is incomplete, so make the slot's next primary role scan it from the
@@ -111,6 +154,28 @@ public final class Expiries implements StatsSource {
                 earliestRemainingMs = Long.MAX_VALUE;
             }
         }
+    }
+
+    private boolean serves(PrimaryRole role) {
+        return role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isLocked(role);
+    }
+
+    /** Returns false if no queued key has expired. */
+    private boolean expireNextQueued() {
+        ExpiryQueue.Entry next = queue.poll(tickMs);
+        PrimaryRole role = next == null ? null : roleTable.of(next.slot());
+        if (next == null || role == null) {
+            return next != null;
+        }
+        if (!serves(role) || !role.followersKeepUp(backlogBytesMax)) {
+            queue.put(next.slot(), next.key(), tickMs + RETRY_MS);
+            return true;
+        }
+        Row row = rows.find(next.slot(), next.key());
+        if (row != null && row.hasExpiredAt(tickMs)) {
+            writes.expire(role, next.key(), row);
+        }
+        return true;
     }
 
     /** Continues the scan of the slot. Returns the number of rows read, at least one. */
@@ -135,6 +200,10 @@ public final class Expiries implements StatsSource {
                 long expiryMs = Row.of(cursor.row()).expiryMs();
                 if (expiryMs != Row.NEVER && expiryMs > nowMs) {
                     earliestRemainingMs = Math.min(earliestRemainingMs, expiryMs);
+                    if (isPrompt && expiryMs <= nowMs + lookAheadMs) {
+                        Key key = new Key(slot, cursor.key());
+                        keyChanged(role, key, Objects.requireNonNullElse(rows.find(slot, key), Row.of(cursor.row())));
+                    }
                 } else if (expiryMs != Row.NEVER) {
                     expire(role, new Key(slot, cursor.key()), expiryMs);
                 }

@@ -63,6 +63,7 @@ public final class OperationRows {
     private final long nowMs;
     private final OperationLimits limits;
     private final OperationPages pages;
+    private final OperationMessages messages;
     private final Map<Key, Entry> entries = new LinkedHashMap<>();
     private final List<Entry> written = new ArrayList<>();
     /** Keys that were written without being read, so that their old rows have not been loaded yet. */
@@ -75,7 +76,8 @@ public final class OperationRows {
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
     public OperationRows(
-            NewestRows rows, SlotLogPosition position, long nowMs, OperationLimits limits) {
+            NewestRows rows, SlotLogPosition position, long nowMs, OperationLimits limits, Audience audience) {
+        this.messages = new OperationMessages(audience, position.slot());
         this.rows = rows;
         this.position = position;
         this.nowMs = nowMs;
@@ -95,6 +97,10 @@ public final class OperationRows {
 
     public OperationLimits limits() {
         return limits;
+    }
+
+    public OperationMessages messages() {
+        return messages;
     }
 
     public OperationPages pages() {

@@ -1,9 +1,11 @@
 package io.ringkv.node.core.multikey;
 
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -98,6 +100,21 @@ public final class RowKeyStore implements KeyStore {
     @Override
     public void delete(byte[] key, boolean freesPages) {
         rows.delete(key, freesPages);
+    }
+
+    @Override
+    public boolean publishesEvents() {
+        return rows.messages().publishesEvents();
+    }
+
+    @Override
+    public void addEvent(char eventClass, String event, byte[] key) {
+        rows.messages().addEvent(eventClass, event, key);
+    }
+
+    @Override
+    public long publish(Message message) throws RespException {
+        return rows.messages().publish(message);
     }
 
     @Override

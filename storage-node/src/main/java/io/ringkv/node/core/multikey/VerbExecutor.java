@@ -38,6 +38,7 @@ public final class VerbExecutor {
             return Reply.ok().with("v", rows.version(key));
         }
         Change change = Change.of(request, current, rows.nowMs(), store.valueBytesMax());
+        rows.messages().addEvents(request, change, rows.nowMs());
         return switch (change.effect()) {
             case WRITES ->
                 change.replyWithVersion(

@@ -7,6 +7,14 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+
 /**
  * Completes operations. Every reply passes through this class, so that each operation gets exactly one reply and is
  * counted. The reply to a client with an old epoch also carries the current epoch.
@@ -18,9 +26,16 @@ public final class OperationReplies {
                     + " request; nothing was applied. kv status names them. Try again once all are"
                     + " upgraded");
 
+    /** The connection of the requests that this node sends to itself. */
+    public static final long LOCAL = -2;
+
+    private record Address(long connection, long sequence) {}
+
+    private final Map<Address, Consumer<Reply>> deferred = new LinkedHashMap<>();
     private final Network network;
     private final FrameReceiver frames;
     private final Traces traces;
+    private @Nullable ObjLongConsumer<Reply> localReceiver;
     private long epoch;
     private long inFlight;
     private long inFlightBytes;
@@ -70,7 +85,26 @@ public final class OperationReplies {
         return heldBytes;
     }
 
+    /** Passes the operation's reply to a holder, which completes the operation again after {@link #stopDeferring}. */
+    public void defer(Operation operation, Consumer<Reply> holder) {
+        deferred.put(new Address(operation.connection(), operation.sequence()), holder);
+    }
+
+    public void stopDeferring(Operation operation) {
+        deferred.remove(new Address(operation.connection(), operation.sequence()));
+    }
+
+    /** Sets the receiver of the replies to the requests of the connection {@link #LOCAL}, by their sequences. */
+    public void sendLocalRepliesTo(ObjLongConsumer<Reply> receiver) {
+        localReceiver = receiver;
+    }
+
     public void complete(Operation operation, Reply reply) {
+        Consumer<Reply> holder = deferred.isEmpty() || reply.isError() ? null : deferred.get(new Address(operation.connection(), operation.sequence()));
+        if (holder != null) {
+            holder.accept(reply);
+            return;
+        }
         inFlight--;
         inFlightBytes -= operation.request().valueBytes();
         InvariantViolation.require(inFlight >= 0, "every operation is answered once");
@@ -89,7 +123,9 @@ public final class OperationReplies {
     }
 
     private void send(long connection, long sequence, Reply reply) {
-        if (FrameReceiver.isFramed(sequence)) {
+        if (connection == LOCAL) {
+            Objects.requireNonNull(localReceiver).accept(reply, sequence);
+        } else if (FrameReceiver.isFramed(sequence)) {
             frames.reply(connection, sequence, reply);
         } else {
             network.sendReply(connection, sequence, reply);

@@ -22,6 +22,7 @@ import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.LongOperations;
 import io.ringkv.node.core.write.ScriptKill;
+import io.ringkv.node.core.write.UncommittedMessages;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Option;
@@ -80,7 +81,7 @@ public final class DataRequests implements StatsSource {
             FrameSender frames,
             OperationReplies replies,
             ClusterClock clock,
-            ReadRepairQueue readRepairQueue) {
+            ReadRepairQueue readRepairQueue, UncommittedMessages messages) {
         this.config = config;
         this.slots = slots;
         this.roles = roles;
@@ -106,8 +107,7 @@ public final class DataRequests implements StatsSource {
                 capacity,
                 config.bounds(),
                 scripts,
-                longOperations,
-                accessTimes);
+                longOperations, accessTimes, messages);
         longOperations.writeWith(writes.multiKey());
         this.redirects = new Redirects(config, views, replies);
         this.admission = new RequestAdmission(config, views, replies, scriptTable, redirects);
@@ -158,7 +158,9 @@ public final class DataRequests implements StatsSource {
     public Reply addStats(Reply stats) {
         return held.addStats(stats.withItem(StatsSource.count("writes", writes.count()))
                 .withItem(StatsSource.count("reads", localReads.count()))
-                .withItem(StatsSource.count("forwarded", forwarding.count())));
+                .withItem(StatsSource.count("hits", localReads.hits()))
+.withItem(StatsSource.count("misses", localReads.misses()))
+.withItem(StatsSource.count("forwarded", forwarding.count())));
     }
 
     public void admit(long now, long connection, long sequence, Request received) {

@@ -29,6 +29,7 @@ final class LocalReads {
     private final ReadRepairQueue readRepairQueue;
     private final ClusterClock clock;
     private long count;
+    private long hits;
 
     LocalReads(
             NodeConfig config,
@@ -52,6 +53,15 @@ final class LocalReads {
     /** Returns the number of reads that this process has executed as a primary. */
     long count() {
         return count;
+    }
+
+    /** Returns the number of these reads whose first key existed. */
+    long hits() {
+        return hits;
+    }
+
+    long misses() {
+        return count - hits;
     }
 
     /**
@@ -84,6 +94,7 @@ final class LocalReads {
             readRepairQueue.request(operation.slot());
         }
         Row row = writes.newest(now, operation, role);
+        hits += row != null && row.holdsKey() ? 1 : 0;
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
         } else if (operation.verb() == Verb.CALL) {

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.multikey.NewestRows;
@@ -16,6 +17,7 @@ import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -128,6 +130,7 @@ public final class LongOperations {
         private final Scripts scripts;
         private final long heldBytes =
                 Objects.requireNonNull(writes).largeReplies().bytes();
+        private final KeyEvents keyEvents = Objects.requireNonNull(writes).audience().keyEvents();
         private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
 
@@ -155,7 +158,8 @@ public final class LongOperations {
                     reader,
                     slotLock.position,
                     slotLock.nowMs,
-                    OperationLimits.inBackground(bounds, heldBytes));
+                    OperationLimits.inBackground(bounds, heldBytes),
+ new BackgroundAudience(keyEvents, Objects.requireNonNull(writes).audience(), core));
             try {
                 decision = MultiKeyEvaluator.evaluate(
                         slotLock.operation.request(),

@@ -1,9 +1,11 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.multikey.Audience;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.PageWrite;
@@ -21,6 +23,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
@@ -63,6 +66,7 @@ public final class MultiKeyWrites {
     private final Scripts scripts;
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
+    private WaiterGate waiterGate = (now, attempt, role) -> true;
 
     public MultiKeyWrites(
             Rows rows,
@@ -94,6 +98,9 @@ public final class MultiKeyWrites {
 
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     public void execute(long now, Operation operation, PrimaryRole role) {
+        if (operation.request().has(Option.WAITER) && !waiterGate.admit(now, operation, role)) {
+            return;
+        }
         long nowMs = clock.millis(now);
         MultiKeyEvaluator.Decision decision =
                 evaluateNow(operation, SlotLogPosition.of(role), nowMs);
@@ -108,6 +115,23 @@ public final class MultiKeyWrites {
         }
     }
 
+    public void admitWaitersWith(WaiterGate gate) {
+        waiterGate = gate;
+    }
+
+    Audience audience() {
+        return writes.messages();
+    }
+
+    /** Returns the rows of a slot for a short read outside of an operation. */
+    public OperationRows peek(long now, PrimaryRole role) {
+        return newRows(SlotLogPosition.of(role), clock.millis(now));
+    }
+
+    private OperationRows newRows(SlotLogPosition position, long nowMs) {
+        return new OperationRows(key -> rows.find(position.slot(), key), position, nowMs, limits, audience());
+    }
+
     public LargeReplies largeReplies() {
         return largeReplies;
     }
@@ -116,7 +140,7 @@ public final class MultiKeyWrites {
     private MultiKeyEvaluator.@Nullable Decision evaluateNow(
             Operation operation, SlotLogPosition position, long nowMs) {
         OperationRows operationRows =
-                new OperationRows(key -> rows.find(position.slot(), key), position, nowMs, limits);
+                newRows(position, nowMs);
         try {
             return MultiKeyEvaluator.evaluate(
                     operation.request(),
@@ -211,6 +235,7 @@ public final class MultiKeyWrites {
         Reply reply = decision.reply();
         List<OperationRows.Written> written = List.of();
         long waitSequence = decision.rows().highestSequenceRead();
+        boolean publishes = !decision.isRefused() && decision.rows().messages().hasPublished();
         if (decision.isRefused() && role.rules().isEnabled(Rule.G2)) {
             waitSequence = deleteExpired(role, decision.rows());
         } else {
@@ -238,19 +263,24 @@ public final class MultiKeyWrites {
             return;
         }
         // A script can call commands that are newer than the request that carries it.
-        if (hasCollection && refuseIfFormatTooOld(operation)) {
+        if ((hasCollection || publishes) && refuseIfFormatTooOld(operation)) {
             return;
         }
         if (overwritesId
                 && admission.refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax())) {
             return;
         }
-        if (written.isEmpty() && id == null) {
+        if (publishes && writes.messages().isFull()) {
+            replies.overloaded(operation, "too many messages wait for their commit; nothing was applied. Slow down and try again", "50ms");
+            return;
+        }
+        if (written.isEmpty() && id == null && !publishes) {
             reads.add(operation, role, role.rules().isEnabled(Rule.G4) ? waitSequence : 0, reply);
             return;
         }
         byte[] storedReply = id == null ? null : StoredReply.encode(operation.request(), reply);
-        if (storedReply != null && storedReply.length > StoredReply.BYTES_MAX) {
+        // The node of a blocked client acknowledges each id with its next pop, so those replies are not kept for long.
+        if (storedReply != null && storedReply.length > StoredReply.BYTES_MAX && !operation.request().has(Option.WAITER)) {
             replies.complete(operation, REPLY_TOO_LONG);
             return;
         }
@@ -273,7 +303,14 @@ public final class MultiKeyWrites {
             records.add(NoOpWrites.requestIdRecord(operation, position, storedId));
             releaseAcknowledgedIds(role, records);
         }
+        if (records.isEmpty()) {
+            // A script that only publishes needs a log position too, which tells whether it has happened.
+            records.add(emptyRecord(role, operation.key()));
+        }
         slotLog.append(role, records);
+        if (!decision.isRefused()) {
+            writes.messages().addAll(operation, role, decision.rows(), written);
+        }
         Version last = records.get(records.size() - 1).row().version();
         writes.awaitReplication(role, new PendingWrite(operation, last, last.sequence(), reply));
     }
@@ -300,12 +337,14 @@ public final class MultiKeyWrites {
                 : null;
         if (key != null
                 && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {
-            int slot = role.slotNumber();
-            Row emptyRow =
-                    Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
-            records.add(new ReplicatedRecord(
-                    slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null));
+            records.add(emptyRecord(role, key));
         }
+    }
+
+    private static ReplicatedRecord emptyRecord(PrimaryRole role, Key key) {
+        int slot = role.slotNumber();
+        Row emptyRow = Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
+        return new ReplicatedRecord(slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null);
     }
 
     private ReplicatedRecord record(PrimaryRole role, Key key, @Nullable Row previous, Row row) {

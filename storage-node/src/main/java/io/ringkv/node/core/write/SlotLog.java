@@ -62,6 +62,7 @@ final class SlotLog {
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
+    private AppendListener onKeyChanged = (role, key, row) -> {};
     private long pagesWritten;
 
     SlotLog(Rows rows, DurableView views, RequestIds requestIds) {
@@ -164,6 +165,10 @@ final class SlotLog {
         onNewGarbageList = action;
     }
 
+    void onKeyChanged(AppendListener action) {
+        onKeyChanged = action;
+    }
+
     long pagesWritten() {
         return pagesWritten;
     }
@@ -180,8 +185,13 @@ final class SlotLog {
             if (record.previous().isNone() && PageKeys.isGarbageList(key.bytes())) {
                 onNewGarbageList.accept(role, key.bytes());
             }
-        } else if (listener != null) {
+            return;
+        }
+        if (listener != null) {
             listener.appended(role, key, record.row());
+        }
+        if (record.row().holdsKey() || record.row().isTombstone()) {
+            onKeyChanged.appended(role, key, record.row());
         }
     }
 

@@ -6,6 +6,7 @@ import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Change;
+import io.ringkv.node.core.multikey.OperationMessages;
 import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -26,6 +27,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -58,6 +60,7 @@ public final class Writes {
     private final NoOpWrites noOps;
     private final MultiKeyWrites multiKey;
     private final LongOperations longOperations;
+    private final UncommittedMessages messages;
     private long count;
     private long expirations;
 
@@ -71,7 +74,8 @@ public final class Writes {
             NodeBounds bounds,
             Scripts scripts,
             LongOperations longOperations,
-            AccessTimes accessTimes) {
+            AccessTimes accessTimes, UncommittedMessages messages) {
+        this.messages = messages;
         this.bounds = bounds;
         this.rows = rows;
         this.requestIds = new RequestIds(rows, clock);
@@ -111,6 +115,15 @@ public final class Writes {
     /** Sets the action for each garbage list that is written, with the key of its row. */
     public void onNewGarbageList(BiConsumer<PrimaryRole, byte[]> action) {
         slotLog.onNewGarbageList(action);
+    }
+
+    /** Sets the action for each key that is written or deleted. It must not write. */
+    public void onKeyChanged(AppendListener action) {
+        slotLog.onKeyChanged(action);
+    }
+
+    public UncommittedMessages messages() {
+        return messages;
     }
 
     /** Returns the number of pages that this process has written as a primary. */
@@ -176,7 +189,15 @@ public final class Writes {
     /** Deletes a value that has expired. */
     public Row expire(PrimaryRole role, Key key, Row expired) {
         expirations++;
-        return delete(role, key, expired);
+        Row tombstone = delete(role, key, expired);
+        messages.addEvent(role, KeyEvents.EXPIRED, "expired", key);
+        return tombstone;
+    }
+
+    /** Deletes a value to free space. */
+    public void evict(PrimaryRole role, Key key, Row value) {
+        delete(role, key, value);
+        messages.addEvent(role, KeyEvents.EVICTED, "evicted", key);
     }
 
     /** Deletes a value on the node's own initiative. No client waits for this write. */
@@ -231,7 +252,7 @@ public final class Writes {
                     : RequestResult.CONFLICT;
             noOps.replyWithoutWrite(operation, role, previous, id, result, change.reply());
         } else {
-            write(operation, role, previous, id, change);
+            write(now, operation, role, previous, id, change);
         }
     }
 
@@ -240,7 +261,7 @@ public final class Writes {
         return row != null && row.term() == role.term() ? row.sequence() : 0;
     }
 
-    private void write(
+    private void write(long now,
             Operation operation,
             PrimaryRole role,
             @Nullable Row previous,
@@ -292,6 +313,14 @@ public final class Writes {
                 overwrittenId,
                 slotLog.replacedBytesField(previous));
         slotLog.appendReplacing(role, key, record, row.hasPages() ? null : previous);
+        if (!messages.keyEvents().isEmpty()) {
+            OperationMessages events = new OperationMessages(messages, slot);
+            if (!existed) {
+                events.addEvent(KeyEvents.NEW_KEY, "new", key.bytes());
+            }
+            events.addEvents(operation.request(), change, clock.millis(now));
+            messages.add(role, events.all(), null);
+        }
         awaitReplication(
                 role,
                 new PendingWrite(

@@ -1,13 +1,14 @@
 package io.ringkv.node.core.multikey;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
@@ -21,6 +22,18 @@ class OperationRowsTest {
     private static final int VALUE_BYTES = 1 << 20;
 
     /** Otherwise one DEL of 300 keys with values of 1 MB runs a node out of memory. */
+    private static final Audience NOBODY = new Audience() {
+        @Override
+        public KeyEvents keyEvents() {
+            return KeyEvents.NONE;
+        }
+
+        @Override
+        public long receivers(Message message) {
+            return 0;
+        }
+    };
+
     @ParameterizedTest
     @EnumSource(names = {"PUT", "DELETE", "APPEND"})
     void it_does_not_retain_the_values_of_replaced_rows(Verb verb) {
@@ -29,7 +42,7 @@ class OperationRowsTest {
                 key -> Row.put(SLOT, key.bytes(), old, null, new byte[VALUE_BYTES]),
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
-                new OperationLimits(2 * VALUE_BYTES, 1_024, VALUE_BYTES, false));
+                new OperationLimits(2 * VALUE_BYTES, 1_024, VALUE_BYTES, false), NOBODY);
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;
         VerbExecutor.execute(

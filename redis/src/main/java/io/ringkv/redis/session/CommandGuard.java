@@ -1,0 +1,53 @@
+package io.ringkv.redis.session;
+
+import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** Decides whether a connection may run a command: by its user's permissions, and by the mode that it is in. */
+final class CommandGuard {
+    private static final List<String> WHILE_SUBSCRIBED = List.of("ping", "quit", "reset");
+
+    private CommandGuard() {}
+
+    /** Returns the error, or null if the command is allowed. */
+    static @Nullable String refusal(Args args, Session session) {
+        String denied = session.login().isUnrestricted() ? null : denied(args, session.login());
+        if (denied != null) {
+            return denied;
+        }
+        Command command = args.command();
+        if (session.transaction().isOpen() && command.has(Flag.NO_MULTI)) {
+            return "ERR Command not allowed inside a transaction";
+        }
+        boolean changesSubscriptions = command.has(Flag.PUBSUB) && command.has(Flag.STATEFUL);
+        if (session.client().isInSubscribedMode() && !changesSubscriptions && !WHILE_SUBSCRIBED.contains(args.name())) {
+            return "ERR Can't execute '" + args.name()
+                    + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
+        }
+        return null;
+    }
+
+    private static @Nullable String denied(Args args, Login login) {
+        if (!login.users().areKnown() && !args.name().equals("quit")) {
+            return "LOADING " + Login.USERS_UNKNOWN;
+        }
+        if (!login.isAuthenticated()) {
+            return args.command().has(Flag.NO_AUTH) ? null : "NOAUTH Authentication required.";
+        }
+        Denial denial = args.denial(login.user());
+        if (denial == null) {
+            return null;
+        }
+        return denial.key() == null
+                ? "NOPERM this user has no permissions to run the '" + args.name() + "' command"
+                : "NOPERM this user has no permissions to access one of the "
+                        + (denial.isChannel() ? "channels" : "keys") + " used as arguments";
+    }
+}

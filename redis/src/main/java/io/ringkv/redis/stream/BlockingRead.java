@@ -1,0 +1,102 @@
+package io.ringkv.redis.stream;
+
+import io.ringkv.redis.collection.ConsumerGroup;
+import io.ringkv.redis.collection.StreamId;
+import io.ringkv.redis.collection.StreamValue;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Blocking;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.wire.RespException;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How {@code XREAD} and {@code XREADGROUP} wait. */
+final class BlockingRead implements Blocking {
+    /** Every reader gets the same entries. */
+    private record EntriesAfter(StreamId id) implements Need {
+        @Override
+        public long available(Keyspace keys, byte[] key) throws RespException {
+            StreamValue stream = keys.openStream(key);
+            return stream.countThrough(id) < stream.size() ? Long.MAX_VALUE : 0;
+        }
+    }
+
+    /** Each entry goes to one consumer of the group. */
+    private record Undelivered(ByteBuffer groupName) implements Need {
+        @Override
+        public long available(Keyspace keys, byte[] key) throws RespException {
+            StreamValue stream = keys.openStream(key);
+            ConsumerGroup group = stream.group(groupName.array());
+            if (group == null) {
+                throw RespException.noSuchKey();
+            }
+            return stream.size() - stream.countThrough(group.lastDelivered());
+        }
+
+        @Override
+        public boolean failsWaiters() {
+            return true;
+        }
+    }
+
+    @Override
+    public boolean waits(Args args) {
+        int at = 1;
+        while (at < args.count() && !args.is(at, "block", 1) && !args.is(at, "streams", 0)) {
+            at += args.is(at, "group", 0) ? 3 : args.is(at, "count", 0) ? 2 : 1;
+        }
+        return args.is(at, "block", 1);
+    }
+
+    @Override
+    public long timeoutMillis(Args args) throws RespException {
+        return new ReadCommands(args).blockMillis();
+    }
+
+    @Override
+    public Need need(Args args, int index) throws RespException {
+        byte[] group = new ReadCommands(args).group();
+        return group == null
+                ? new EntriesAfter(Streams.parse(args.text(idIndex(args, index)), 0))
+                : new Undelivered(ByteBuffer.wrap(group));
+    }
+
+    private static int idIndex(Args args, int keyIndex) {
+        return args.count() - args.keys().size() + keyIndex;
+    }
+
+    @Override
+    public Args forKey(Args args, int index) {
+        List<byte[]> words = new ArrayList<>(args.words().subList(0, args.count() - 2 * args.keys().size()));
+        words.add(args.keys().get(index));
+        words.add(args.bytes(idIndex(args, index)));
+        return new Args(args.command(), words);
+    }
+
+    /** Replaces {@code $}, because a later attempt would skip the entries that it is woken for. */
+    @Override
+    public Args resolve(Args args, Keyspace keys) throws RespException {
+        List<byte[]> words = new ArrayList<>(args.words());
+        for (int i = 0; i < args.keys().size(); i++) {
+            if (args.is(idIndex(args, i), "$", 0)) {
+                String last = keys.openStream(args.keys().get(i)).lastId().toString();
+                words.set(idIndex(args, i), last.getBytes(StandardCharsets.US_ASCII));
+            }
+        }
+        return new Args(args.command(), words);
+    }
+
+    /** {@code XREADGROUP} creates its consumer, or records that it was seen. */
+    @Override
+    public boolean runsFirst(Args args) {
+        return args.writes();
+    }
+
+    @Override
+    public boolean readsAllKeys() {
+        return true;
+    }
+}

@@ -1,0 +1,110 @@
+package io.ringkv.simulation.client;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.actor.ClientActor;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.redis.wire.RespCursor;
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.simulation.world.SimHost;
+import io.ringkv.simulation.world.SimNetwork;
+import io.ringkv.simulation.world.World;
+
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** One connection of a Redis client, on a host of its own. It passes on each reply and each message. */
+public final class SimRedisConnection implements ClientActor {
+    private final SimHost host;
+    private final SimNetwork network;
+    private final ByteBuf unsent = Unpooled.buffer();
+    private final Consumer<RespValue> onValue;
+    private final Runnable onClosed;
+    private long connection = -1;
+    private boolean isConnected;
+
+    public SimRedisConnection(World world, SimNetwork network, String name, Consumer<RespValue> onValue, Runnable onClosed) {
+        this.host = new SimHost(world, name, 1, 0);
+        this.network = network;
+        this.onValue = onValue;
+        this.onClosed = onClosed;
+        host.boot(this);
+    }
+
+    /** Whether the connection is open, or is being opened. */
+    public boolean isOpen() {
+        return connection >= 0;
+    }
+
+    public void open(SimHost node) {
+        connection = network.connectResp(host, node, this::receive);
+    }
+
+    /** Sends a command whose words are separated by spaces, followed by words that may contain spaces. */
+    public void send(String command, String... more) {
+        RespArray.write(
+                Stream.concat(Stream.of(command.split(" ")), Stream.of(more)).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList(), unsent);
+        flush();
+    }
+
+    /** Cancels a wait as a client that disconnects does, but still receives the reply. */
+    public void endOutput() {
+        network.endOutput(connection);
+    }
+
+    /** Closes the connection without a callback. */
+    public void close() {
+        network.of(host).close(connection);
+        connection = -1;
+        isConnected = false;
+        unsent.clear();
+    }
+
+    private void flush() {
+        if (isConnected && unsent.isReadable()) {
+            network.send(connection, unsent.copy());
+            unsent.clear();
+        }
+    }
+
+    private void receive(ByteBuf bytes) {
+        for (long from = connection; from == connection && bytes.isReadable(); ) {
+            RespCursor cursor = new RespCursor(ByteBufUtil.getBytes(bytes));
+            RespValue value;
+            try {
+                value = cursor.read();
+            } catch (IllegalArgumentException incomplete) {
+                return;
+            }
+            bytes.skipBytes(cursor.position());
+            onValue.accept(value);
+        }
+    }
+
+    @Override
+    public void connected(long now, long opened) {
+        isConnected |= opened == connection;
+        flush();
+    }
+
+    @Override
+    public void reply(long now, long from, Reply reply) {
+        throw new IllegalStateException("a Redis client got a reply of the text protocol: " + reply);
+    }
+
+    @Override
+    public void disconnected(long now, long closed) {
+        if (closed == connection) {
+            close();
+            onClosed.run();
+        }
+    }
+
+    @Override
+    public void tick(long now) {
+        // The owner of the connection has the timeouts.
+    }
+}

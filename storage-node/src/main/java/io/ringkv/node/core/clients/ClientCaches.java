@@ -1,0 +1,172 @@
+package io.ringkv.node.core.clients;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.view.Assignment;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The clients of this node that have turned {@code CLIENT TRACKING} on, and the keys that they have read. When in doubt, it
+ * invalidates, and always by name, because some clients do not understand the message that means all keys (rule K5).
+ */
+public final class ClientCaches implements Peers.Listener, StatsSource {
+    private static final int ENTRY_BYTES = 200;
+    private static final int READER_BYTES = 64;
+    private static final int INVALIDATIONS_PER_TURN = 1_000;
+
+    private final NodeConfig config;
+    private final Network network;
+    private final DurableView views;
+    private final Peers peers;
+    private final TrackedKeys localKeys;
+
+    /** For each tracking connection, the one that receives its invalidations. */
+    private final Map<Long, Long> receivers = new LinkedHashMap<>();
+
+    /** The tables whose keys are all being invalidated. */
+    private final Deque<Map<Key, Set<Long>>> stale = new ArrayDeque<>();
+
+    private Map<Key, Set<Long>> readers = new LinkedHashMap<>();
+    private long bytes;
+
+    public ClientCaches(NodeConfig config, Network network, DurableView views, Peers peers, TrackedKeys localKeys) {
+        this.config = config;
+        this.network = network;
+        this.views = views;
+        this.peers = peers;
+        this.localKeys = localKeys;
+    }
+
+    void enable(long connection, long receiver) {
+        receivers.put(connection, receiver);
+    }
+
+    void disable(long connection) {
+        receivers.remove(connection);
+    }
+
+    boolean isTracking(long connection) {
+        return receivers.containsKey(connection);
+    }
+
+    /** Registers keys before they are read, here and at their primaries. */
+    void track(long connection, int database, List<byte[]> names) {
+        Map<String, List<byte[]>> byPrimary = new TreeMap<>();
+        for (byte[] name : names) {
+            int slot = Slots.of(database, name);
+            Key key = new Key(slot, name);
+            Set<Long> known = readers.computeIfAbsent(key, any -> new LinkedHashSet<>(2));
+            boolean isNew = known.isEmpty();
+            bytes += (known.add(connection) ? READER_BYTES : 0) + (isNew ? ENTRY_BYTES + name.length : 0);
+            Assignment assignment = views.view().assignment(slot);
+            Peer primary = assignment == null ? null : peers.get(assignment.primary());
+            if (isNew && primary != null && primary.ready()) {
+                byPrimary.computeIfAbsent(primary.id(), any -> new ArrayList<>()).add(name);
+            } else if (isNew) {
+                // If this node is not the primary either, that invalidates the key at once.
+                localKeys.track(OperationReplies.LOCAL, database, name);
+            }
+        }
+        byPrimary.forEach((node, keys) -> peers.of(node)
+                .sendOneWay(Request.builder(Verb.TRACK).option(Option.DB, database).value(RespArray.encode(keys)).tag("t").build()));
+        while (bytes > config.bounds().subscriptionBytes() && !readers.isEmpty()) {
+            invalidate(readers, readers.keySet().iterator().next());
+        }
+    }
+
+    /** Takes an {@link TrackedKeys#INVALIDATE} push of a primary. */
+    public void invalidate(Push push) {
+        byte[] name = push.block();
+        if (name == null) {
+            invalidateAll();
+        } else {
+            invalidate(readers, new Key(Slots.of((int) push.longField("db", 0), name), name));
+        }
+    }
+
+    private void invalidate(Map<Key, Set<Long>> table, Key key) {
+        Set<Long> connections = table.remove(key);
+        if (connections != null) {
+            bytes -= ENTRY_BYTES + key.bytes().length + (long) READER_BYTES * connections.size();
+            Message message = Message.invalidation(key.bytes());
+            connections.forEach(connection -> send(connection, message));
+        }
+    }
+
+    /** Sends an invalidation to a tracking connection, or to the one that it redirects to. */
+    public void send(long connection, Message invalidation) {
+        Long receiver = receivers.get(connection);
+        if (receiver != null) {
+            network.deliver(receiver, invalidation);
+        }
+    }
+
+    private void invalidateAll() {
+        if (!readers.isEmpty() && config.rules().isEnabled(Rule.K5)) {
+            stale.add(readers);
+            readers = new LinkedHashMap<>();
+        }
+    }
+
+    @Override
+    public void opened(long now, Peer peer) {
+        // Keys are registered as they are read.
+    }
+
+    /** The peer may have been a primary. And if this node is cut off, others may write its own keys soon. */
+    @Override
+    public void lost(long now, Peer peer) {
+        invalidateAll();
+    }
+
+    /** A client whose receiver is gone would never learn of changes, so it is disconnected too. */
+    void disconnected(long connection) {
+        receivers.remove(connection);
+        for (Map.Entry<Long, Long> entry : receivers.entrySet().stream().filter(each -> each.getValue() == connection).toList()) {
+            network.disconnect(entry.getKey(), "the connection that received its invalidations has closed");
+        }
+    }
+
+    public boolean hasPendingWork() {
+        return !stale.isEmpty();
+    }
+
+    public void endTurn() {
+        for (int i = 0; i < INVALIDATIONS_PER_TURN && !stale.isEmpty(); i++) {
+            Map<Key, Set<Long>> table = stale.element();
+            invalidate(table, table.keySet().iterator().next());
+            if (table.isEmpty()) {
+                stale.remove();
+            }
+        }
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("tracking-clients", receivers.size())).withItem(StatsSource.count("tracked-keys", readers.size()));
+    }
+}

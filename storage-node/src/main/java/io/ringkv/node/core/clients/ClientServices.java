@@ -1,0 +1,274 @@
+package io.ringkv.node.core.clients;
+
+import io.ringkv.node.core.blocking.BlockedClients;
+import io.ringkv.node.core.blocking.WaitQueues;
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Handshakes;
+import io.ringkv.node.core.cluster.InboundPeer;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.maintenance.Expiries;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.pubsub.Broker;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.ClientInfo;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.NodesOnly;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.message.Topic;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.session.Tracking;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespValue;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Builds and wires what this node does for connections instead of for keys: blocking commands, subscriptions, client-side
+ * caches and the {@code CLIENT} commands. It dispatches their requests and events.
+ */
+public final class ClientServices implements StatsSource {
+    private final Network network;
+    private final Handshakes handshakes;
+    private final DataRequests data;
+    private final Broker broker;
+    private final Expiries expiries;
+    private final WaitQueues waitQueues;
+    private final BlockedClients blocked;
+    private final TrackedKeys trackedKeys;
+    private final ClientCaches caches;
+    private final PubSubRequests pubSub;
+    private final ClientDirectory directory;
+    private KeyEvents keyEvents = KeyEvents.NONE;
+
+    public ClientServices(
+            NodeConfig config, NodePorts ports, DurableView views, Peers peers, Handshakes handshakes, RoleTable roles,
+            DataRequests data, OperationReplies replies, ClusterClock clock, Broker broker, Expiries expiries) {
+        this.network = ports.network();
+        this.handshakes = handshakes;
+        this.data = data;
+        this.broker = broker;
+        this.expiries = expiries;
+        this.waitQueues = new WaitQueues(config, network, data, replies, clock, this::isCurrentPeer, this::wakeLocal);
+        this.blocked = new BlockedClients(config, ports, views, peers, data, waitQueues, clock);
+        this.trackedKeys = new TrackedKeys(network, roles, config.bounds(), this::invalidateLocal);
+        this.caches = new ClientCaches(config, network, views, peers, trackedKeys);
+        this.pubSub = new PubSubRequests(broker);
+        this.directory = new ClientDirectory(network, views, peers, blocked);
+        replies.sendLocalRepliesTo(blocked::onReply);
+        data.writes().multiKey().admitWaitersWith(waitQueues);
+        data.writes().onKeyChanged(this::keyChanged);
+        broker.subscribers().invalidateWith(caches::send);
+        peers.listen(broker);
+        peers.listen(blocked);
+        peers.listen(caches);
+    }
+
+    private boolean isCurrentPeer(long connection) {
+        InboundPeer peer = handshakes.inboundPeer(connection);
+        return peer != null && !peer.superseded();
+    }
+
+    private void wakeLocal(long id) {
+        blocked.wake(id, null);
+    }
+
+    private void invalidateLocal(Push push) {
+        caches.invalidate(push);
+    }
+
+    private void keyChanged(PrimaryRole role, Key key, Row row) {
+        waitQueues.keyChanged(key);
+        trackedKeys.keyChanged(key);
+        expiries.keyChanged(role, key, row);
+        if (!broker.table().all(Topic.Kind.KEY_PREFIX).isEmpty()) {
+            broker.publishOrReportGap(Message.invalidation(key.bytes()), () -> {});
+        }
+    }
+
+    /** Whether {@link #call} executes a request with the verb {@code CALL}, instead of a primary. */
+    public boolean serves(long connection, Request call) {
+        if (call.has(Option.WAITER)) {
+            return handshakes.inboundPeer(connection) == null;
+        }
+        return call.invocation() instanceof Args args && (args.blocks() || !args.command().isData());
+    }
+
+    public void call(long now, long connection, long sequence, Request call) {
+        Consumer<Reply> respond = reply -> network.sendReply(connection, sequence, reply);
+        if (call.has(Option.WAITER)) {
+            respond.accept(Reply.error(ErrorCode.NOT_AUTHORIZED, Option.WAITER + " is for nodes; nothing was applied"));
+            return;
+        }
+        Args args = Args.of(call);
+        switch (args.name()) {
+            case "client|list", "client|kill", "client|unblock" -> directory.request(connection, call, respond);
+            case "reset" -> {
+                caches.disable(connection);
+                broker.subscribers().unsubscribeAll(connection);
+                respond.accept(Reply.ok());
+            }
+            default -> {
+                Reply formatError = data.formatError(call);
+                if (formatError != null) {
+                    respond.accept(formatError);
+                } else if (args.blocks()) {
+                    blocked.add(now, connection, sequence, call);
+                } else if (args.name().equals("client|tracking")) {
+                    setTracking(connection, call, respond);
+                } else {
+                    pubSub.request(connection, call, respond);
+                }
+            }
+        }
+    }
+
+    private void setTracking(long connection, Request call, Consumer<Reply> respond) {
+        Tracking options;
+        try {
+            options = Tracking.parse(Args.of(call));
+        } catch (RespException e) {
+            respond.accept(Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+            return;
+        }
+        if (options == null) {
+            caches.disable(connection);
+            List.copyOf(broker.subscribers().topics(connection, Topic.Kind.KEY_PREFIX)).forEach(prefix -> broker.subscribers().unsubscribe(connection, prefix));
+            respond.accept(Reply.ok());
+            return;
+        }
+        long receiver = options.redirect() == 0
+                ? connection
+                : network.clients().stream().filter(client -> client.id() == options.redirect()).mapToLong(ClientInfo::connection).findAny().orElse(-1);
+        if (receiver < 0) {
+            respond.accept(Reply.error(ErrorCode.COMMAND_FAILED, "ERR The client ID you want redirect to does not exist on this node"));
+            return;
+        }
+        List<Topic> prefixes = options.prefixes().stream().map(prefix -> new Topic(Topic.Kind.KEY_PREFIX, prefix)).toList();
+        pubSub.subscribe(connection, call, prefixes, (prefix, out) -> {}, reply -> {
+            if (reply.isOk() && network.client(connection) != null) {
+                caches.enable(connection, receiver);
+            }
+            respond.accept(reply);
+        });
+    }
+
+    /** Returns the reply to a verb between nodes, or to the {@code TRACK} of a client's session. */
+    public Reply request(long now, long connection, Request request) {
+        InboundPeer peer = handshakes.inboundPeer(connection);
+        if (request.verb() == Verb.TRACK && caches.isTracking(connection)) {
+            caches.track(connection, request.database(), keys(request));
+            return Reply.ok();
+        }
+        if (peer == null) {
+            return NodesOnly.refusal(request.verb());
+        }
+        return switch (request.verb()) {
+            case MESSAGES -> broker.receive(now, peer, request);
+            case CLIENTS -> directory.fromPeer(request);
+            case TRACK -> {
+                keys(request).forEach(key -> trackedKeys.track(connection, request.database(), key));
+                yield Reply.ok();
+            }
+            default -> {
+                waitQueues.cancel(connection, request.longOption(Option.POS, 0));
+                yield Reply.ok();
+            }
+        };
+    }
+
+    private List<byte[]> keys(Request track) {
+        expiries.expirePromptly();
+        return RespValue.parse(track.requiredValue()).elements().stream().map(RespValue::bytes).toList();
+    }
+
+    /** Takes a push of a primary. Returns false if it is not for this class. */
+    public boolean push(Peer primary, Push push) {
+        switch (push.event()) {
+            case WaitQueues.WAKE -> blocked.wake(push.longField("id", 0), primary);
+            case TrackedKeys.INVALIDATE -> caches.invalidate(push);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    public void cancelWait(long connection) {
+        blocked.cancel(connection);
+    }
+
+    public void clientDisconnected(long connection) {
+        blocked.cancel(connection);
+        pubSub.disconnected(connection);
+        caches.disconnected(connection);
+    }
+
+    /** Another node's connection to this one has closed, or was replaced. */
+    public void inboundPeersChanged() {
+        waitQueues.peersChanged();
+        trackedKeys.retainConnections(this::isCurrentPeer);
+    }
+
+    public void usersChanged(Users users) {
+        keyEvents = users.keyEvents();
+        data.writes().messages().setKeyEvents(keyEvents);
+        broker.subscribers().usersChanged();
+    }
+
+    public void viewAdopted(long now) {
+        waitQueues.viewAdopted();
+        trackedKeys.viewAdopted();
+        data.writes().messages().publishCommitted();
+        broker.tick(now);
+    }
+
+    public void tick(long now) {
+        broker.tick(now);
+        waitQueues.tick(now);
+        blocked.tick(now);
+        if (keyEvents.has(KeyEvents.EXPIRED) || !broker.table().all(Topic.Kind.KEY_PREFIX).isEmpty()) {
+            expiries.expirePromptly();
+        }
+    }
+
+    public boolean hasPendingWork() {
+        return waitQueues.hasPendingWork() || blocked.hasPendingWork() || caches.hasPendingWork();
+    }
+
+    /** Pops for the clients that this turn's writes have woken, so that both are replicated together. */
+    public void beginTurnEnd(long now) {
+        waitQueues.wakeForChanges(now);
+        blocked.attempt(now);
+    }
+
+    public void endTurn(long now) {
+        data.writes().messages().publishCommitted();
+        caches.endTurn();
+        broker.endTurn(now);
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        Reply counts = caches.addStats(blocked.addStats(broker.addStats(stats)));
+        return keyEvents.isEmpty() ? counts : counts.withItem(Item.of(KeyEvents.NAME, keyEvents.toString()));
+    }
+}

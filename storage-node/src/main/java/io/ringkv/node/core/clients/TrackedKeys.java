@@ -1,0 +1,102 @@
+package io.ringkv.node.core.clients;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.actor.Network;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/**
+ * The primary's side of client-side caching: which nodes have clients that cache a key. Each is told once, when the key
+ * changes. A read that follows the invalidation waits for the commit, so the invalidation need not.
+ */
+public final class TrackedKeys {
+    /** The push with a key that has changed; without a key, all may have changed. */
+    public static final String INVALIDATE = "INVALIDATE";
+
+    private static final int ENTRY_BYTES = 256;
+
+    private record Readers(int database, Set<Long> connections) {}
+
+    private final Network network;
+    private final RoleTable roles;
+    private final long bytesMax;
+    private final Consumer<Push> invalidateLocal;
+    private final Set<PrimaryRole> usedRoles = new LinkedHashSet<>();
+    private final Set<Long> connections = new LinkedHashSet<>();
+    private Map<Key, Readers> byKey = new LinkedHashMap<>();
+    private long bytes;
+
+    /** @param invalidateLocal takes the pushes for this node's own clients */
+    public TrackedKeys(Network network, RoleTable roles, NodeBounds bounds, Consumer<Push> invalidateLocal) {
+        this.network = network;
+        this.roles = roles;
+        this.bytesMax = bounds.subscriptionBytes();
+        this.invalidateLocal = invalidateLocal;
+    }
+
+    public void track(long connection, int database, byte[] name) {
+        int slot = Slots.of(database, name);
+        PrimaryRole role = roles.of(slot);
+        if (role == null) {
+            send(connection, invalidation(database, name));
+            return;
+        }
+        usedRoles.add(role);
+        connections.add(connection);
+        byKey.computeIfAbsent(new Key(slot, name), any -> {
+                    bytes += ENTRY_BYTES + name.length;
+                    return new Readers(database, new LinkedHashSet<>(2));
+                })
+                .connections
+                .add(connection);
+        while (bytes > bytesMax) {
+            keyChanged(byKey.keySet().iterator().next());
+        }
+    }
+
+    public void keyChanged(Key key) {
+        Readers readers = byKey.isEmpty() ? null : byKey.remove(key);
+        if (readers != null) {
+            bytes -= ENTRY_BYTES + key.bytes().length;
+            readers.connections.forEach(connection -> send(connection, invalidation(readers.database, key.bytes())));
+        }
+    }
+
+    private static Push invalidation(int database, byte[] key) {
+        return Push.of(INVALIDATE).with("db", database).withBlock(key);
+    }
+
+    private void send(long connection, Push push) {
+        if (connection == OperationReplies.LOCAL) {
+            invalidateLocal.accept(push);
+        } else {
+            network.push(connection, push);
+        }
+    }
+
+    /** The next primary of a slot knows no readers, so they must drop what they have cached (rule K5). */
+    public void viewAdopted() {
+        if (usedRoles.stream().anyMatch(PrimaryRole::hasEnded)) {
+            connections.forEach(connection -> send(connection, Push.of(INVALIDATE)));
+            connections.clear();
+            usedRoles.clear();
+            byKey = new LinkedHashMap<>();
+            bytes = 0;
+        }
+    }
+
+    void retainConnections(LongPredicate isOpen) {
+        connections.removeIf(connection -> connection != OperationReplies.LOCAL && !isOpen.test(connection));
+    }
+}

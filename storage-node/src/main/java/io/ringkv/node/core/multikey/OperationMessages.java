@@ -1,0 +1,83 @@
+package io.ringkv.node.core.multikey;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The messages and keyspace notifications of one operation, which are published only after its commit (rule P4). */
+public final class OperationMessages {
+    private final Audience audience;
+    private final KeyEvents events;
+    private final int database;
+    private List<Message> messages = List.of();
+    private long bytes;
+    private boolean hasPublished;
+
+    public OperationMessages(Audience audience, int slot) {
+        this.audience = audience;
+        this.events = audience.keyEvents();
+        this.database = Slots.databaseOf(slot);
+    }
+
+    public boolean publishesEvents() {
+        return !events.isEmpty();
+    }
+
+    /** Notifications beyond the size limit of an operation are dropped, because they must not make a write fail. */
+    public void addEvent(char eventClass, String event, byte[] key) {
+        if (publishesEvents() && bytes < Limits.OPERATION_BYTES_MAX) {
+            events.publish(eventClass, event, database, key, this::add);
+        }
+    }
+
+    /** Adds the notifications of a write with a verb of the text protocol: those of the Redis command that does the same. */
+    public void addEvents(Request request, Change change, long nowMs) {
+        byte[] key = request.key();
+        switch (change.effect()) {
+            case DELETES -> addEvent(KeyEvents.GENERIC, "del", key);
+            case SETS_EXPIRY -> addEvent(KeyEvents.GENERIC, KeyEvents.ofExpiry(change.expiryMs(), nowMs), key);
+            case WRITES -> {
+                String event = request.verb() == Verb.PUT ? "set" : request.verb() == Verb.INCR ? "incrby" : request.has(Option.AT) ? "setrange" : "append";
+                addEvent(KeyEvents.classOf(ValueType.STRING), event, key);
+                if (request.has(Option.TTL) || request.has(Option.UNTIL)) {
+                    addEvent(KeyEvents.GENERIC, "expire", key);
+                }
+            }
+            case NOTHING -> {}
+        }
+    }
+
+    /** Returns the number of receivers. */
+    long publish(Message message) throws RespException {
+        if (bytes + message.bytes() > Limits.OPERATION_BYTES_MAX) {
+            throw new RespException("ERR one script may publish at most " + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
+        }
+        add(message);
+        hasPublished = true;
+        return audience.receivers(message);
+    }
+
+    private void add(Message message) {
+        messages = messages.isEmpty() ? new ArrayList<>() : messages;
+        messages.add(message);
+        bytes += message.bytes();
+    }
+
+    /** Whether a script has published, so that its reply must wait for the other nodes. */
+    public boolean hasPublished() {
+        return hasPublished;
+    }
+
+    public List<Message> all() {
+        return messages;
+    }
+}

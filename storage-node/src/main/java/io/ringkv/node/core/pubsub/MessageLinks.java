@@ -1,0 +1,251 @@
+package io.ringkv.node.core.pubsub;
+
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.InboundPeer;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.message.Topic;
+import io.ringkv.protocol.view.Majority;
+import io.ringkv.protocol.view.Member;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Keeps a {@link MessageStream} to and from each living node, and notices when this node's subscribers may have missed
+ * messages (rule P3). A node counts as dead only while this one has no connection to it, and either a coordinator or
+ * the gossip of a majority says so.
+ */
+final class MessageLinks {
+    /** Takes what other nodes send. */
+    interface Receiver {
+        void received(Message message);
+
+        /** The subscribers of this node may have missed messages. */
+        void gap(String reason);
+    }
+
+    private static final long ACKNOWLEDGEMENT_NANOS = 5_000_000_000L;
+    private static final long MINORITY_NANOS = 3_000_000_000L;
+
+    /** Long enough that a node which has died is known as dead before, even on a busy machine. */
+    private static final long UNREACHABLE_NANOS = 15_000_000_000L;
+
+    private static final Reply UNKNOWN_STREAM = Reply.error(ErrorCode.STALE_EPOCH, "this node does not know the stream; start a new one");
+
+    /** The state of both directions between this node and another. */
+    private final class Link implements MessageStream.Reader {
+        final Peer peer;
+        @Nullable MessageStream out;
+
+        /** The incarnation of the peer when it was last connected. */
+        long incarnation;
+
+        /** The incarnation of the peer that has missed messages of this node; 0 for none. */
+        long gapIncarnation;
+
+        long connectedAt;
+        long inIncarnation;
+        long inStream;
+        long inFrame;
+        boolean hasSubscriptions;
+
+        Link(Peer peer, long now) {
+            this.peer = peer;
+            this.connectedAt = now;
+        }
+
+        @Override
+        public void subscription(Topic topic, int count) {
+            table.setRemote(topic, peer.id(), count);
+        }
+
+        @Override
+        public void complete() {
+            hasSubscriptions = true;
+        }
+
+        @Override
+        public void message(Message message) {
+            receiver.received(message);
+        }
+
+        void forgetInbound() {
+            if (inStream != 0) {
+                table.removeNode(peer.id());
+            }
+            inStream = 0;
+            hasSubscriptions = false;
+        }
+    }
+
+    private final NodeConfig config;
+    private final DurableView views;
+    private final Peers peers;
+    private final Predicate<String> isSuspected;
+    private final SubscriptionTable table;
+    private final Receiver receiver;
+    private final Map<String, Link> links = new TreeMap<>();
+
+    /** The links that have an outbound stream, which are those of the living nodes. */
+    private List<Link> living = List.of();
+
+    private long lastStreamId;
+    private long majorityAt = Long.MAX_VALUE;
+    private boolean isStarted;
+    private boolean isCutOff;
+
+    MessageLinks(NodeConfig config, DurableView views, Peers peers, Predicate<String> isSuspected, SubscriptionTable table, Receiver receiver) {
+        this.config = config;
+        this.views = views;
+        this.peers = peers;
+        this.isSuspected = isSuspected;
+        this.table = table;
+        this.receiver = receiver;
+    }
+
+    /** Whether this node knows the subscriptions of all living nodes (rule P1). */
+    boolean isReady() {
+        for (Link link : living) {
+            if (!link.hasSubscriptions) {
+                return false;
+            }
+        }
+        return isStarted;
+    }
+
+    /** Whether this node has long had no connection to a majority, or to some living node. */
+    boolean isCutOff() {
+        return isCutOff;
+    }
+
+    /** Returns null for a node that counts as dead. */
+    @Nullable
+    MessageStream to(String node) {
+        Link link = links.get(node);
+        return link == null ? null : link.out;
+    }
+
+    void forEachStream(Consumer<MessageStream> action) {
+        living.forEach(link -> action.accept(Objects.requireNonNull(link.out)));
+    }
+
+    /** Takes a frame from another node. */
+    Reply receive(long now, InboundPeer from, Request frame) {
+        Link link = link(now, from.node());
+        long stream = frame.longOption(Option.ROUND, 0);
+        long number = frame.longOption(Option.POS, 0);
+        if (from.incarnation() != link.inIncarnation || stream != link.inStream) {
+            if (number != 1 || from.superseded()) {
+                return UNKNOWN_STREAM;
+            }
+            link.forgetInbound();
+            link.inIncarnation = from.incarnation();
+            link.inStream = stream;
+            link.inFrame = 0;
+            if (frame.longOption(Option.INCARNATION, 0) == config.incarnation()) {
+                receiver.gap("it may have missed messages from " + from.node());
+            }
+        }
+        if (number > link.inFrame || !config.rules().isEnabled(Rule.P3)) {
+            link.inFrame = number;
+            MessageStream.read(frame.requiredValue(), link);
+        }
+        return Reply.ok();
+    }
+
+    private Link link(long now, String node) {
+        return links.computeIfAbsent(node, any -> new Link(peers.of(node), now));
+    }
+
+    /** Starts and ends streams as nodes come and go. */
+    void update(long now) {
+        if (!views.accepting() || views.view().format() < Formats.MESSAGES) {
+            return;
+        }
+        isStarted = true;
+        List<Member> others = views.view().members().stream().filter(member -> !member.id().equals(config.id())).toList();
+        long up = others.stream().filter(Member::isUp).count();
+        long connected = others.stream().filter(member -> member.isUp() && peers.of(member.id()).ready()).count();
+        boolean hasMajority = connected + 1 >= Majority.of((int) up + 1);
+        majorityAt = hasMajority ? now : Math.min(now, majorityAt);
+        others.forEach(member -> link(now, member.id()));
+        List<Runnable> completions = new ArrayList<>();
+        for (Link link : links.values()) {
+            Member member = views.view().member(link.peer.id());
+            boolean isLiving = member != null && (link.peer.ready() || member.isUp() && !(hasMajority && isSuspected.test(member.id())));
+            updateLink(now, link, isLiving, completions);
+            if (!isLiving && member != null) {
+                link.gapIncarnation = member.incarnation();
+            }
+        }
+        living = links.values().stream().filter(link -> link.out != null).toList();
+        isCutOff = now - majorityAt > MINORITY_NANOS || living.stream().anyMatch(link -> now - link.connectedAt > UNREACHABLE_NANOS);
+        if (isCutOff) {
+            receiver.gap("this node is cut off from other nodes");
+        }
+        completions.forEach(Runnable::run);
+    }
+
+    /** @param completions gets the callbacks, which may use the streams and so must wait until all are updated */
+    private void updateLink(long now, Link link, boolean isLiving, List<Runnable> completions) {
+        boolean hasRestarted = link.peer.ready() && link.incarnation != 0 && link.incarnation != link.peer.incarnation();
+        if (link.peer.ready() || !isLiving) {
+            link.connectedAt = now;
+        }
+        if (link.peer.ready()) {
+            link.incarnation = link.peer.incarnation();
+        }
+        if (!isLiving || hasRestarted && link.inIncarnation != link.incarnation) {
+            link.forgetInbound();
+        }
+        MessageStream old = link.out;
+        boolean hasFailed = old != null && (old.hasFailed() || old.oldestAt() < now - ACKNOWLEDGEMENT_NANOS);
+        if (old != null && isLiving && !hasRestarted && !hasFailed) {
+            return;
+        }
+        List<Delivery> waiting = old == null ? List.of() : old.end();
+        // A dead process had no subscribers left, so nothing is lost with it.
+        waiting.forEach(delivery -> completions.add(() -> delivery.done(!isLiving || hasRestarted)));
+        if (old != null && !hasRestarted) {
+            link.gapIncarnation = link.incarnation;
+        }
+        link.out = isLiving ? start(now, link) : null;
+    }
+
+    private MessageStream start(long now, Link link) {
+        MessageStream stream = new MessageStream(link.peer, ++lastStreamId, link.gapIncarnation);
+        for (Topic.Kind kind : Topic.Kind.values()) {
+            for (SubscriptionTable.Subscribers subscribers : table.all(kind)) {
+                if (!subscribers.connections.isEmpty()) {
+                    stream.addSubscription(now, subscribers.topic, subscribers.connections.size());
+                }
+            }
+        }
+        stream.addComplete(now);
+        return stream;
+    }
+
+    /** Tells a node that it has missed a message. The next update starts a new stream to it. */
+    void reportGap(String node) {
+        MessageStream stream = to(node);
+        if (stream != null) {
+            stream.fail();
+        }
+    }
+}

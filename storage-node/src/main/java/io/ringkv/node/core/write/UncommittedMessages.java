@@ -1,0 +1,197 @@
+package io.ringkv.node.core.write;
+
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.multikey.Audience;
+import io.ringkv.node.core.multikey.OperationMessages;
+import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.pubsub.Broker;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Holds the messages of writes until these are committed, and then publishes them in the order of each slot's log (rule
+ * P4). The messages of a write that a failover may have undone are dropped.
+ */
+public final class UncommittedMessages implements Audience {
+    private final class Entry {
+        final List<Message> messages;
+        final long bytes;
+        PrimaryRole role;
+        long sequence;
+        boolean isInherited;
+
+        /** The script whose reply waits for the messages. */
+        @Nullable Operation script;
+
+        @Nullable Reply reply;
+
+        Entry(PrimaryRole role, List<Message> messages) {
+            this.role = role;
+            this.sequence = role.lastSequence();
+            this.messages = messages;
+            this.bytes = messages.stream().mapToLong(Message::bytes).sum();
+        }
+
+        /** Moves on to this node's next term if that inherits the write. Returns false if the write may be lost. */
+        boolean followTerm() {
+            PrimaryRole next = role.current();
+            if (isInherited && !role.inheritsWrites() || next == null) {
+                return false;
+            }
+            if (role.hasEnded()) {
+                role = next;
+                sequence = 0;
+                isInherited = true;
+            }
+            return !isInherited || role.inheritsWrites();
+        }
+
+        void releaseReply() {
+            if (script != null) {
+                replies.stopDeferring(script);
+                if (reply != null) {
+                    replies.complete(script, reply);
+                }
+            }
+        }
+    }
+
+    private final Broker broker;
+    private final OperationReplies replies;
+    private final long bytesMax;
+    private final Map<Integer, Deque<Entry>> bySlot = new LinkedHashMap<>();
+    private KeyEvents setting = KeyEvents.NONE;
+    private long bytes;
+
+    public UncommittedMessages(Broker broker, OperationReplies replies, NodeBounds bounds) {
+        this.broker = broker;
+        this.replies = replies;
+        this.bytesMax = bounds.messageBytes();
+    }
+
+    public void setKeyEvents(KeyEvents events) {
+        setting = events;
+    }
+
+    @Override
+    public KeyEvents keyEvents() {
+        return setting.isEmpty() || !broker.table().mayReceiveEvents() ? KeyEvents.NONE : setting;
+    }
+
+    @Override
+    public long receivers(Message message) {
+        return broker.table().receivers(message);
+    }
+
+    /** Whether scripts that publish must be refused for now. */
+    boolean isFull() {
+        return bytes > bytesMax;
+    }
+
+    /** Adds the notification for the write that was appended last. */
+    void addEvent(PrimaryRole role, char eventClass, String event, Key key) {
+        OperationMessages messages = new OperationMessages(this, role.slotNumber());
+        messages.addEvent(eventClass, event, key.bytes());
+        add(role, messages.all(), null);
+    }
+
+    /** Adds the messages of the multi-key operation that was appended last, after those about expired and new keys. */
+    void addAll(Operation operation, PrimaryRole role, OperationRows rows, List<OperationRows.Written> written) {
+        OperationMessages messages = rows.messages();
+        if (messages.publishesEvents()) {
+            OperationMessages first = new OperationMessages(this, role.slotNumber());
+            for (OperationRows.Written write : written) {
+                Row before = write.before();
+                boolean hasExpired = before != null && before.hasExpiredAt(rows.nowMs());
+                if (hasExpired) {
+                    first.addEvent(KeyEvents.EXPIRED, "expired", write.key().bytes());
+                }
+                if (write.row().holdsKey() && (before == null || before.isTombstone() || hasExpired)) {
+                    first.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());
+                }
+            }
+            add(role, first.all(), null);
+        }
+        add(role, messages.all(), messages.hasPublished() ? operation : null);
+    }
+
+    /**
+     * Adds the messages of the write that was appended last.
+     *
+     * @param script the operation whose reply must wait until the messages are delivered; null for none
+     */
+    void add(PrimaryRole role, List<Message> messages, @Nullable Operation script) {
+        if (messages.isEmpty()) {
+            return;
+        }
+        if (script == null && bytes > 2 * bytesMax) {
+            messages.forEach(broker::reportGap);
+            return;
+        }
+        Entry entry = new Entry(role, messages);
+        entry.script = script;
+        if (script != null) {
+            replies.defer(script, reply -> entry.reply = reply);
+        }
+        bytes += entry.bytes;
+        bySlot.computeIfAbsent(role.slotNumber(), any -> new ArrayDeque<>(2)).add(entry);
+    }
+
+    /** Must see every view, because a write is inherited only from one term to the next. */
+    public void publishCommitted() {
+        if (bySlot.isEmpty()) {
+            return;
+        }
+        for (Deque<Entry> entries : bySlot.values()) {
+            while (!entries.isEmpty() && isCommitted(entries.element())) {
+                Entry entry = entries.remove();
+                bytes -= entry.bytes;
+                publish(entry);
+            }
+            if (!entries.isEmpty() && (entries.element().role.hasEnded() || entries.element().isInherited)) {
+                entries.removeIf(this::dropIfLost);
+            }
+        }
+        bySlot.values().removeIf(Deque::isEmpty);
+    }
+
+    private static boolean isCommitted(Entry entry) {
+        boolean isValid = !entry.isInherited || entry.role.inheritsWrites();
+        return isValid && entry.role.committed() >= entry.sequence || !entry.role.rules().isEnabled(Rule.P4);
+    }
+
+    private boolean dropIfLost(Entry entry) {
+        if (entry.followTerm()) {
+            return false;
+        }
+        bytes -= entry.bytes;
+        entry.releaseReply();
+        return true;
+    }
+
+    private void publish(Entry entry) {
+        int[] missing = {entry.messages.size()};
+        for (Message message : entry.messages) {
+            broker.publishOrReportGap(message, () -> {
+                if (--missing[0] == 0) {
+                    entry.releaseReply();
+                }
+            });
+        }
+    }
+}
