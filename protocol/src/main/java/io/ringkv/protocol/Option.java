@@ -69,6 +69,8 @@ public enum Option {
      * The client will not retry any request of this session up to this request number.
      */
     SETTLED(OptionKind.NUMBER),
+    /** A node has added the request id, which must therefore never be the reason for a refusal. */
+    ID_OF_NODE(OptionKind.FLAG),
     FORWARDED(OptionKind.FLAG),
     TRACE(OptionKind.TAG),
 

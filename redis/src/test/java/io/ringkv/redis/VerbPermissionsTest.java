@@ -100,7 +100,7 @@ class VerbPermissionsTest {
         Request script =
                 Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
         String permissions = login.withPermissions(script).option(Option.RIGHTS);
-        assertThat(permissions).isEqualTo("~a +@all -@admin");
+        assertThat(permissions).isEqualTo("~a &* +@all -@admin");
         assertThat(User.forScript(String.valueOf(permissions)).commandRules())
                 .isEqualTo("+@all -@admin");
         assertThat(new Login(Users.NONE).withPermissions(script)).isSameAs(script);

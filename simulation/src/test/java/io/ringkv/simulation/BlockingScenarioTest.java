@@ -3,6 +3,7 @@ package io.ringkv.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Test;
 
@@ -90,5 +91,21 @@ class BlockingScenarioTest extends Scenario {
         script.cluster().kill(replicas.get(2));
         script.seconds(36);
         assertThat(waiter.received()).singleElement().asString().startsWith("CLUSTERDOWN");
+    }
+
+    @Test
+    void a_transaction_in_database_1_is_applied_once_and_answered_although_its_primary_dies() {
+        String name = script.cluster().view().assignment(Slots.ofDatabase(1)).primary();
+        List<SimHost> others = replicas.stream().filter(node -> !node.name().equals(name)).toList();
+        SimHost primary = replicas.stream().filter(node -> node.name().equals(name)).findAny().orElseThrow();
+        script.cutOneWay(primary, others.get(0));
+        Script.RedisClient worker = script.redis(others.get(0)).send("SELECT 1").send("MULTI").send("INCR done").send("EXEC");
+        script.seconds(0.2);
+        script.cluster().kill(primary);
+        script.heal();
+        script.seconds(5);
+        worker.send("GET done");
+        script.seconds(0.2);
+        assertThat(worker.received()).containsExactly("OK", "OK", "QUEUED", "[1]", "1");
     }
 }

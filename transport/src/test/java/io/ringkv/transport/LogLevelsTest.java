@@ -8,6 +8,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.transport.stats.ClientCounts;
 import io.ringkv.transport.stats.Latencies;
+import io.ringkv.transport.stats.RequestCounts;
 import io.ringkv.transport.stats.SlowLog;
 
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class LogLevelsTest {
     private static final String LOGGER = "io.ringkv.transport.example";
 
     private final LocalReplies handler =
-            new LocalReplies(new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts());
+            new LocalReplies(new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts(), new RequestCounts());
 
     private Reply setLevel(boolean trusted, String... words) {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);

@@ -43,6 +43,7 @@ import io.ringkv.node.core.replica.ReplicaStream;
 import io.ringkv.node.core.replica.RowDigests;
 import io.ringkv.node.core.replica.SuspectSlots;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.OwnRequestIds;
 import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.DurableEffects;
@@ -131,8 +132,8 @@ final class NodeParts {
         peers = new Peers(config, network, views, ports.journal());
         frameSender = new FrameSender(peers);
         frameReceiver = new FrameReceiver(network);
-        replies = new OperationReplies(network, frameReceiver, new Traces(ports.journal()));
         ClusterClock clock = new ClusterClock(ports.clock());
+        replies = new OperationReplies(network, frameReceiver, new Traces(ports.journal()), new OwnRequestIds(clock, ports.random(), config.timing()));
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
         StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());

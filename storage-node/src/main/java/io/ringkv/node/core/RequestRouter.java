@@ -1,7 +1,9 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.write.ScriptKill;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -20,13 +22,8 @@ final class RequestRouter {
     }
 
     void request(long now, long connection, long sequence, Request request) {
-        if (request.verb() == Verb.CALL && parts.clients.serves(connection, request)) {
-            parts.data.routeArrivals(now);
-            parts.clients.call(now, connection, sequence, request);
-            return;
-        }
         if (request.verb().isData()) {
-            parts.data.admit(now, connection, sequence, request);
+            data(now, connection, sequence, request);
             return;
         }
         if (request.verb() == Verb.FORWARD) {
@@ -94,6 +91,18 @@ final class RequestRouter {
                                 .with("node", parts.config.id())
                                 .with("cluster-port", parts.config.clusterPort()));
             default -> parts.network.sendReply(connection, sequence, simpleReply(request));
+        }
+    }
+
+    private void data(long now, long connection, long sequence, Request request) {
+        boolean isForNodes = request.optionCount() > 0 && (request.has(Option.WAITER) || request.has(Option.ID_OF_NODE));
+        if (isForNodes && parts.handshakes.inboundPeer(connection) == null) {
+            parts.network.sendReply(connection, sequence, Reply.error(ErrorCode.NOT_AUTHORIZED, Option.WAITER + " and " + Option.ID_OF_NODE + " are for nodes; nothing was applied"));
+        } else if (ClientServices.serves(request)) {
+            parts.data.routeArrivals(now);
+            parts.clients.call(now, connection, sequence, request);
+        } else {
+            parts.data.admit(now, connection, sequence, request);
         }
     }
 

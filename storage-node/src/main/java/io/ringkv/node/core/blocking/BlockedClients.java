@@ -1,6 +1,5 @@
 package io.ringkv.node.core.blocking;
 
-import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
@@ -9,6 +8,7 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.OwnRequestIds;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorCode;
@@ -60,7 +60,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final DataRequests data;
     private final WaitQueues localQueues;
     private final Journal journal;
-    private final PopIds popIds;
+    private final OwnRequestIds popIds;
     private final NavigableMap<Long, Waiter> byId = new TreeMap<>();
     private final Map<Long, Waiter> byConnection = new LinkedHashMap<>();
     private final NavigableSet<Waiter> byDeadline = new TreeSet<>(Comparator.<Waiter>comparingLong(waiter -> waiter.deadline).thenComparingLong(waiter -> waiter.id));
@@ -71,7 +71,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private long bytes;
     private long now;
 
-    public BlockedClients(NodeConfig config, NodePorts ports, DurableView views, Peers peers, DataRequests data, WaitQueues localQueues, ClusterClock clock) {
+    public BlockedClients(NodeConfig config, NodePorts ports, DurableView views, Peers peers, DataRequests data, WaitQueues localQueues, OwnRequestIds popIds) {
         this.config = config;
         this.network = ports.network();
         this.views = views;
@@ -79,7 +79,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         this.data = data;
         this.localQueues = localQueues;
         this.journal = ports.journal();
-        this.popIds = new PopIds(clock, ports.random(), config.timing());
+        this.popIds = popIds;
     }
 
     public void add(long at, long connection, long sequence, Request request) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.request.OwnRequestIds;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
@@ -81,7 +82,7 @@ final class Waiter {
     private boolean isTimedOut;
     private boolean isGone;
     private long failingSince = Long.MAX_VALUE;
-    private PopIds.@Nullable PopId popId;
+    private OwnRequestIds.@Nullable Id popId;
 
     /** Whether the pop with {@link #popId} may have happened. */
     private boolean isUncertain;
@@ -118,7 +119,7 @@ final class Waiter {
 
     /** Returns the next attempt; null if the wait is over, and {@link #result} is ready. */
     @Nullable
-    Request attempt(long now, PopIds ids, long timeoutNanos) {
+    Request attempt(long now, OwnRequestIds ids, long timeoutNanos) {
         if (isOver()) {
             finish(endOfWait());
             return null;
@@ -227,7 +228,7 @@ final class Waiter {
         boolean isUnknown = error.errorClass() == ErrorClass.UNKNOWN;
         boolean isExpired = error.isError(ErrorCode.TOO_OLD);
         if (isUnknown && popId != null) {
-            popId.retire();
+            popId.markUncertain();
             isUncertain |= !isExpired && repeatsPops;
         }
         if (!isUncertain) {

@@ -68,7 +68,7 @@ public final class ClientServices implements StatsSource {
         this.broker = broker;
         this.expiries = expiries;
         this.waitQueues = new WaitQueues(config, network, data, replies, clock, this::isCurrentPeer, this::wakeLocal);
-        this.blocked = new BlockedClients(config, ports, views, peers, data, waitQueues, clock);
+        this.blocked = new BlockedClients(config, ports, views, peers, data, waitQueues, replies.ownIds());
         this.trackedKeys = new TrackedKeys(network, roles, config.bounds(), this::invalidateLocal);
         this.caches = new ClientCaches(config, network, views, peers, trackedKeys);
         this.pubSub = new PubSubRequests(broker);
@@ -104,20 +104,13 @@ public final class ClientServices implements StatsSource {
         }
     }
 
-    /** Whether {@link #call} executes a request with the verb {@code CALL}, instead of a primary. */
-    public boolean serves(long connection, Request call) {
-        if (call.has(Option.WAITER)) {
-            return handshakes.inboundPeer(connection) == null;
-        }
-        return call.invocation() instanceof Args args && (args.blocks() || !args.command().isData());
+    /** Whether {@link #call} executes a data request, instead of a primary. */
+    public static boolean serves(Request request) {
+        return request.invocation() instanceof Args args && (!args.command().isData() || args.blocks() && !request.has(Option.WAITER));
     }
 
     public void call(long now, long connection, long sequence, Request call) {
         Consumer<Reply> respond = reply -> network.sendReply(connection, sequence, reply);
-        if (call.has(Option.WAITER)) {
-            respond.accept(Reply.error(ErrorCode.NOT_AUTHORIZED, Option.WAITER + " is for nodes; nothing was applied"));
-            return;
-        }
         Args args = Args.of(call);
         switch (args.name()) {
             case "client|list", "client|kill", "client|unblock" -> directory.request(connection, call, respond);

@@ -81,6 +81,11 @@ public final class ClusterClock {
         return coordinatorSampleMillis == 0 ? 0 : Math.min(millis(now), coordinatorMillis(now));
     }
 
+    /** Returns the creation time for a session of this node. No session floor is near it, even if this node's clock is behind. */
+    public long millisForSession(long now) {
+        return Math.max(millis(now), coordinatorMillis(now));
+    }
+
     private long coordinatorMillis(long now) {
         return coordinatorSampleMillis == 0
                 ? 0

@@ -32,6 +32,10 @@ public record Operation(
         ALL
     }
 
+    Operation with(Request changed) {
+        return new Operation(connection, sequence, changed, slot, key, level, arrivedAt, deadline, forwarded);
+    }
+
     public Verb verb() {
         return request.verb();
     }

@@ -2,9 +2,11 @@ package io.ringkv.node.core.request;
 
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.forward.FrameReceiver;
+import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 
 import org.jspecify.annotations.Nullable;
@@ -29,9 +31,21 @@ public final class OperationReplies {
     /** The connection of the requests that this node sends to itself. */
     public static final long LOCAL = -2;
 
-    private record Address(long connection, long sequence) {}
+    /** The reply to a write whose first attempt has no reply. */
+    public static final Reply CONNECTION_BROKE = Reply.error(
+            ErrorCode.TIMEOUT,
+            "the connection to the key's primary broke; the write may have taken effect."
+                    + " Read the key, or repeat the request with the same --request-id");
+
+    private record Address(long connection, long sequence) {
+        Address(Operation operation) {
+            this(operation.connection(), operation.sequence());
+        }
+    }
 
     private final Map<Address, Consumer<Reply>> deferred = new LinkedHashMap<>();
+    private final Map<Address, OwnRequestIds.Id> repeatable = new LinkedHashMap<>();
+    private final OwnRequestIds ownIds;
     private final Network network;
     private final FrameReceiver frames;
     private final Traces traces;
@@ -41,7 +55,8 @@ public final class OperationReplies {
     private long inFlightBytes;
     private long heldBytes;
 
-    public OperationReplies(Network network, FrameReceiver frames, Traces traces) {
+    public OperationReplies(Network network, FrameReceiver frames, Traces traces, OwnRequestIds ownIds) {
+        this.ownIds = ownIds;
         this.frames = frames;
         this.network = network;
         this.traces = traces;
@@ -85,13 +100,48 @@ public final class OperationReplies {
         return heldBytes;
     }
 
+    public OwnRequestIds ownIds() {
+        return ownIds;
+    }
+
+    /** Returns the operation with a request id of this node, so that it can be repeated (rule K3). */
+    public Operation makeRepeatable(long now, Operation operation) {
+        OwnRequestIds.Id id = ownIds.next(now, operation.slot());
+        repeatable.put(new Address(operation), id);
+        Request.Builder request = id.addTo(operation.request().toBuilder());
+        return operation.with((Operation.isMultiKey(operation.request()) ? request.option(Option.ID_OF_NODE) : request).build());
+    }
+
+    /** Records that an attempt may have taken effect. Returns false if the operation cannot be repeated. */
+    public boolean markUncertain(Operation operation) {
+        OwnRequestIds.Id id = repeatable.get(new Address(operation));
+        if (id != null) {
+            id.markUncertain();
+        }
+        return id != null;
+    }
+
+    /** The refusal of a repetition says nothing about the first attempt. */
+    private Reply finishRepeatable(Operation operation, Reply reply) {
+        OwnRequestIds.Id id = repeatable.remove(new Address(operation));
+        if (id == null) {
+            return reply;
+        }
+        if (reply.errorClass() == ErrorClass.UNKNOWN) {
+            id.markUncertain();
+            return reply;
+        }
+        id.finish();
+        return id.isUncertain() && reply.isError() && reply.errorClass() != ErrorClass.FATAL ? CONNECTION_BROKE : reply;
+    }
+
     /** Passes the operation's reply to a holder, which completes the operation again after {@link #stopDeferring}. */
     public void defer(Operation operation, Consumer<Reply> holder) {
-        deferred.put(new Address(operation.connection(), operation.sequence()), holder);
+        deferred.put(new Address(operation), holder);
     }
 
     public void stopDeferring(Operation operation) {
-        deferred.remove(new Address(operation.connection(), operation.sequence()));
+        deferred.remove(new Address(operation));
     }
 
     /** Sets the receiver of the replies to the requests of the connection {@link #LOCAL}, by their sequences. */
@@ -100,7 +150,7 @@ public final class OperationReplies {
     }
 
     public void complete(Operation operation, Reply reply) {
-        Consumer<Reply> holder = deferred.isEmpty() || reply.isError() ? null : deferred.get(new Address(operation.connection(), operation.sequence()));
+        Consumer<Reply> holder = deferred.isEmpty() || reply.isError() ? null : deferred.get(new Address(operation));
         if (holder != null) {
             holder.accept(reply);
             return;
@@ -108,10 +158,10 @@ public final class OperationReplies {
         inFlight--;
         inFlightBytes -= operation.request().valueBytes();
         InvariantViolation.require(inFlight >= 0, "every operation is answered once");
-        Reply withEpoch = reply;
+        Reply withEpoch = repeatable.isEmpty() ? reply : finishRepeatable(operation, reply);
         if (operation.request().has(Option.EPOCH)
                 && operation.request().longOption(Option.EPOCH, 0) < epoch) {
-            withEpoch = reply.with("epoch", epoch);
+            withEpoch = withEpoch.with("epoch", epoch);
         }
         traces.replied(operation, withEpoch);
         send(operation.connection(), operation.sequence(), withEpoch);

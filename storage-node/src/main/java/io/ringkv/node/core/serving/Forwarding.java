@@ -1,13 +1,16 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.upgrade.Format2Bridge;
@@ -24,7 +27,7 @@ import java.util.function.Consumer;
 
 /**
  * Forwards requests to the slot's primary, once and with their remaining timeout, and relays the replies. Clients can
- * therefore talk to any node. If the connection breaks after sending, a write's outcome is UNKNOWN. Refused requests
+ * therefore talk to any node. If the connection breaks after sending, a write's outcome is UNKNOWN, unless this node can repeat it (rule K3). Refused requests
  * are retried in their original order, after all forwarded requests of their slot have finished. Until then, no more
  * requests of that slot are sent, which preserves the order of each connection.
  */
@@ -81,7 +84,8 @@ final class Forwarding {
                 && (!forwards.refused.isEmpty() || !forwards.to.id().equals(primary));
     }
 
-    void forward(long now, Operation operation, Peer primary, View view) {
+    void forward(long now, Operation received, Peer primary, View view) {
+        Operation operation = isWorthRepeating(received, view) ? replies.makeRepeatable(now, received) : received;
         count++;
         replies.traces().forwarded(operation, primary.id());
         SlotForwards forwards = forwardsBySlot[operation.slot()];
@@ -112,6 +116,20 @@ final class Forwarding {
                 handler);
     }
 
+    /**
+     * Job queues use databases 1 to 15, and their workers do not survive an error reply. An id costs a record, so the writes of
+     * database 0 get none. Nor do those behind others of their connection, since only the last one could be repeated in order.
+     */
+    private boolean isWorthRepeating(Operation operation, View view) {
+        Request request = operation.request();
+        if (Slots.databaseOf(operation.slot()) == 0 || view.format() < Formats.MESSAGES || request.has(Option.REQUEST_ID) || request.has(Option.SETTLED)) {
+            return false;
+        }
+        SlotForwards forwards = forwardsBySlot[operation.slot()];
+        boolean hasExactReplay = Operation.isMultiKey(request) || request.verb() == Verb.PUT && request.optionCount() == 1;
+        return request.changes() && hasExactReplay && (forwards == null || !forwards.clients.containsKey(operation.connection()));
+    }
+
     private final class ForwardHandler implements Peer.ReplyHandler {
         private final Operation operation;
         private final SlotForwards forwards;
@@ -136,6 +154,9 @@ final class Forwarding {
         public void reply(Reply reply) {
             if (ErrorCode.NOT_PRIMARY.name().equals(reply.errorCode())) {
                 retry();
+            } else if (reply.isError(ErrorCode.TERM_ENDED) && replies.markUncertain(operation)) {
+                failOvertaken();
+                retry();
             } else {
                 failOvertaken();
                 replies.complete(
@@ -147,16 +168,14 @@ final class Forwarding {
 
         @Override
         public void lost() {
-            if (operation.request().changes()) {
+            boolean changes = operation.request().changes();
+            if (changes) {
                 failOvertaken();
-                replies.complete(
-                        operation,
-                        Reply.error(
-                                ErrorCode.TIMEOUT,
-                                "the connection to the key's primary broke; the write may have taken effect."
-                                        + " Read the key, or repeat the request with the same --request-id"));
-            } else {
+            }
+            if (!changes || replies.markUncertain(operation)) {
                 retry();
+            } else {
+                replies.complete(operation, OperationReplies.CONNECTION_BROKE);
             }
             finished();
         }

@@ -52,6 +52,9 @@ public final class MultiKeyWrites {
                     + " KiB that can be stored under a request id; nothing was written. Read large values in a"
                     + " request of their own, or leave out the request id");
 
+    private static final Reply REPLY_NOT_STORED = Reply.error(
+            ErrorCode.TIMEOUT, "the request was applied, but its reply was too long to be stored. Read the keys");
+
     private final Rows rows;
     private final Writes writes;
     private final RequestIds requestIds;
@@ -281,8 +284,11 @@ public final class MultiKeyWrites {
         byte[] storedReply = id == null ? null : StoredReply.encode(operation.request(), reply);
         // The node of a blocked client acknowledges each id with its next pop, so those replies are not kept for long.
         if (storedReply != null && storedReply.length > StoredReply.BYTES_MAX && !operation.request().has(Option.WAITER)) {
-            replies.complete(operation, REPLY_TOO_LONG);
-            return;
+            if (!operation.request().has(Option.ID_OF_NODE)) {
+                replies.complete(operation, REPLY_TOO_LONG);
+                return;
+            }
+            storedReply = StoredReply.encode(operation.request(), REPLY_NOT_STORED);
         }
         List<ReplicatedRecord> records = new ArrayList<>(written.size() + 1);
         for (OperationRows.Written keyWrite : written) {

@@ -1,15 +1,17 @@
 package io.ringkv.node.core.follow;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.ringkv.node.core.TestViews;
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.OwnRequestIds;
 import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /** Scanning a slot for changes in steps, while the slot changes between them. */
 class ChangeScanTest {
@@ -47,7 +50,7 @@ class ChangeScanTest {
             new OperationReplies(
                     new ScriptedNetwork(),
                     new FrameReceiver(new ScriptedNetwork()),
-                    new Traces(what -> {})),
+                    new Traces(what -> {}), new OwnRequestIds(new ClusterClock(() -> 0), new SplittableRandom(1), NodeTiming.DEFAULT)),
             Rules.ALL,
             busy -> {});
 

@@ -1,0 +1,90 @@
+package io.ringkv.node.core.request;
+
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.config.NodeTiming;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.RequestId;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * The request ids under which this node repeats writes for its clients (rule K3). Each slot has its own session, so that
+ * a write which waits for one slot does not keep the ids of others from being acknowledged.
+ */
+public final class OwnRequestIds {
+    private static final class Session {
+        final long createdMs;
+        final long random;
+
+        /** The numbers of the writes that have no final reply yet. */
+        final NavigableSet<Long> open = new TreeSet<>();
+
+        long lastNumber;
+        boolean isRetired;
+
+        Session(long createdMs, long random) {
+            this.createdMs = createdMs;
+            this.random = random;
+        }
+    }
+
+    public static final class Id {
+        private final Session session;
+        private final long number;
+        private boolean isUncertain;
+
+        private Id(Session session) {
+            this.session = session;
+            this.number = ++session.lastNumber;
+            session.open.add(number);
+        }
+
+        public Request.Builder addTo(Request.Builder request) {
+            return request.option(Option.REQUEST_ID, new RequestId(session.createdMs, session.random, number).toString())
+                    .option(Option.SETTLED, session.open.first() - 1);
+        }
+
+        /** Records that the write may have happened. It is never acknowledged, because a copy may still be on its way. */
+        public void markUncertain() {
+            isUncertain = true;
+            session.isRetired = true;
+        }
+
+        public boolean isUncertain() {
+            return isUncertain;
+        }
+
+        /** Lets the next write of the slot acknowledge this one. */
+        public void finish() {
+            if (!isUncertain) {
+                session.open.remove(number);
+            }
+        }
+    }
+
+    private final ClusterClock clock;
+    private final RandomGenerator random;
+    private final long renewalMs;
+    private final Map<Integer, Session> bySlot = new LinkedHashMap<>();
+
+    public OwnRequestIds(ClusterClock clock, RandomGenerator random, NodeTiming timing) {
+        this.clock = clock;
+        this.random = random;
+        this.renewalMs = timing.housekeeping().sessionLifeNanos() / 1_000_000 / 4;
+    }
+
+    public Id next(long now, int slot) {
+        long nowMs = clock.millisForSession(now);
+        Session session = bySlot.get(slot);
+        if (session == null || session.isRetired || Math.abs(nowMs - session.createdMs) > renewalMs) {
+            session = new Session(nowMs, random.nextLong());
+            bySlot.put(slot, session);
+        }
+        return new Id(session);
+    }
+}
