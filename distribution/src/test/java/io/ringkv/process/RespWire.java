@@ -103,7 +103,7 @@ final class RespWire implements AutoCloseable {
             String line = line();
             all.append(line);
             char type = line.charAt(0);
-            if ("$=*~%".indexOf(type) >= 0) {
+            if ("$=*~%>".indexOf(type) >= 0) {
                 int size = Integer.parseInt(line.substring(1, line.length() - 2));
                 if (type == '$' || type == '=') {
                     all.append(size < 0 ? "" : latin1(in.readNBytes(size + 2)));
@@ -119,7 +119,7 @@ final class RespWire implements AutoCloseable {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    private String line() throws IOException {
+    String line() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int last = 0;
         while (last != '\n') {

@@ -43,6 +43,19 @@ class PubSubScenarioTest extends Scenario {
     }
 
     @Test
+    void a_node_that_was_taken_for_dead_exchanges_messages_again_when_it_returns() {
+        Script.RedisClient subscriber = client(1, "SUBSCRIBE news");
+        script.cluster().pause(replicas.get(0));
+        script.seconds(8);
+        script.cluster().resume(replicas.get(0));
+        script.seconds(2);
+        assertThat(script.redis(replicas.get(1), "PUBLISH news one")).isEqualTo("1");
+        assertThat(script.redis(replicas.get(0), "PUBLISH news two")).isEqualTo("1");
+        script.seconds(0.1);
+        assertThat(subscriber.received()).containsExactly("[message, news, one]", "[message, news, two]");
+    }
+
+    @Test
     void expired_is_published_within_a_second_also_by_the_next_primary() {
         script.redis(replicas.get(1), "SET " + KEY + " v EX 30");
         assertThat(script.redis(replicas.get(1), "CONFIG SET notify-keyspace-events Ex")).isEqualTo("OK");

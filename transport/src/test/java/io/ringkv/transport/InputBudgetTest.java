@@ -176,10 +176,10 @@ class InputBudgetTest {
         assertThat(line(completeSender)).isEqualTo("PONG");
     }
 
-    /** Returns an MGET whose keys lie in many slots, so that the actor gets a GET for each. */
+    /** Returns an MGET whose keys lie in many slots, so that the actor gets many requests. No other key shares the slot of "never", whose GET it must not answer. */
     private static String mget(String firstKey, int keys) {
         return "*" + (keys + 1) + "\r\n$4\r\nMGET\r\n$5\r\n" + firstKey + "\r\n"
-                + IntStream.range(10_001, 10_000 + keys)
+                + IntStream.range(20_001, 20_000 + keys)
                         .mapToObj(key -> "$5\r\n" + key + "\r\n")
                         .collect(Collectors.joining());
     }

@@ -78,7 +78,7 @@ public final class Tracking {
             throw new RespException("ERR OPTIN and OPTOUT are not compatible with BCAST");
         }
         if (optIn && optOut) {
-            throw new RespException("ERR You can't use both OPTIN and OPTOUT");
+            throw new RespException("ERR You can't specify both OPTIN mode and OPTOUT mode");
         }
         if (prefixes.size() > PREFIXES_MAX) {
             throw new RespException("ERR a client may track at most " + PREFIXES_MAX + " prefixes");

@@ -50,7 +50,7 @@ final class Claim {
         if (claim.lastId.isAfter(group.lastDelivered())) {
             group.setPosition(claim.lastId, group.entriesRead());
         }
-        group.touch(Streams.name(args, 3), keys.nowMs(), false);
+        Streams.touch(args.bytes(1), group, Streams.name(args, 3), keys);
         ids.forEach(id -> claim.claim(stream, group, id));
         claim.writeClaimed(stream, out);
     }
@@ -100,7 +100,7 @@ final class Claim {
         }
         StreamValue stream = keys.openStream(args.bytes(1));
         ConsumerGroup group = Streams.group(args, stream);
-        group.touch(Streams.name(args, 3), keys.nowMs(), false);
+        Streams.touch(args.bytes(1), group, Streams.name(args, 3), keys);
         next = group.firstPendingFrom(next);
         for (long attempts = count * ATTEMPTS_PER_ENTRY;
                 next != null && attempts > 0 && claim.claimed.size() + claim.deleted.size() < count;

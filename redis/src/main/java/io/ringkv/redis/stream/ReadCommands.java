@@ -135,7 +135,7 @@ public final class ReadCommands {
         Set<ByteBuffer> delivering = new LinkedHashSet<>();
         for (Source source : sources) {
             if (source.group != null) {
-                source.group.touch(Streams.name(args, groupIndex + 1), keys.nowMs(), false);
+                Streams.touch(source.key, source.group, Streams.name(args, groupIndex + 1), keys);
             }
             boolean isRepeated =
                     source.after == null && !delivering.add(ByteBuffer.wrap(source.key));

@@ -1,5 +1,6 @@
 package io.ringkv.redis.stream;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -149,5 +150,13 @@ final class Streams {
     static ConsumerGroup.Pending reserved(ConsumerGroup.Pending pending, Keyspace keys) {
         keys.reserve(PENDING_BYTES + pending.consumer().length);
         return pending;
+    }
+
+    /** Records that a consumer was seen, and creates it if necessary. */
+    static void touch(byte[] key, ConsumerGroup group, byte[] consumer, Keyspace keys) {
+        if (group.consumer(consumer) == null) {
+            keys.addEvent(ValueType.STREAM, "xgroup-createconsumer", key);
+        }
+        group.touch(consumer, keys.nowMs(), false);
     }
 }

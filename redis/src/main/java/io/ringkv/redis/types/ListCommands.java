@@ -8,6 +8,7 @@ import static io.ringkv.redis.command.KeySpec.Access.METADATA;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.ListValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -120,6 +121,8 @@ public final class ListCommands {
         long stop = args.integer(3);
         ListValue list = keys.openList(args.bytes(1));
         IndexRange kept = IndexRange.of(start, stop, list.size());
+        keys.event("");
+        keys.addEvent(ValueType.LIST, list.size() > 0 ? "ltrim" : "", args.bytes(1));
         list.removeRange(kept.to(), list.size());
         list.removeRange(0, kept.from());
         out.ok();

@@ -180,6 +180,7 @@ public final class SetCommands {
         HashValue set = keys.openSet(args.bytes(1));
         if (args.count() == 3 && count >= set.size()) {
             writeMembers(set, out);
+            keys.addEvent(ValueType.SET, set.size() > 0 ? "spop" : "", args.bytes(1));
             keys.replace(args.bytes(1), ValueType.SET);
             return;
         }

@@ -63,6 +63,9 @@ public final class MessagingClients {
         } else {
             throw new IllegalStateException("the remaining jobs cannot be read");
         }
+        if (!await(channel::publishesEverywhere, boundNanos)) {
+            throw new IllegalStateException("some node cannot publish after all faults were healed");
+        }
         if (!await(() -> channel.problem() == null, boundNanos)) {
             context.violated(Objects.requireNonNull(channel.problem()));
         }

@@ -37,9 +37,11 @@ final class SimChannel {
     private final List<Published> acknowledged = new ArrayList<>();
     private final Set<String> seen = new TreeSet<>();
     private final Map<Long, Integer> arrivalOrder = new TreeMap<>();
+    private final Set<String> working = new TreeSet<>();
     private SimHost publisherNode;
     private @Nullable Published inFlight;
     private boolean isBusy;
+    private boolean isFinishing;
     private long lastNumber;
 
     /** The first message that the current subscription must get. */
@@ -81,15 +83,26 @@ final class SimChannel {
             inFlight = null;
             publisher.send(command.get(0), command.stream().skip(1).toArray(String[]::new));
         } else {
-            inFlight = new Published(++lastNumber, publisherNode, publisherNode.generation());
-            publisher.send("PUBLISH news " + lastNumber);
+            publish(publisherNode);
         }
+    }
+
+    private void publish(SimHost node) {
+        isBusy = true;
+        inFlight = new Published(++lastNumber, node, node.generation());
+        publisher.send("PUBLISH news " + lastNumber);
     }
 
     private void replied(RespValue reply) {
         isBusy = false;
-        if (inFlight != null && reply.type() == RespValue.Type.INTEGER && inFlight.number >= firstOwed) {
+        if (inFlight == null || reply.type() != RespValue.Type.INTEGER) {
+            return;
+        }
+        if (inFlight.number >= firstOwed) {
             acknowledged.add(inFlight);
+        }
+        if (isFinishing) {
+            working.add(inFlight.node.name());
         }
     }
 
@@ -122,6 +135,18 @@ final class SimChannel {
         acknowledged.clear();
         seen.clear();
         arrivalOrder.clear();
+    }
+
+    /** Publishes through one running node after the other. Returns true once that has succeeded on each. */
+    boolean publishesEverywhere() {
+        isFinishing = true;
+        SimHost next = context.nodes().stream().filter(node -> node.running() && !working.contains(node.name())).findFirst().orElse(null);
+        if (!isBusy && next != null) {
+            publisher.close();
+            publisher.open(next);
+            publish(next);
+        }
+        return next == null;
     }
 
     /** Returns how the current subscription has been failed so far; null if it has not. */

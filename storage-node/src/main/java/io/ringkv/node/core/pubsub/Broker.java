@@ -86,7 +86,7 @@ public final class Broker implements Peers.Listener, StatsSource {
 
     /** Calls back once all living nodes know the changes of subscriptions so far. */
     public void whenAnnounced(Consumer<Reply> onDone) {
-        Delivery delivery = new Delivery(onDone);
+        Delivery delivery = new Delivery(true, onDone);
         if (config.rules().isEnabled(Rule.P1)) {
             links.forEachStream(stream -> stream.await(delivery));
         }
@@ -144,8 +144,9 @@ public final class Broker implements Peers.Listener, StatsSource {
             }
         }
         published++;
+        links.published();
         long count = receivers;
-        Delivery delivery = new Delivery(reply -> onDone.accept(reply.isOk() ? reply.with(RECEIVERS, count) : reply));
+        Delivery delivery = new Delivery(false, reply -> onDone.accept(reply.isOk() ? reply.with(RECEIVERS, count) : reply));
         for (MessageStream stream : streams) {
             stream.addMessage(now, message);
             stream.await(delivery);

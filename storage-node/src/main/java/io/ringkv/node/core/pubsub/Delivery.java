@@ -10,6 +10,7 @@ final class Delivery {
     private static final Reply LOST = Reply.error(
             ErrorCode.TIMEOUT, "a node of the cluster did not confirm this in time; see: kv status");
 
+    private final boolean isOfSubscription;
     private final Consumer<Reply> onDone;
 
     /** The creator holds one count until it has added all streams. */
@@ -17,8 +18,14 @@ final class Delivery {
 
     private boolean isLost;
 
-    Delivery(Consumer<Reply> onDone) {
+    Delivery(boolean isOfSubscription, Consumer<Reply> onDone) {
+        this.isOfSubscription = isOfSubscription;
         this.onDone = onDone;
+    }
+
+    /** Whether a new stream can take the place of one that has ended, because it starts with all subscriptions. */
+    boolean isOfSubscription() {
+        return isOfSubscription;
     }
 
     void expect() {

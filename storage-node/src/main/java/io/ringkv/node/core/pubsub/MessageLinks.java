@@ -41,6 +41,7 @@ final class MessageLinks {
     }
 
     private static final long ACKNOWLEDGEMENT_NANOS = 5_000_000_000L;
+    private static final long DEAD = -1;
     private static final long MINORITY_NANOS = 3_000_000_000L;
 
     /** Long enough that a node which has died is known as dead before, even on a busy machine. */
@@ -56,8 +57,8 @@ final class MessageLinks {
         /** The incarnation of the peer when it was last connected. */
         long incarnation;
 
-        /** The incarnation of the peer that has missed messages of this node; 0 for none. */
-        long gapIncarnation;
+        /** Whether the next stream must tell the peer that it may have missed messages. */
+        boolean hasGap;
 
         long connectedAt;
         long inIncarnation;
@@ -85,12 +86,12 @@ final class MessageLinks {
             receiver.received(message);
         }
 
-        void forgetInbound() {
-            if (inStream != 0) {
-                table.removeNode(peer.id());
-            }
+        /** Returns whether the peer had subscriptions. */
+        boolean forgetInbound() {
+            boolean hadAny = inStream != 0 && table.removeNode(peer.id());
             inStream = 0;
             hasSubscriptions = false;
+            return hadAny;
         }
     }
 
@@ -105,6 +106,7 @@ final class MessageLinks {
     /** The links that have an outbound stream, which are those of the living nodes. */
     private List<Link> living = List.of();
 
+    private List<Link> dead = List.of();
     private long lastStreamId;
     private long majorityAt = Long.MAX_VALUE;
     private boolean isStarted;
@@ -161,6 +163,10 @@ final class MessageLinks {
             if (frame.longOption(Option.INCARNATION, 0) == config.incarnation()) {
                 receiver.gap("it may have missed messages from " + from.node());
             }
+            // The peer may have accepted this node's stream and dropped it again, which only a further frame would show.
+            if (frame.longOption(Option.COUNT, 0) > 0 && link.out != null && link.out.hasSent()) {
+                link.out.fail();
+            }
         }
         if (number > link.inFrame || !config.rules().isEnabled(Rule.P3)) {
             link.inFrame = number;
@@ -189,11 +195,10 @@ final class MessageLinks {
         for (Link link : links.values()) {
             Member member = views.view().member(link.peer.id());
             boolean isLiving = member != null && (link.peer.ready() || member.isUp() && !(hasMajority && isSuspected.test(member.id())));
-            updateLink(now, link, isLiving, completions);
-            if (!isLiving && member != null) {
-                link.gapIncarnation = member.incarnation();
-            }
+            long incarnation = member == null || !isLiving ? DEAD : link.peer.ready() ? link.peer.incarnation() : member.incarnation();
+            updateLink(now, link, incarnation, completions);
         }
+        dead = links.values().stream().filter(link -> link.out == null).toList();
         living = links.values().stream().filter(link -> link.out != null).toList();
         isCutOff = now - majorityAt > MINORITY_NANOS || living.stream().anyMatch(link -> now - link.connectedAt > UNREACHABLE_NANOS);
         if (isCutOff) {
@@ -203,33 +208,33 @@ final class MessageLinks {
     }
 
     /** @param completions gets the callbacks, which may use the streams and so must wait until all are updated */
-    private void updateLink(long now, Link link, boolean isLiving, List<Runnable> completions) {
-        boolean hasRestarted = link.peer.ready() && link.incarnation != 0 && link.incarnation != link.peer.incarnation();
-        if (link.peer.ready() || !isLiving) {
-            link.connectedAt = now;
-        }
-        if (link.peer.ready()) {
-            link.incarnation = link.peer.incarnation();
-        }
-        if (!isLiving || hasRestarted && link.inIncarnation != link.incarnation) {
-            link.forgetInbound();
+    private void updateLink(long now, Link link, long livingIncarnation, List<Runnable> completions) {
+        boolean isLiving = livingIncarnation != DEAD;
+        boolean hasRestarted = link.peer.ready() && link.incarnation != 0 && link.incarnation != livingIncarnation;
+        link.connectedAt = link.peer.ready() || !isLiving ? now : link.connectedAt;
+        link.incarnation = link.peer.ready() ? livingIncarnation : link.incarnation;
+        if (!isLiving || hasRestarted && link.inIncarnation != livingIncarnation) {
+            link.hasGap |= link.forgetInbound();
         }
         MessageStream old = link.out;
-        boolean hasFailed = old != null && (old.hasFailed() || old.oldestAt() < now - ACKNOWLEDGEMENT_NANOS);
-        if (old != null && isLiving && !hasRestarted && !hasFailed) {
+        boolean isLate = old != null && old.oldestAt() < now - ACKNOWLEDGEMENT_NANOS;
+        if (old != null && isLiving && !hasRestarted && !isLate && !old.hasFailed()) {
             return;
         }
-        List<Delivery> waiting = old == null ? List.of() : old.end();
-        // A dead process had no subscribers left, so nothing is lost with it.
-        waiting.forEach(delivery -> completions.add(() -> delivery.done(!isLiving || hasRestarted)));
-        if (old != null && !hasRestarted) {
-            link.gapIncarnation = link.incarnation;
+        link.hasGap = !hasRestarted && (link.hasGap || old != null && old.mayHaveLostMessages());
+        link.out = isLiving ? start(now, link, livingIncarnation) : null;
+        for (Delivery delivery : old == null ? List.<Delivery>of() : old.end()) {
+            if (link.out != null && !isLate && delivery.isOfSubscription()) {
+                link.out.await(delivery);
+            }
+            // A dead process had no subscribers left, so nothing is lost with it.
+            completions.add(() -> delivery.done(!isLiving || hasRestarted || !isLate && delivery.isOfSubscription()));
         }
-        link.out = isLiving ? start(now, link) : null;
     }
 
-    private MessageStream start(long now, Link link) {
-        MessageStream stream = new MessageStream(link.peer, ++lastStreamId, link.gapIncarnation);
+    private MessageStream start(long now, Link link, long incarnation) {
+        MessageStream stream = new MessageStream(link.peer, ++lastStreamId, link.hasGap ? incarnation : 0, link.inStream == 0);
+        link.hasGap = false;
         for (Topic.Kind kind : Topic.Kind.values()) {
             for (SubscriptionTable.Subscribers subscribers : table.all(kind)) {
                 if (!subscribers.connections.isEmpty()) {
@@ -243,9 +248,15 @@ final class MessageLinks {
 
     /** Tells a node that it has missed a message. The next update starts a new stream to it. */
     void reportGap(String node) {
-        MessageStream stream = to(node);
-        if (stream != null) {
-            stream.fail();
+        Link link = links.get(node);
+        if (link != null && link.out != null) {
+            link.hasGap = true;
+            link.out.fail();
         }
+    }
+
+    /** Records that a message was published without regard to the nodes that count as dead, which may still be alive. */
+    void published() {
+        dead.forEach(link -> link.hasGap = true);
     }
 }

@@ -49,17 +49,29 @@ final class MessageStream {
     private final Peer peer;
     private final long id;
     private final long gapIncarnation;
+    private final boolean asksForStream;
     private final Deque<Frame> unsent = new ArrayDeque<>();
     private final Deque<Frame> inFlight = new ArrayDeque<>();
     private ByteBuf open = Unpooled.buffer();
     private List<Delivery> openDeliveries = new ArrayList<>();
     private long lastFrame;
+    private long lastAcknowledged;
+
+    /** The last frame with a message, or with the news of a gap. */
+    private long lastFrameOfConcern;
+
+    private boolean hasSent;
     private long bytes;
     private long inFlightBytes;
     private boolean hasFailed;
 
-    /** @param gapIncarnation the incarnation of the peer that may have missed messages before this stream; 0 for none */
-    MessageStream(Peer peer, long id, long gapIncarnation) {
+    /**
+     * @param gapIncarnation the incarnation of the peer that may have missed messages before this stream; 0 for none
+     * @param asksForStream whether this node lacks the peer's stream
+     */
+    MessageStream(Peer peer, long id, long gapIncarnation, boolean asksForStream) {
+        this.asksForStream = asksForStream;
+        this.lastFrameOfConcern = gapIncarnation == 0 ? 0 : 1;
         this.peer = peer;
         this.id = id;
         this.gapIncarnation = gapIncarnation;
@@ -92,6 +104,7 @@ final class MessageStream {
 
     void addMessage(long now, Message message) {
         next(now).writeByte('M').writeByte(message.kind().ordinal());
+        lastFrameOfConcern = lastFrame + 1;
         open.writeInt(message.channel().length).writeBytes(message.channel());
         open.writeInt(message.payload().length).writeBytes(message.payload());
     }
@@ -126,7 +139,16 @@ final class MessageStream {
         return hasFailed;
     }
 
-    /** Stops sending, because a message for the peer was dropped. */
+    boolean hasSent() {
+        return hasSent;
+    }
+
+    /** Whether the peer must be told of a gap if this stream ends now. */
+    boolean mayHaveLostMessages() {
+        return lastFrameOfConcern > lastAcknowledged;
+    }
+
+    /** Stops sending, so that the stream is replaced. */
     void fail() {
         hasFailed = true;
     }
@@ -143,13 +165,14 @@ final class MessageStream {
         }
         while (!unsent.isEmpty() && peer.ready() && !hasFailed && inFlightBytes < IN_FLIGHT_BYTES_MAX) {
             Frame frame = unsent.remove();
+            hasSent = true;
             inFlight.add(frame);
             inFlightBytes += frame.records.length;
             peer.sendRequest(
                     Request.builder(Verb.MESSAGES)
                             .option(Option.ROUND, id)
                             .option(Option.POS, frame.number)
-                            .option(Option.INCARNATION, gapIncarnation)
+                            .option(Option.INCARNATION, gapIncarnation).option(Option.COUNT, asksForStream ? 1 : 0)
                             .value(frame.records)
                             .build(),
                     new Acknowledgement());
@@ -163,6 +186,7 @@ final class MessageStream {
             hasFailed |= !reply.isOk();
             if (!hasFailed) {
                 Frame frame = inFlight.remove();
+                lastAcknowledged = frame.number;
                 inFlightBytes -= frame.records.length;
                 bytes -= frame.records.length;
                 frame.deliveries.forEach(delivery -> delivery.done(true));

@@ -117,13 +117,16 @@ public final class SubscriptionTable {
         removeIfUnused(subscribers);
     }
 
-    void removeNode(String node) {
+    /** Returns whether the node had subscriptions. */
+    boolean removeNode(String node) {
+        boolean hadAny = false;
         for (Topic.Kind kind : Topic.Kind.values()) {
             for (Subscribers subscribers : List.copyOf(all(kind))) {
-                subscribers.countsByNode.remove(node);
+                hadAny |= subscribers.countsByNode.remove(node) != null;
                 removeIfUnused(subscribers);
             }
         }
+        return hadAny;
     }
 
     private Subscribers entry(Topic topic) {
