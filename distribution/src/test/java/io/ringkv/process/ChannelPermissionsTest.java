@@ -21,7 +21,8 @@ class ChannelPermissionsTest {
 
     @BeforeAll
     static void start(@TempDir Path dir) {
-        server = RealServer.standaloneEmbedded(dir, Tool.freePort(), Tool.freePort(), "--store=memory");
+        server = RealServer.standaloneEmbedded(
+                dir, Tool.freePort(), Tool.freePort(), "--store=memory");
     }
 
     @AfterAll
@@ -38,7 +39,10 @@ class ChannelPermissionsTest {
     private static RespWire logIn(String user, String rules) throws IOException {
         setUser(user + " on nopass " + rules);
         RespWire wire = new RespWire(server.port(), Tool.TIMEOUT);
-        Await.until("the user can log in", Tool.TIMEOUT, () -> wire.call("AUTH", user, "any").equals("+OK\r\n"));
+        Await.until(
+                "the user can log in",
+                Tool.TIMEOUT,
+                () -> wire.call("AUTH", user, "any").equals("+OK\r\n"));
         return wire;
     }
 
@@ -61,8 +65,10 @@ class ChannelPermissionsTest {
             })
     void a_command_outside_the_rules_is_refused(String command) throws IOException {
         try (RespWire wire = logIn("limited", "~own:* &own:* +@all -@admin")) {
-            assertThat(wire.call(command.split(" "))).containsPattern("^-(NOPERM|ERR The user executing)");
-            assertThat(wire.call("EVAL", "return redis.call('PUBLISH', 'own:1', 'm')", "0")).isEqualTo(":0\r\n");
+            assertThat(wire.call(command.split(" ")))
+                    .containsPattern("^-(NOPERM|ERR The user executing)");
+            assertThat(wire.call("EVAL", "return redis.call('PUBLISH', 'own:1', 'm')", "0"))
+                    .isEqualTo(":0\r\n");
         }
     }
 
@@ -70,7 +76,8 @@ class ChannelPermissionsTest {
     void all_keys_and_commands_do_not_include_the_channels() throws IOException {
         try (RespWire wire = logIn("deaf", "~* +@all")) {
             assertThat(wire.call("SUBSCRIBE", "news")).startsWith("-NOPERM");
-            assertThat(wire.call("EVAL", "return redis.call('PUBLISH', 'news', 'm')", "0")).contains("can't publish");
+            assertThat(wire.call("EVAL", "return redis.call('PUBLISH', 'news', 'm')", "0"))
+                    .contains("can't publish");
         }
     }
 
@@ -81,7 +88,10 @@ class ChannelPermissionsTest {
                 RespWire admin = new RespWire(server.port(), Tool.TIMEOUT)) {
             subscriber.call("SUBSCRIBE", "news");
             worker.send(RespWire.command(List.of("BLPOP", "jobs", "0")));
-            Await.until("the worker waits", Tool.TIMEOUT, () -> admin.call("INFO", "clients").contains("blocked_clients:1"));
+            Await.until(
+                    "the worker waits",
+                    Tool.TIMEOUT,
+                    () -> admin.call("INFO", "clients").contains("blocked_clients:1"));
             setUser("fading resetkeys resetchannels");
             assertThat(subscriber.readToEnd()).isEmpty();
             assertThat(worker.readToEnd()).contains("nothing was taken");

@@ -122,31 +122,41 @@ class DifferentialTest {
     void generated_commands_cause_the_keyspace_notifications_of_redis() throws IOException {
         RandomCommands random = new RandomCommands(3 + Long.getLong("ringkv.differential.seed", 0));
         List<List<String>> commands = Stream.generate(random::next)
-// Redis reports no event for a BITFIELD that fails after it has grown the string.
-.filter(command -> !command.contains("FAIL")).limit(COMMANDS / 4).toList();
+                // Redis reports no event for a BITFIELD that fails after it has grown the string.
+                .filter(command -> !command.contains("FAIL"))
+                .limit(COMMANDS / 4)
+                .toList();
         List<String> expected = notifications(redis.port(), commands);
         List<String> actual = notifications(server.port(), commands);
         assertThat(IntStream.range(0, commands.size())
                         .filter(i -> !actual.get(i).equals(expected.get(i)))
-                        .mapToObj(i -> commands.get(i).stream().limit(8).toList() + ": " + actual.get(i) + " instead of " + expected.get(i)))
+                        .mapToObj(i -> commands.get(i).stream().limit(8).toList() + ": "
+                                + actual.get(i) + " instead of " + expected.get(i)))
                 .isEmpty();
     }
 
     /** Returns the events and keys of each command. */
-    private static List<String> notifications(int port, List<List<String>> commands) throws IOException {
+    private static List<String> notifications(int port, List<List<String>> commands)
+            throws IOException {
         List<String> all = new ArrayList<>();
         try (RespWire client = new RespWire(port, Tool.TIMEOUT);
                 RespWire subscriber = new RespWire(port, Tool.TIMEOUT)) {
             client.call("SELECT", "2");
-            assertThat(client.call("CONFIG", "SET", "notify-keyspace-events", "EA")).isEqualTo("+OK\r\n");
+            assertThat(client.call("CONFIG", "SET", "notify-keyspace-events", "EA"))
+                    .isEqualTo("+OK\r\n");
             subscriber.call("PSUBSCRIBE", "__keyevent@2__:*");
             for (List<String> command : commands) {
                 client.call(command);
                 client.call("PUBLISH", "__keyevent@2__:end", "");
                 StringBuilder events = new StringBuilder();
-                for (String message = subscriber.readReply(); !message.contains("__:end"); message = subscriber.readReply()) {
+                for (String message = subscriber.readReply();
+                        !message.contains("__:end");
+                        message = subscriber.readReply()) {
                     List<String> lines = message.lines().toList();
-                    events.append(lines.get(6).substring("__keyevent@2__:".length())).append(' ').append(lines.get(8)).append(' ');
+                    events.append(lines.get(6).substring("__keyevent@2__:".length()))
+                            .append(' ')
+                            .append(lines.get(8))
+                            .append(' ');
                 }
                 all.add(events.toString());
             }

@@ -37,14 +37,18 @@ class MessagesTest extends SharedClusterTestBase {
         try (RealRedis redis = RealRedis.version72()) {
             for (String dialogue : text.split("\n\n")) {
                 if (version.equals("3") || !dialogue.startsWith("resp3")) {
-                    List<String> steps = dialogue.lines().filter(line -> line.matches("[abc][<>].*")).toList();
-                    assertThat(play(steps, ports(), version)).isEqualTo(play(steps, Collections.nCopies(3, redis.port()), version));
+                    List<String> steps = dialogue.lines()
+                            .filter(line -> line.matches("[abc][<>].*"))
+                            .toList();
+                    assertThat(play(steps, ports(), version))
+                            .isEqualTo(play(steps, Collections.nCopies(3, redis.port()), version));
                 }
             }
         }
     }
 
-    private static List<String> play(List<String> steps, List<Integer> ports, String version) throws IOException {
+    private static List<String> play(List<String> steps, List<Integer> ports, String version)
+            throws IOException {
         List<String> transcript = new ArrayList<>();
         try (RespWire a = new RespWire(ports.get(0), Tool.TIMEOUT);
                 RespWire b = new RespWire(ports.get(1), Tool.TIMEOUT);
@@ -57,7 +61,10 @@ class MessagesTest extends SharedClusterTestBase {
             for (String step : steps) {
                 RespWire wire = wires.get(step.charAt(0) - 'a');
                 if (step.charAt(1) == '>') {
-                    wire.send(RespWire.command(Stream.of(step.split(" ")).skip(1).map(word -> word.equals("\"\"") ? "" : word).toList()));
+                    wire.send(RespWire.command(Stream.of(step.split(" "))
+                            .skip(1)
+                            .map(word -> word.equals("\"\"") ? "" : word)
+                            .toList()));
                 }
                 if (!step.startsWith(">>", 1)) {
                     transcript.add(step + " " + wire.readReply().replace("\r\n", " "));
@@ -68,7 +75,12 @@ class MessagesTest extends SharedClusterTestBase {
     }
 
     private static void awaitClient(RespWire observer, String pattern) {
-        Await.until("a client matches " + pattern, Tool.TIMEOUT, () -> Pattern.compile(pattern).matcher(observer.call("CLIENT", "LIST")).find());
+        Await.until(
+                "a client matches " + pattern,
+                Tool.TIMEOUT,
+                () -> Pattern.compile(pattern)
+                        .matcher(observer.call("CLIENT", "LIST"))
+                        .find());
     }
 
     @Test
@@ -94,9 +106,12 @@ class MessagesTest extends SharedClusterTestBase {
     void a_client_that_ends_its_input_behind_a_wait_takes_nothing() throws IOException {
         try (RespWire worker = connect(0);
                 RespWire producer = connect(1)) {
-            worker.send(RespWire.command(List.of("BLPOP", "left", "0")) + RespWire.command(List.of("BLPOP", "left", "0")));
+            worker.send(RespWire.command(List.of("BLPOP", "left", "0"))
+                    + RespWire.command(List.of("BLPOP", "left", "0")));
             awaitClient(producer, "flags=b .* cmd=blpop ");
-            assertThat(worker.finishSending().readToEnd().lines()).hasSize(2).allMatch(line -> line.contains("nothing was taken"));
+            assertThat(worker.finishSending().readToEnd().lines())
+                    .hasSize(2)
+                    .allMatch(line -> line.contains("nothing was taken"));
             producer.call("RPUSH", "left", "job");
             assertThat(producer.call("LLEN", "left")).isEqualTo(":1\r\n");
         }
@@ -130,7 +145,9 @@ class MessagesTest extends SharedClusterTestBase {
             stuck.call("SUBSCRIBE", "large");
             reading.call("SUBSCRIBE", "large");
             int published = 0;
-            for (String receivers = ":2\r\n"; receivers.equals(":2\r\n") && published < 200; published++) {
+            for (String receivers = ":2\r\n";
+                    receivers.equals(":2\r\n") && published < 200;
+                    published++) {
                 receivers = publisher.call("PUBLISH", "large", megabyte);
                 assertThat(receivers).isIn(":1\r\n", ":2\r\n");
                 assertThat(reading.readReply().length()).isGreaterThan(megabyte.length());
@@ -143,7 +160,8 @@ class MessagesTest extends SharedClusterTestBase {
     void the_text_protocol_waits_publishes_and_subscribes() throws IOException {
         try (RespWire subscriber = connect(0);
                 Wire typist = cluster.nodes().get(1).wire()) {
-            assertThat(subscriber.send("PSUBSCRIBE t* u*\n").readReply().strip()).isEqualTo("OK value=2");
+            assertThat(subscriber.send("PSUBSCRIBE t* u*\n").readReply().strip())
+                    .isEqualTo("OK value=2");
             subscriber.send("BLPOP typed 0\n");
             assertThat(typist.call("PUBLISH typed hello").field("value")).isEqualTo("1");
             typist.call("RPUSH typed job");
@@ -151,9 +169,16 @@ class MessagesTest extends SharedClusterTestBase {
             for (int i = 0; i < 5; i++) {
                 lines.add(subscriber.line().strip());
             }
-            assertThat(lines).containsExactly("! MESSAGE typed pattern=t* len=5", "hello", "* 1 typed", "* 2 job", "OK count=2");
+            assertThat(lines)
+                    .containsExactly(
+                            "! MESSAGE typed pattern=t* len=5",
+                            "hello",
+                            "* 1 typed",
+                            "* 2 job",
+                            "OK count=2");
             assertThat(typist.call("BLPOP typed 0.01").status()).isEqualTo(Status.NOT_FOUND);
-            assertThat(typist.call("CALL --waiter=0 --resp=2 BLPOP typed 0").errorCode()).isEqualTo("NOT_AUTHORIZED");
+            assertThat(typist.call("CALL --waiter=0 --resp=2 BLPOP typed 0").errorCode())
+                    .isEqualTo("NOT_AUTHORIZED");
         }
     }
 }

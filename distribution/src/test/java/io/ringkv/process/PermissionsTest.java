@@ -137,7 +137,9 @@ class PermissionsTest {
                             .append(call);
                 }
                 check.of("CALL " + command, replies(PORT, textRequests.toString()));
-                for (String arguments : ARGUMENTS) {
+                // In RESP, these have one reply for each argument.
+                for (String arguments :
+                        command.endsWith("unsubscribe") ? List.of("k") : ARGUMENTS) {
                     String line = (command + " " + arguments).strip();
                     String script =
                             "EVAL \"return redis.call('" + line.replace(" ", "','") + "')\" 1 ";

@@ -66,7 +66,10 @@ class TlsSecretTest {
             member.stop(TIMEOUT);
             member.embedded(false).start();
             assertExitsWith(member, SECRET_MISMATCH);
-            Await.until("the coordinator logs the reason", TIMEOUT, () -> cluster.coordinator().logText().contains(SECRET_MISMATCH));
+            Await.until(
+                    "the coordinator logs the reason",
+                    TIMEOUT,
+                    () -> cluster.coordinator().logText().contains(SECRET_MISMATCH));
         }
     }
 

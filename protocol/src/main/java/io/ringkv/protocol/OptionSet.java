@@ -81,9 +81,20 @@ final class OptionSet {
     static final OptionSet INCR = WRITE.and(BY);
     static final OptionSet APPEND = WRITE.and(AT);
     static final OptionSet EXPIRE = WRITE.and(TTL, UNTIL, HAS, Option.GET);
-    static final OptionSet BATCH = of(Option.ID_OF_NODE, 
-            COUNT, Option.EACH, DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, REQUEST_ID, SETTLED);
-    static final OptionSet EVAL = of(Option.ID_OF_NODE, 
+    static final OptionSet BATCH = of(
+            Option.ID_OF_NODE,
+            COUNT,
+            Option.EACH,
+            DB,
+            LEVEL,
+            TIMEOUT,
+            EPOCH,
+            FORWARDED,
+            TRACE,
+            REQUEST_ID,
+            SETTLED);
+    static final OptionSet EVAL = of(
+            Option.ID_OF_NODE,
             Option.READ_ONLY,
             Option.RESP,
             Option.RIGHTS,
@@ -95,7 +106,10 @@ final class OptionSet {
             TRACE,
             REQUEST_ID,
             SETTLED);
-    static final OptionSet CALL = of(Option.ID_OF_NODE, Option.WAITER, Option.TICKET, 
+    static final OptionSet CALL = of(
+            Option.ID_OF_NODE,
+            Option.WAITER,
+            Option.TICKET,
             Option.RESP,
             Option.CURSOR,
             DB,

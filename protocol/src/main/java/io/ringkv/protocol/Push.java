@@ -31,8 +31,12 @@ public record Push(Line line) implements Incoming, Lined {
             return of("MONITOR").withBlock(message.payload());
         }
         byte[] pattern = message.pattern();
-        Push push = new Push(Line.of("MESSAGE", new String(message.channel(), StandardCharsets.UTF_8))).withBlock(message.payload());
-        return pattern == null ? push : push.with("pattern", new String(pattern, StandardCharsets.UTF_8));
+        Push push = new Push(
+                        Line.of("MESSAGE", new String(message.channel(), StandardCharsets.UTF_8)))
+                .withBlock(message.payload());
+        return pattern == null
+                ? push
+                : push.with("pattern", new String(pattern, StandardCharsets.UTF_8));
     }
 
     public Push with(String name, String value) {

@@ -148,7 +148,9 @@ public final class RespCodec implements ClientCodec {
     @Override
     public void write(Message message, ByteBuf out) {
         // Without a subscription, a RESP2 client would take an invalidation for a reply.
-        if (message.kind() != Message.Kind.INVALIDATION || client.resp3() || client.subscriptions().count() > 0) {
+        if (message.kind() != Message.Kind.INVALIDATION
+                || client.resp3()
+                || client.subscriptions().count() > 0) {
             MessageWriter.write(message, messageWriter.to(out, client.resp3()));
         }
     }

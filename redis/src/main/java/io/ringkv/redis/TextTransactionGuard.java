@@ -91,12 +91,15 @@ public final class TextTransactionGuard {
         }
     }
 
-    private static boolean ignoresRequestId(@Nullable Command command, Request line) throws RespException {
+    private static boolean ignoresRequestId(@Nullable Command command, Request line)
+            throws RespException {
         if (command == null) {
             return false;
         }
         List<byte[]> words = CallRequests.words(line);
-        return command.name().startsWith("flush") || command.has(Flag.PUBSUB) || command.accepts(words.size()) && new Args(command, words).blocks();
+        return command.name().startsWith("flush")
+                || command.has(Flag.PUBSUB)
+                || command.accepts(words.size()) && new Args(command, words).blocks();
     }
 
     /** Returns the error for an option that a line of a transaction would ignore; null if it has none. */

@@ -181,7 +181,11 @@ public final class VerbPermissions {
                     FETCH_SLOT,
                     SYNC_SLOT,
                     GOSSIP,
-                    FORWARD, MESSAGES, CANCEL_WAIT, TRACK, CLIENTS -> null;
+                    FORWARD,
+                    MESSAGES,
+                    CANCEL_WAIT,
+                    TRACK,
+                    CLIENTS -> null;
         };
     }
 }

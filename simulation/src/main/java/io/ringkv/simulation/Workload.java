@@ -114,7 +114,9 @@ final class Workload {
         counterHost.boot(counterSender);
         collections =
                 evicts || !settings.usesCollections() ? null : collectionClient(network, cluster);
-        messaging = evicts || !settings.usesMessages() ? null : new MessagingClients(world, network, cluster);
+        messaging = evicts || !settings.usesMessages()
+                ? null
+                : new MessagingClients(world, network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);

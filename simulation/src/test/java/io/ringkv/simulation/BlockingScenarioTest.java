@@ -26,7 +26,9 @@ class BlockingScenarioTest extends Scenario {
 
     @Test
     void waiters_on_all_nodes_are_served_oldest_first_also_after_a_handoff() {
-        List<Script.RedisClient> waiters = Stream.of(2, 1, 2, 1).map(replica -> block(replica, "BLPOP " + KEY + " 0")).toList();
+        List<Script.RedisClient> waiters = Stream.of(2, 1, 2, 1)
+                .map(replica -> block(replica, "BLPOP " + KEY + " 0"))
+                .toList();
         run("RPUSH " + KEY + " 0");
         script.cluster().stop(replicas.get(0));
         script.seconds(3);
@@ -42,10 +44,14 @@ class BlockingScenarioTest extends Scenario {
     @Test
     void a_wait_for_several_slots_takes_one_element_and_times_out_otherwise() {
         String other = script.keyOf(replicas.get(1));
-        Script.RedisClient waiter = block(2, "BRPOP " + other + " " + KEY + " 0").send("BRPOP " + other + " " + KEY + " 0").send("BZPOPMIN " + other + " " + KEY + " 0.5").send("PING");
+        Script.RedisClient waiter = block(2, "BRPOP " + other + " " + KEY + " 0")
+                .send("BRPOP " + other + " " + KEY + " 0")
+                .send("BZPOPMIN " + other + " " + KEY + " 0.5")
+                .send("PING");
         script.redis(replicas.get(0)).send("RPUSH " + KEY + " a").send("RPUSH " + other + " b");
         script.seconds(0.4);
-        assertThat(waiter.received()).containsExactlyInAnyOrder("[" + KEY + ", a]", "[" + other + ", b]");
+        assertThat(waiter.received())
+                .containsExactlyInAnyOrder("[" + KEY + ", a]", "[" + other + ", b]");
         script.seconds(0.4);
         assertThat(waiter.received()).endsWith("nil", "PONG");
     }
@@ -54,10 +60,16 @@ class BlockingScenarioTest extends Scenario {
     void a_script_wakes_every_reader_of_a_stream_and_one_consumer_of_a_group() {
         run("XGROUP CREATE " + KEY + " workers $ MKSTREAM");
         String streams = "BLOCK 0 STREAMS " + KEY + " " + script.keyOf(replicas.get(1)) + " $ $";
-        List<Script.RedisClient> served = List.of(block(1, "XREAD " + streams), block(2, "XREAD " + streams), block(1, "XREADGROUP GROUP workers a BLOCK 0 STREAMS " + KEY + " >"));
-        Script.RedisClient second = block(0, "XREADGROUP GROUP workers b BLOCK 0 STREAMS " + KEY + " >");
+        List<Script.RedisClient> served = List.of(
+                block(1, "XREAD " + streams),
+                block(2, "XREAD " + streams),
+                block(1, "XREADGROUP GROUP workers a BLOCK 0 STREAMS " + KEY + " >"));
+        Script.RedisClient second =
+                block(0, "XREADGROUP GROUP workers b BLOCK 0 STREAMS " + KEY + " >");
         run("EVAL", "return redis.call('XADD', KEYS[1], '1-1', 'f', 'v')", "1", KEY);
-        assertThat(served).allSatisfy(client -> assertThat(client.received()).containsExactly("[[" + KEY + ", [[1-1, [f, v]]]]]"));
+        assertThat(served)
+                .allSatisfy(client -> assertThat(client.received())
+                        .containsExactly("[[" + KEY + ", [[1-1, [f, v]]]]]"));
         assertThat(second.received()).isEmpty();
         run("DEL " + KEY);
         assertThat(second.received()).singleElement().asString().startsWith("NOGROUP");
@@ -79,9 +91,13 @@ class BlockingScenarioTest extends Scenario {
         String job = "j".repeat(100_000);
         for (int i = 0; i < 5; i++) {
             run("RPUSH " + KEY + " " + job);
-            assertThat(block(1, "BLPOP " + KEY + " 0").received()).containsExactly("[" + KEY + ", " + job + "]");
+            assertThat(block(1, "BLPOP " + KEY + " 0").received())
+                    .containsExactly("[" + KEY + ", " + job + "]");
         }
-        assertThat(script.cluster().core(replicas.get(0)).requestIds(Slots.of(KEY.getBytes(StandardCharsets.UTF_8)))).isLessThanOrEqualTo(2);
+        assertThat(script.cluster()
+                        .core(replicas.get(0))
+                        .requestIds(Slots.of(KEY.getBytes(StandardCharsets.UTF_8))))
+                .isLessThanOrEqualTo(2);
     }
 
     @Test
@@ -96,10 +112,18 @@ class BlockingScenarioTest extends Scenario {
     @Test
     void a_transaction_in_database_1_is_applied_once_and_answered_although_its_primary_dies() {
         String name = script.cluster().view().assignment(Slots.ofDatabase(1)).primary();
-        List<SimHost> others = replicas.stream().filter(node -> !node.name().equals(name)).toList();
-        SimHost primary = replicas.stream().filter(node -> node.name().equals(name)).findAny().orElseThrow();
+        List<SimHost> others =
+                replicas.stream().filter(node -> !node.name().equals(name)).toList();
+        SimHost primary = replicas.stream()
+                .filter(node -> node.name().equals(name))
+                .findAny()
+                .orElseThrow();
         script.cutOneWay(primary, others.get(0));
-        Script.RedisClient worker = script.redis(others.get(0)).send("SELECT 1").send("MULTI").send("INCR done").send("EXEC");
+        Script.RedisClient worker = script.redis(others.get(0))
+                .send("SELECT 1")
+                .send("MULTI")
+                .send("INCR done")
+                .send("EXEC");
         script.seconds(0.2);
         script.cluster().kill(primary);
         script.heal();

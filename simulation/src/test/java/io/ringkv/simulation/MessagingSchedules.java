@@ -10,7 +10,8 @@ final class MessagingSchedules {
 
     private static void expect(Script script, Script.RedisClient client, String... expected) {
         if (!client.received().equals(List.of(expected))) {
-            script.violated("a client received " + client.received() + " instead of " + List.of(expected));
+            script.violated(
+                    "a client received " + client.received() + " instead of " + List.of(expected));
         }
     }
 
@@ -58,7 +59,10 @@ final class MessagingSchedules {
 
     static void thePrimaryOfACachedKeyDies(RuleFixture fixture) {
         Script script = fixture.script;
-        Script.RedisClient cache = script.redis(fixture.third).send("HELLO 3").send("CLIENT TRACKING ON").send("GET " + KEY);
+        Script.RedisClient cache = script.redis(fixture.third)
+                .send("HELLO 3")
+                .send("CLIENT TRACKING ON")
+                .send("GET " + KEY);
         script.seconds(0.3);
         cache.received().clear();
         failOver(fixture);
@@ -100,7 +104,8 @@ final class MessagingSchedules {
         Script.RedisClient subscriber = script.redis(fixture.primary).send("SUBSCRIBE news");
         script.seconds(0.1);
         fixture.cutOff(fixture.primary);
-        script.redis(fixture.primary).send("EVAL", "return redis.call('PUBLISH', 'news', 'hello')", "1", KEY);
+        script.redis(fixture.primary)
+                .send("EVAL", "return redis.call('PUBLISH', 'news', 'hello')", "1", KEY);
         script.seconds(1);
         expect(script, subscriber, "[subscribe, news, 1]");
     }

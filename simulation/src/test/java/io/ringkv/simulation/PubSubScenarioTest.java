@@ -25,12 +25,15 @@ class PubSubScenarioTest extends Scenario {
         script.seconds(20);
         assertThat(script.redis(replicas.get(2), "PUBLISH news two")).isEqualTo("2");
         script.seconds(0.1);
-        assertThat(byName.received()).containsExactly("[message, news, one]", "[message, news, two]");
-        assertThat(byPattern.received()).containsExactly("[pmessage, n*, news, one]", "[pmessage, n*, news, two]");
+        assertThat(byName.received())
+                .containsExactly("[message, news, one]", "[message, news, two]");
+        assertThat(byPattern.received())
+                .containsExactly("[pmessage, n*, news, one]", "[pmessage, n*, news, two]");
     }
 
     @Test
-    void a_node_that_is_cut_off_invalidates_its_caches_within_three_seconds_and_then_closes_its_subscribers() {
+    void
+            a_node_that_is_cut_off_invalidates_its_caches_within_three_seconds_and_then_closes_its_subscribers() {
         Script.RedisClient subscriber = client(0, "SUBSCRIBE news");
         Script.RedisClient cache = client(0, "HELLO 3", "CLIENT TRACKING ON", "GET " + KEY);
         script.cut(replicas.get(0), replicas.get(1));
@@ -52,30 +55,43 @@ class PubSubScenarioTest extends Scenario {
         assertThat(script.redis(replicas.get(1), "PUBLISH news one")).isEqualTo("1");
         assertThat(script.redis(replicas.get(0), "PUBLISH news two")).isEqualTo("1");
         script.seconds(0.1);
-        assertThat(subscriber.received()).containsExactly("[message, news, one]", "[message, news, two]");
+        assertThat(subscriber.received())
+                .containsExactly("[message, news, one]", "[message, news, two]");
     }
 
     @Test
     void expired_is_published_within_a_second_also_by_the_next_primary() {
         script.redis(replicas.get(1), "SET " + KEY + " v EX 30");
-        assertThat(script.redis(replicas.get(1), "CONFIG SET notify-keyspace-events Ex")).isEqualTo("OK");
+        assertThat(script.redis(replicas.get(1), "CONFIG SET notify-keyspace-events Ex"))
+                .isEqualTo("OK");
         double expiry = script.now() + 30;
         script.redis(replicas.get(1), "SET {" + KEY + "}2 v EX 30");
         Script.RedisClient subscriber = client(2, "SUBSCRIBE __keyevent@0__:expired");
         script.cluster().kill(replicas.get(0));
         script.seconds(expiry + 1 - script.now());
-        assertThat(subscriber.received()).containsExactly("[message, __keyevent@0__:expired, " + KEY + "]", "[message, __keyevent@0__:expired, {" + KEY + "}2]");
+        assertThat(subscriber.received())
+                .containsExactly(
+                        "[message, __keyevent@0__:expired, " + KEY + "]",
+                        "[message, __keyevent@0__:expired, {" + KEY + "}2]");
     }
 
     @Test
     void the_messages_of_a_transaction_and_of_a_long_script_are_sent_once() {
         Script.RedisClient subscriber = client(2, "SUBSCRIBE news");
         Script.RedisClient publisher = script.redis(replicas.get(1))
-                .send("MULTI").send("SET " + KEY + " v").send("PUBLISH news one").send("EXEC")
-                .send("EVAL", "local n = redis.call('PUBLISH', 'news', 'two') for i = 1, 300000 do end return n", "1", KEY);
+                .send("MULTI")
+                .send("SET " + KEY + " v")
+                .send("PUBLISH news one")
+                .send("EXEC")
+                .send(
+                        "EVAL",
+                        "local n = redis.call('PUBLISH', 'news', 'two') for i = 1, 300000 do end return n",
+                        "1",
+                        KEY);
         script.waitFor("the replies", () -> publisher.received().size() == 5);
         script.seconds(0.1);
         assertThat(publisher.received()).endsWith("[OK, 1]", "1");
-        assertThat(subscriber.received()).containsExactly("[message, news, one]", "[message, news, two]");
+        assertThat(subscriber.received())
+                .containsExactly("[message, news, one]", "[message, news, two]");
     }
 }

@@ -322,7 +322,12 @@ final class Script {
 
     RedisClient redis(SimHost node) {
         List<String> received = new ArrayList<>();
-        SimRedisConnection connection = new SimRedisConnection(world, network, "script" + ++clients, value -> received.add(text(value)), () -> received.add("closed"));
+        SimRedisConnection connection = new SimRedisConnection(
+                world,
+                network,
+                "script" + ++clients,
+                value -> received.add(text(value)),
+                () -> received.add("closed"));
         connection.open(node);
         return new RedisClient(connection, received);
     }

@@ -81,7 +81,11 @@ final class AcceptedConnection extends PausableConnection {
         this.admission = new Admission(owner.users());
         this.passwordRequests = owner.passwordRequests();
         this.negotiator = new ProtocolNegotiator(
-                clusterMode -> owner.newClient(id, channel, clusterMode), admission.login(), limits, inputShare, owner.clientCounts());
+                clusterMode -> owner.newClient(id, channel, clusterMode),
+                admission.login(),
+                limits,
+                inputShare,
+                owner.clientCounts());
         this.mailbox = owner.mailboxes().of(this);
         this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
         this.times = owner.requestTimes(clientAddress);
@@ -105,7 +109,8 @@ final class AcceptedConnection extends PausableConnection {
     /** Applies a changed user list, and closes the connection if its user was deleted, or may no longer run its FOLLOW or its blocking command. */
     void updateUsers(Users users) {
         boolean isAllowed = admission.updateUsers(users)
-                && (blocked == null || VerbPermissions.refusal(admission.login(), blocked.request()) == null);
+                && (blocked == null
+                        || VerbPermissions.refusal(admission.login(), blocked.request()) == null);
         if (!isAllowed && !isServer) {
             closeGracefully();
         }
@@ -127,7 +132,14 @@ final class AcceptedConnection extends PausableConnection {
     /** Returns null for a server, and for a connection that is closing. */
     @Nullable
     ClientInfo info() {
-        return isServer || closing() ? null : negotiator.client().info(id(), admission.login(), (System.nanoTime() - lastRequestAt) / 1_000_000_000);
+        return isServer || closing()
+                ? null
+                : negotiator
+                        .client()
+                        .info(
+                                id(),
+                                admission.login(),
+                                (System.nanoTime() - lastRequestAt) / 1_000_000_000);
     }
 
     boolean isEvictable() {
@@ -402,7 +414,10 @@ final class AcceptedConnection extends PausableConnection {
 
     private boolean tryWrite(Message message) {
         Channel to = channel();
-        if (to == null || !writable() || outBytes() >= WATER_MARK.high() || !outputShare.fits(message.bytes())) {
+        if (to == null
+                || !writable()
+                || outBytes() >= WATER_MARK.high()
+                || !outputShare.fits(message.bytes())) {
             return false;
         }
         int before = outBytes();

@@ -8,6 +8,8 @@ import io.ringkv.redis.command.Args;
 record BlockedRequest(long sequence, Request request) {
     /** Whether the request waits on this node if there is no data. */
     static boolean waits(Request request) {
-        return request.invocation() instanceof Args args && args.blocks() && !request.has(Option.WAITER);
+        return request.invocation() instanceof Args args
+                && args.blocks()
+                && !request.has(Option.WAITER);
     }
 }

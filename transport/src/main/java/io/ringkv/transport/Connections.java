@@ -1,6 +1,7 @@
 package io.ringkv.transport;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -148,7 +149,13 @@ final class Connections implements Network {
     }
 
     ClientState newClient(long connection, Channel channel, boolean clusterMode) {
-        return new ClientState(firstClientId + connection, Sockets.text(channel.remoteAddress()), Sockets.text(channel.localAddress()), clusterMode, monitor, System::currentTimeMillis);
+        return new ClientState(
+                firstClientId + connection,
+                Sockets.text(channel.remoteAddress()),
+                Sockets.text(channel.localAddress()),
+                clusterMode,
+                monitor,
+                System::currentTimeMillis);
     }
 
     InputBudget inputBudget() {
@@ -333,7 +340,11 @@ final class Connections implements Network {
 
     @Override
     public List<ClientInfo> clients() {
-        return byId.keySet().stream().sorted().map(this::client).filter(Objects::nonNull).toList();
+        return byId.keySet().stream()
+                .sorted()
+                .map(this::client)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Override

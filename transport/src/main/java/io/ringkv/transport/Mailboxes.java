@@ -49,7 +49,8 @@ final class Mailboxes {
         byte[] payload = message.payload();
         bytes += change * message.bytes();
         if (payload.length >= SHARED_BYTES_MIN) {
-            Integer after = references.merge(payload, change, (before, more) -> before + more == 0 ? null : before + more);
+            Integer after = references.merge(
+                    payload, change, (before, more) -> before + more == 0 ? null : before + more);
             boolean isOnlyReference = change > 0 ? Objects.equals(after, 1) : after == null;
             bytes -= isOnlyReference ? 0 : (long) change * payload.length;
         }
@@ -79,14 +80,16 @@ final class Mailboxes {
                 closeAsSlow();
             }
             while (bytes > bytesMax) {
-                Collections.max(nonEmpty, Comparator.comparingLong(mailbox -> mailbox.backlogBytes)).closeAsSlow();
+                Collections.max(nonEmpty, Comparator.comparingLong(mailbox -> mailbox.backlogBytes))
+                        .closeAsSlow();
             }
         }
 
         private void closeAsSlow() {
             long unread = backlogBytes;
             clear();
-            connection.closeNow("it is a subscriber with " + (unread >> 10) + " KiB of unread messages");
+            connection.closeNow(
+                    "it is a subscriber with " + (unread >> 10) + " KiB of unread messages");
         }
 
         /** Passes on the oldest messages until the receiver declines one. */

@@ -94,7 +94,8 @@ final class OutputBudget {
 
     private void closeStalled(long now) {
         List<Share> stalled = new ArrayList<>(waiting);
-        stalled.removeIf(share -> now - share.lastProgressAt < STALLED_NANOS || !share.connection.isEvictable());
+        stalled.removeIf(share ->
+                now - share.lastProgressAt < STALLED_NANOS || !share.connection.isEvictable());
         stalled.sort(Comparator.comparingLong(share -> share.lastProgressAt));
         for (int i = 0; i < stalled.size() && isUnderPressure(); i++) {
             stalled.get(i).close();

@@ -109,6 +109,4 @@ abstract class PausableConnection extends Connection {
             }
         }
     }
-
-
 }

@@ -50,7 +50,12 @@ final class ProtocolNegotiator {
     private boolean lacksTls;
 
     /** @param newClient returns the connection's state, in cluster mode or not */
-    ProtocolNegotiator(Function<Boolean, ClientState> newClient, Login login, Limits clientLimits, InputBudget.Share inputShare, ClientCounts counts) {
+    ProtocolNegotiator(
+            Function<Boolean, ClientState> newClient,
+            Login login,
+            Limits clientLimits,
+            InputBudget.Share inputShare,
+            ClientCounts counts) {
         this.newClient = newClient;
         this.client = newClient.apply(false);
         this.login = login;
@@ -58,11 +63,7 @@ final class ProtocolNegotiator {
         this.inputShare = inputShare;
         this.counts = counts;
         this.codec = new TextCodec(
-                client,
-                login,
-                clientLimits,
-                inputShare::tryHold,
-                System::currentTimeMillis);
+                client, login, clientLimits, inputShare::tryHold, System::currentTimeMillis);
         counts.connected();
     }
 
@@ -94,11 +95,7 @@ final class ProtocolNegotiator {
         isDetected = true;
         client = newClient.apply(onClusterPort);
         codec = new RespCodec(
-                client,
-                login,
-                clientLimits,
-                inputShare::tryHold,
-                System::currentTimeMillis);
+                client, login, clientLimits, inputShare::tryHold, System::currentTimeMillis);
     }
 
     /** Switches to the codec for connections between servers. */

@@ -20,8 +20,8 @@ import java.time.Duration;
 class LogLevelsTest {
     private static final String LOGGER = "io.ringkv.transport.example";
 
-    private final LocalReplies handler =
-            new LocalReplies(new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts(), new RequestCounts());
+    private final LocalReplies handler = new LocalReplies(
+            new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts(), new RequestCounts());
 
     private Reply setLevel(boolean trusted, String... words) {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);

@@ -87,7 +87,9 @@ public record User(
         return mayUseAllChannels()
                 || channels.stream()
                         .map(rule -> rule.getBytes(StandardCharsets.UTF_8))
-                        .anyMatch(rule -> isPattern ? Arrays.equals(rule, name) : new Glob(rule).matches(name));
+                        .anyMatch(rule -> isPattern
+                                ? Arrays.equals(rule, name)
+                                : new Glob(rule).matches(name));
     }
 
     /** Returns "on" or "off", and "nopass" if any password is accepted. */
@@ -111,7 +113,11 @@ public record User(
 
     /** Returns the rules about keys, channels and commands. */
     String permissions() {
-        return keyRules() + (keys.isEmpty() ? "" : " ") + channelRules() + (channels.isEmpty() ? "" : " ") + commandRules();
+        return keyRules()
+                + (keys.isEmpty() ? "" : " ")
+                + channelRules()
+                + (channels.isEmpty() ? "" : " ")
+                + commandRules();
     }
 
     /** Returns a temporary user with the permissions that are attached to a script request. */

@@ -35,8 +35,10 @@ public final class UserRules {
             next.apply(rule);
         }
         User changed = next.user();
-        // The space after the channels does not count, because stored users were measured without it.
-        if (changed.permissions().length() - Math.min(1, changed.channels().size()) > PERMISSIONS_CHARS_MAX) {
+        // The space after the channels does not count, because stored users were measured without
+        // it.
+        if (changed.permissions().length() - Math.min(1, changed.channels().size())
+                > PERMISSIONS_CHARS_MAX) {
             throw new BadRuleException(
                     user.name(),
                     "The rules of a user may have at most " + PERMISSIONS_CHARS_MAX

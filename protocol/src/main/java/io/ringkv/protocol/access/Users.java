@@ -54,7 +54,8 @@ public final class Users {
         this(version, byName, Libraries.NONE, KeyEvents.NONE);
     }
 
-    private Users(long version, Map<String, User> byName, Libraries libraries, KeyEvents keyEvents) {
+    private Users(
+            long version, Map<String, User> byName, Libraries libraries, KeyEvents keyEvents) {
         this.keyEvents = keyEvents;
         this.libraries = libraries;
         this.version = version;
@@ -146,7 +147,9 @@ public final class Users {
     public Users without(List<String> names) {
         Map<String, User> next = new TreeMap<>(byName);
         names.stream().filter(name -> !name.equals(User.DEFAULT)).forEach(next::remove);
-        return next.size() == byName.size() ? this : new Users(version + 1, next, libraries, keyEvents);
+        return next.size() == byName.size()
+                ? this
+                : new Users(version + 1, next, libraries, keyEvents);
     }
 
     /** Returns the text that servers store and exchange. It includes the password hashes. */
@@ -199,7 +202,8 @@ public final class Users {
         if (!byName.containsKey(User.DEFAULT)) {
             throw new IllegalArgumentException("a list of users lacks " + User.DEFAULT);
         }
-        return new Users(Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries, keyEvents);
+        return new Users(
+                Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries, keyEvents);
     }
 
     @Override

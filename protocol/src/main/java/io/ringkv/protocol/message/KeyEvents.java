@@ -27,7 +27,8 @@ public record KeyEvents(String flags) {
     public static KeyEvents parse(String text) {
         String given = text.replace("A", ALIAS_A);
         if (given.chars().anyMatch(flag -> ALL.indexOf(flag) < 0)) {
-            throw new IllegalArgumentException("Invalid event class character. Use 'Ag$lshzxeKEtdn'.");
+            throw new IllegalArgumentException(
+                    "Invalid event class character. Use 'Ag$lshzxeKEtdn'.");
         }
         StringBuilder flags = new StringBuilder();
         ALL.chars().filter(flag -> given.indexOf(flag) >= 0).forEach(flags::appendCodePoint);
@@ -60,22 +61,28 @@ public record KeyEvents(String flags) {
     }
 
     /** Passes on the messages for an event: none, one or two, as the flags say. */
-    public void publish(char eventClass, String event, int database, byte[] key, Consumer<Message> out) {
+    public void publish(
+            char eventClass, String event, int database, byte[] key, Consumer<Message> out) {
         if (!has(eventClass)) {
             return;
         }
         byte[] name = event.getBytes(StandardCharsets.US_ASCII);
         if (has('K')) {
-            out.accept(new Message(Message.Kind.KEY_EVENT, channel("keyspace", database, key), name));
+            out.accept(
+                    new Message(Message.Kind.KEY_EVENT, channel("keyspace", database, key), name));
         }
         if (has('E')) {
-            out.accept(new Message(Message.Kind.KEY_EVENT, channel("keyevent", database, name), key));
+            out.accept(
+                    new Message(Message.Kind.KEY_EVENT, channel("keyevent", database, name), key));
         }
     }
 
     private static byte[] channel(String kind, int database, byte[] suffix) {
         byte[] prefix = ("__" + kind + "@" + database + "__:").getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(prefix.length + suffix.length).put(prefix).put(suffix).array();
+        return ByteBuffer.allocate(prefix.length + suffix.length)
+                .put(prefix)
+                .put(suffix)
+                .array();
     }
 
     /** Returns the value as {@code CONFIG GET} prints it. */

@@ -43,7 +43,8 @@ public final class BitCommands {
                     .key(2, WRITE)
                     .keysFrom(3, READ)
                     .flags(DENYOOM)
-                    .event("set").summary("Stores a bitwise combination of strings."));
+                    .event("set")
+                    .summary("Stores a bitwise combination of strings."));
 
     static final long OFFSET_MAX = (1L << 32) - 1;
     static final String BAD_OFFSET = "bit offset is not an integer or out of range";

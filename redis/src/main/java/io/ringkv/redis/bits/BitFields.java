@@ -31,7 +31,8 @@ public final class BitFields {
                             BitFields::run)
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
-                    .event("setbit").summary("Reads and changes integers such as u8 or i16 within a string."),
+                    .event("setbit")
+                    .summary("Reads and changes integers such as u8 or i16 within a string."),
             read("BITFIELD_RO key [GET encoding offset]...", -2, BitFields::run)
                     .key(1, READ)
                     .flags(FAST)

@@ -34,7 +34,8 @@ public final class HyperLogLogCommands {
                     .key(1, READ_WRITE)
                     .keysFrom(2, READ)
                     .flags(DENYOOM)
-                    .event("pfadd").summary("Merges HyperLogLogs into the first one."));
+                    .event("pfadd")
+                    .summary("Merges HyperLogLogs into the first one."));
 
     private static final int STEPS_PER_KEY = 100;
 

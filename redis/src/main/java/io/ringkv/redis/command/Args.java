@@ -157,7 +157,8 @@ public final class Args implements Invocation {
         }
         if (command.channels() != Declaration.Channels.NONE
                 && channels().stream().anyMatch(channel -> channel.length > limits.keyBytesMax())) {
-            throw new RespException("ERR a channel may have at most " + limits.keyBytesMax() + " bytes");
+            throw new RespException(
+                    "ERR a channel may have at most " + limits.keyBytesMax() + " bytes");
         }
         for (int i = 0; i < keys.size(); i++) {
             if (PageKeys.isReserved(keys.get(i))) {
@@ -204,7 +205,8 @@ public final class Args implements Invocation {
             return new Denial(command.acl(), null);
         }
         for (byte[] channel : channels()) {
-            if (!user.mayUseChannel(channel, command.channels() == Declaration.Channels.ALL_AS_PATTERNS)) {
+            if (!user.mayUseChannel(
+                    channel, command.channels() == Declaration.Channels.ALL_AS_PATTERNS)) {
                 return new Denial(command.acl(), channel, true);
             }
         }
@@ -243,7 +245,10 @@ public final class Args implements Invocation {
 
     /** Returns the message of {@code PUBLISH} or {@code SPUBLISH}. */
     public Message message() {
-        return new Message(name().equals("publish") ? Message.Kind.PUBLISHED : Message.Kind.SHARD_PUBLISHED, bytes(1), bytes(2));
+        return new Message(
+                name().equals("publish") ? Message.Kind.PUBLISHED : Message.Kind.SHARD_PUBLISHED,
+                bytes(1),
+                bytes(2));
     }
 
     /** Whether the command waits if there is no data. */

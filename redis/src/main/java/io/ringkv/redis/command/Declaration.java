@@ -56,9 +56,15 @@ public final class Declaration {
     @Nullable
     Merge merge;
 
-    @Nullable String readOption;
-    @Nullable Blocking blocking;
-    @Nullable String event;
+    @Nullable
+    String readOption;
+
+    @Nullable
+    Blocking blocking;
+
+    @Nullable
+    String event;
+
     Channels channels = Channels.NONE;
 
     /** @param handler null for a command that only has subcommands */

@@ -32,7 +32,8 @@ public record ScriptExecutor(
 
     private @Nullable Handler handlerOf(Command command) {
         if (publishes(command)) {
-            return (Handler.Data) (args, keyspace, out) -> out.integer(keyspace.publish(args.message()));
+            return (Handler.Data)
+                    (args, keyspace, out) -> out.integer(keyspace.publish(args.message()));
         }
         Handler scan = Slots.databaseOf(keys.slot()) == 0 ? null : ScriptScans.handlerOf(command);
         return scan == null ? command.handler() : scan;
@@ -77,7 +78,8 @@ public record ScriptExecutor(
     private void authorize(Args args) throws RespException {
         Denial denial = user == null ? null : args.denial(user);
         if (denial != null && denial.isChannel()) {
-            throw new RespException("ERR The user executing the script can't publish to the specified channel");
+            throw new RespException(
+                    "ERR The user executing the script can't publish to the specified channel");
         }
         if (denial != null) {
             throw new RespException(

@@ -38,7 +38,8 @@ public final class GeoCommands {
             write("GEOADD key [NX|XX] [CH] (longitude latitude member)...", -5, GeoCommands::geoadd)
                     .key(1, WRITE)
                     .flags(DENYOOM)
-                    .event("zadd").summary("Adds members with their positions."),
+                    .event("zadd")
+                    .summary("Adds members with their positions."),
             read("GEOPOS key [member...]", -2, GeoCommands::geopos)
                     .key(1, READ)
                     .summary("Returns the positions of members."),
@@ -61,13 +62,15 @@ public final class GeoCommands {
                     .keyAfter("store", 6, WRITE)
                     .keyAfter("storedist", 6, WRITE)
                     .flags(DENYOOM)
-                    .event("georadiusstore").summary("Returns or stores the members within a circle."),
+                    .event("georadiusstore")
+                    .summary("Returns or stores the members within a circle."),
             write("GEORADIUSBYMEMBER key member" + RADIUS + STORE, -5, GeoSearch::run)
                     .key(1, READ)
                     .keyAfter("store", 5, WRITE)
                     .keyAfter("storedist", 5, WRITE)
                     .flags(DENYOOM)
-                    .event("georadiusstore").summary("Returns or stores the members near another."),
+                    .event("georadiusstore")
+                    .summary("Returns or stores the members near another."),
             read("GEORADIUS_RO key longitude latitude" + RADIUS, -6, GeoSearch::run)
                     .key(1, READ)
                     .summary("Returns the members within a circle."),

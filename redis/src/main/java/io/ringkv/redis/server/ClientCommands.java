@@ -27,30 +27,59 @@ import java.util.Objects;
 public final class ClientCommands {
     public static final List<Command> ALL = CommandGroup.CONNECTION.of(container(
                     "CLIENT",
-                    session("ID", 2, call -> call.reply(out -> out.integer(call.client().id())))
+                    session(
+                                    "ID",
+                                    2,
+                                    call -> call.reply(
+                                            out -> out.integer(call.client().id())))
                             .flags(UNRESTRICTED)
-                            .summary("Returns the id of the connection, which is unique in the cluster."),
-                    session("GETNAME", 2, ClientCommands::getName).flags(UNRESTRICTED).summary("Returns the name of the connection."),
-                    session("SETNAME name", 3, ClientCommands::setName).flags(UNRESTRICTED, STATEFUL).summary("Names the connection."),
+                            .summary(
+                                    "Returns the id of the connection, which is unique in the cluster."),
+                    session("GETNAME", 2, ClientCommands::getName)
+                            .flags(UNRESTRICTED)
+                            .summary("Returns the name of the connection."),
+                    session("SETNAME name", 3, ClientCommands::setName)
+                            .flags(UNRESTRICTED, STATEFUL)
+                            .summary("Names the connection."),
                     session("SETINFO (LIB-NAME name|LIB-VER version)", 4, ClientCommands::setInfo)
                             .flags(UNRESTRICTED, STATEFUL)
                             .summary("Records the client library."),
-                    session("INFO", 2, ClientCommands::info).flags(UNRESTRICTED).summary("Describes the connection."),
-                    session("LIST [TYPE type] [ID id...]", -2, ClientCommands::selectClients).flags(ADMIN).summary("Lists the clients of all nodes."),
-                    session("KILL [address] [ID id] [TYPE type] [USER user] [ADDR address] [LADDR address] [SKIPME choice]", -3, ClientCommands::selectClients)
+                    session("INFO", 2, ClientCommands::info)
+                            .flags(UNRESTRICTED)
+                            .summary("Describes the connection."),
+                    session("LIST [TYPE type] [ID id...]", -2, ClientCommands::selectClients)
+                            .flags(ADMIN)
+                            .summary("Lists the clients of all nodes."),
+                    session(
+                                    "KILL [address] [ID id] [TYPE type] [USER user] [ADDR address] [LADDR address] [SKIPME choice]",
+                                    -3,
+                                    ClientCommands::selectClients)
                             .flags(ADMIN)
                             .summary("Closes the connections that match."),
-                    session("UNBLOCK id [TIMEOUT|ERROR]", -3, ClientCommands::selectClients).flags(ADMIN).summary("Ends the wait of a blocked client."),
-                    session("REPLY (ON|OFF|SKIP)", 3, ClientCommands::reply).flags(STATEFUL, NO_MULTI).summary("Turns replies on or off, or skips the next."),
+                    session("UNBLOCK id [TIMEOUT|ERROR]", -3, ClientCommands::selectClients)
+                            .flags(ADMIN)
+                            .summary("Ends the wait of a blocked client."),
+                    session("REPLY (ON|OFF|SKIP)", 3, ClientCommands::reply)
+                            .flags(STATEFUL, NO_MULTI)
+                            .summary("Turns replies on or off, or skips the next."),
                     session("NO-EVICT (ON|OFF)", 3, ClientCommands::noEvict)
                             .flags(ADMIN, STATEFUL)
-                            .summary("Keeps the connection open when unread replies take too much memory."),
-                    session("TRACKING (ON|OFF) [REDIRECT id] [PREFIX prefix]... [BCAST] [OPTIN] [OPTOUT] [NOLOOP]", -3, ClientCommands::tracking)
+                            .summary(
+                                    "Keeps the connection open when unread replies take too much memory."),
+                    session(
+                                    "TRACKING (ON|OFF) [REDIRECT id] [PREFIX prefix]... [BCAST] [OPTIN] [OPTOUT] [NOLOOP]",
+                                    -3,
+                                    ClientCommands::tracking)
                             .flags(STATEFUL, NO_MULTI)
                             .summary("Sends invalidations for the keys that the client caches."),
-                    session("CACHING (YES|NO)", 3, ClientCommands::caching).flags(STATEFUL).summary("Decides whether the keys of the next command are tracked."),
-                    session("GETREDIR", 2, ClientCommands::getRedirect).summary("Returns the id of the client that receives the invalidations."),
-                    session("TRACKINGINFO", 2, ClientCommands::trackingInfo).summary("Returns the options of tracking."))
+                    session("CACHING (YES|NO)", 3, ClientCommands::caching)
+                            .flags(STATEFUL)
+                            .summary("Decides whether the keys of the next command are tracked."),
+                    session("GETREDIR", 2, ClientCommands::getRedirect)
+                            .summary(
+                                    "Returns the id of the client that receives the invalidations."),
+                    session("TRACKINGINFO", 2, ClientCommands::trackingInfo)
+                            .summary("Returns the options of tracking."))
             .flags(NOSCRIPT, LOADING, STALE)
             .summary("Inspects and controls connections."));
 
@@ -58,7 +87,8 @@ public final class ClientCommands {
 
     private static void getName(Call call) {
         String name = call.client().name();
-        call.reply(out -> out.bulkOrNil(name.isEmpty() ? null : name.getBytes(StandardCharsets.UTF_8)));
+        call.reply(out ->
+                out.bulkOrNil(name.isEmpty() ? null : name.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static void setName(Call call) throws RespException {
@@ -74,7 +104,8 @@ public final class ClientCommands {
     private static void setInfo(Call call) throws RespException {
         switch (call.option(2)) {
             case "lib-name" -> call.client().library(ConnectionCommands.checkedName(call.text(3)));
-            case "lib-ver" -> call.client().libraryVersion(ConnectionCommands.checkedName(call.text(3)));
+            case "lib-ver" ->
+                call.client().libraryVersion(ConnectionCommands.checkedName(call.text(3)));
             default -> throw new RespException("ERR Unrecognized option '" + call.text(2) + "'");
         }
         call.ok();
@@ -86,7 +117,8 @@ public final class ClientCommands {
         call.send(List.of(call.toNode()), ReplyHandlers.single((reply, out) -> {
             long count = reply.longField("count", 0);
             if (call.option(1).equals("list")) {
-                out.verbatim(new String(Objects.requireNonNull(reply.block()), StandardCharsets.UTF_8));
+                out.verbatim(
+                        new String(Objects.requireNonNull(reply.block()), StandardCharsets.UTF_8));
             } else if (!call.option(1).equals("kill") || call.count() > 3) {
                 out.integer(count);
             } else if (count == 0) {
@@ -99,18 +131,22 @@ public final class ClientCommands {
 
     private static void reply(Call call) throws RespException {
         requireResp(call);
-        call.client().replyMode(switch (call.option(2)) {
-            case "on" -> ClientState.ReplyMode.ON;
-            case "off" -> ClientState.ReplyMode.OFF;
-            case "skip" -> ClientState.ReplyMode.SKIP;
-            default -> throw RespException.syntax();
-        });
+        call.client()
+                .replyMode(
+                        switch (call.option(2)) {
+                            case "on" -> ClientState.ReplyMode.ON;
+                            case "off" -> ClientState.ReplyMode.OFF;
+                            case "skip" -> ClientState.ReplyMode.SKIP;
+                            default -> throw RespException.syntax();
+                        });
         call.ok();
     }
 
     private static void requireResp(Call call) throws RespException {
         if (call.client().usesText()) {
-            throw new RespException("ERR " + call.args().command() + " needs a Redis client, such as redis-cli -3; FOLLOW reports changes in the text protocol");
+            throw new RespException(
+                    "ERR " + call.args().command()
+                            + " needs a Redis client, such as redis-cli -3; FOLLOW reports changes in the text protocol");
         }
     }
 
@@ -134,8 +170,12 @@ public final class ClientCommands {
         if (options != null && earlier != null) {
             options.succeed(earlier);
         }
-        if (options != null && !options.prefixes().stream().allMatch(prefix -> call.login().user().mayUsePrefix(prefix, true, false))) {
-            throw new RespException("NOPERM this user has no permissions to read all keys with one of the prefixes");
+        if (options != null
+                && !options.prefixes().stream()
+                        .allMatch(
+                                prefix -> call.login().user().mayUsePrefix(prefix, true, false))) {
+            throw new RespException(
+                    "NOPERM this user has no permissions to read all keys with one of the prefixes");
         }
         call.sendAndPause(List.of(call.toNode()), ReplyHandlers.single((reply, out) -> {
             client.tracking(options);
@@ -146,7 +186,8 @@ public final class ClientCommands {
     private static void caching(Call call) throws RespException {
         Tracking tracking = call.client().tracking();
         if (tracking == null) {
-            throw new RespException("ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled");
+            throw new RespException(
+                    "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled");
         }
         tracking.caching(choice(call, "yes", "no"));
         call.ok();

@@ -213,12 +213,16 @@ public final class ConnectionCommands {
 
     private static void reset(Call call) throws RespException {
         ClientState client = call.client();
-        boolean isKnownToNode = client.tracking() != null || client.subscriptions().count() > 0 || client.subscriptions().monitors();
+        boolean isKnownToNode = client.tracking() != null
+                || client.subscriptions().count() > 0
+                || client.subscriptions().monitors();
         client.reset();
         call.login().reset();
         call.transaction().discard();
         if (isKnownToNode) {
-            call.sendAndPause(List.of(call.toNode()), ReplyHandlers.single((reply, out) -> out.simple("RESET")));
+            call.sendAndPause(
+                    List.of(call.toNode()),
+                    ReplyHandlers.single((reply, out) -> out.simple("RESET")));
         } else {
             call.reply(out -> out.simple("RESET"));
         }

@@ -36,9 +36,13 @@ final class InfoCommand {
         boolean isComplete = sections.contains("all") || sections.contains("everything");
         if (isDefault || isComplete || sections.contains("keyspace")) {
             // The reply counts the other databases too.
-            Request.Builder count = Request.builder(Verb.COUNT).option(Option.DB, 0).option(Option.SAMPLE);
+            Request.Builder count =
+                    Request.builder(Verb.COUNT).option(Option.DB, 0).option(Option.SAMPLE);
             // Clients send a plain INFO when they connect. It must not wait for a failover.
-            requests.add((isComplete || sections.contains("keyspace") ? count : count.option(Option.TIMEOUT, "200ms")).build());
+            requests.add((isComplete || sections.contains("keyspace")
+                            ? count
+                            : count.option(Option.TIMEOUT, "200ms"))
+                    .build());
         }
         call.send(
                 requests,
@@ -62,7 +66,8 @@ final class InfoCommand {
                         "uptime_in_seconds:" + uptime));
         texts.put(
                 "clients",
-                lines("connected_clients:" + item(process, "clients", "0"),
+                lines(
+                        "connected_clients:" + item(process, "clients", "0"),
                         "blocked_clients:" + item(stats, "blocked-clients", "0"),
                         "pubsub_clients:" + item(stats, "subscribers", "0"),
                         "tracking_clients:" + item(stats, "tracking-clients", "0")));
@@ -100,9 +105,12 @@ final class InfoCommand {
                 "memory",
                 "persistence",
                 "stats",
-                "replication", "commandstats", "cluster",
+                "replication",
+                "commandstats",
+                "cluster",
                 "keyspace")) {
-            boolean isDefault = !name.equals("commandstats") && (sections.isEmpty() || sections.contains("default"));
+            boolean isDefault = !name.equals("commandstats")
+                    && (sections.isEmpty() || sections.contains("default"));
             if (everything || isDefault || sections.contains(name)) {
                 text.append(text.length() == 0 ? "" : "\r\n")
                         .append("# ")
@@ -123,7 +131,11 @@ final class InfoCommand {
             text.append(String.format(
                     Locale.ROOT,
                     "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=0,failed_calls=%d\r\n",
-                    command.word(0), calls, micros, (double) micros / calls, command.longField("failed", 0)));
+                    command.word(0),
+                    calls,
+                    micros,
+                    (double) micros / calls,
+                    command.longField("failed", 0)));
         }
         return text.toString();
     }

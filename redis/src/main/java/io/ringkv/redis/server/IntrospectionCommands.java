@@ -155,7 +155,9 @@ public final class IntrospectionCommands {
             writeTyped(
                     "keynum", List.of("keynumidx", "firstkey", "keystep"), out, 0, 1, spec.step());
         } else {
-            int lastKey = spec.last() < 0 ? spec.last() == KeySpec.BEFORE_LAST ? -2 : -1 : spec.last() - spec.first();
+            int lastKey = spec.last() < 0
+                    ? spec.last() == KeySpec.BEFORE_LAST ? -2 : -1
+                    : spec.last() - spec.first();
             int limit = spec.last() == KeySpec.FIRST_HALF ? 2 : 0;
             writeTyped(
                     "range",

@@ -26,21 +26,36 @@ import java.util.List;
 /** The commands of publishers and subscribers. The client's node executes them, because it has all subscriptions. */
 public final class PubSubCommands {
     public static final List<Command> ALL = CommandGroup.PUBSUB.of(
-            publish("PUBLISH").summary("Sends a message to the subscribers of a channel, and returns their number."),
+            publish("PUBLISH")
+                    .summary(
+                            "Sends a message to the subscribers of a channel, and returns their number."),
             publish("SPUBLISH").summary("Sends a message to the subscribers of a shard channel."),
-            subscription("SUBSCRIBE channel...", -2).channels(Channels.ALL).summary("Receives the messages of channels."),
-            subscription("PSUBSCRIBE pattern...", -2).channels(Channels.ALL_AS_PATTERNS).summary("Receives the messages of the channels that match patterns."),
-            subscription("SSUBSCRIBE channel...", -2).channels(Channels.ALL).summary("Receives the messages of shard channels."),
+            subscription("SUBSCRIBE channel...", -2)
+                    .channels(Channels.ALL)
+                    .summary("Receives the messages of channels."),
+            subscription("PSUBSCRIBE pattern...", -2)
+                    .channels(Channels.ALL_AS_PATTERNS)
+                    .summary("Receives the messages of the channels that match patterns."),
+            subscription("SSUBSCRIBE channel...", -2)
+                    .channels(Channels.ALL)
+                    .summary("Receives the messages of shard channels."),
             subscription("UNSUBSCRIBE [channel...]", -1).summary("Ends subscriptions to channels."),
-            subscription("PUNSUBSCRIBE [pattern...]", -1).summary("Ends subscriptions to patterns."),
-            subscription("SUNSUBSCRIBE [channel...]", -1).summary("Ends subscriptions to shard channels."),
+            subscription("PUNSUBSCRIBE [pattern...]", -1)
+                    .summary("Ends subscriptions to patterns."),
+            subscription("SUNSUBSCRIBE [channel...]", -1)
+                    .summary("Ends subscriptions to shard channels."),
             container(
                             "PUBSUB",
-                            query("CHANNELS [pattern]", -2).summary("Lists the channels that have subscribers."),
-                            query("NUMSUB [channel...]", -2).summary("Counts the subscribers of channels."),
-                            query("NUMPAT", 2).summary("Counts the patterns that have subscribers."),
-                            query("SHARDCHANNELS [pattern]", -2).summary("Lists the shard channels that have subscribers."),
-                            query("SHARDNUMSUB [channel...]", -2).summary("Counts the subscribers of shard channels."))
+                            query("CHANNELS [pattern]", -2)
+                                    .summary("Lists the channels that have subscribers."),
+                            query("NUMSUB [channel...]", -2)
+                                    .summary("Counts the subscribers of channels."),
+                            query("NUMPAT", 2)
+                                    .summary("Counts the patterns that have subscribers."),
+                            query("SHARDCHANNELS [pattern]", -2)
+                                    .summary("Lists the shard channels that have subscribers."),
+                            query("SHARDNUMSUB [channel...]", -2)
+                                    .summary("Counts the subscribers of shard channels."))
                     .flags(PUBSUB, LOADING, STALE)
                     .summary("Inspects the subscriptions of the cluster."));
 
@@ -51,7 +66,9 @@ public final class PubSubCommands {
     private PubSubCommands() {}
 
     private static Declaration publish(String name) {
-        return query(name + " channel message", 3).channels(Channels.FIRST).flags(PUBSUB, MAY_REPLICATE, LOADING, STALE, FAST);
+        return query(name + " channel message", 3)
+                .channels(Channels.FIRST)
+                .flags(PUBSUB, MAY_REPLICATE, LOADING, STALE, FAST);
     }
 
     private static Declaration query(String syntax, int arity) {
@@ -59,7 +76,8 @@ public final class PubSubCommands {
     }
 
     private static Declaration subscription(String syntax, int arity) {
-        return session(syntax, arity, PubSubCommands::changeSubscriptions).flags(PUBSUB, NOSCRIPT, LOADING, STALE, STATEFUL, NO_MULTI);
+        return session(syntax, arity, PubSubCommands::changeSubscriptions)
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, STATEFUL, NO_MULTI);
     }
 
     /** RESP confirms each channel separately. The text protocol has one reply, the number of subscriptions. */

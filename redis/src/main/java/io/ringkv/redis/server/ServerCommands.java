@@ -135,10 +135,12 @@ public final class ServerCommands {
         try {
             events = KeyEvents.parse(call.text(3));
         } catch (IllegalArgumentException e) {
-            throw new RespException("ERR CONFIG SET failed (possibly related to argument '" + call.text(2) + "') - " + e.getMessage());
+            throw new RespException("ERR CONFIG SET failed (possibly related to argument '"
+                    + call.text(2) + "') - " + e.getMessage());
         }
         Request.Builder request = Request.builder(Verb.SET_CONFIG).argument(KeyEvents.NAME);
-        call.send(events.isEmpty() ? request : request.argument(events.toString()), ReplyHandlers.OK);
+        call.send(
+                events.isEmpty() ? request : request.argument(events.toString()), ReplyHandlers.OK);
     }
 
     private static @Nullable String configSetError(Call call, Map<String, String> parameters) {
@@ -150,7 +152,10 @@ public final class ServerCommands {
             }
             if (!value.equals(call.text(i + 1))) {
                 return "ERR CONFIG SET failed (possibly related to argument '" + call.text(i)
-                        + "') - " + (call.option(i).equals(KeyEvents.NAME) ? "set it in a command of its own" : "can't set immutable config");
+                        + "') - "
+                        + (call.option(i).equals(KeyEvents.NAME)
+                                ? "set it in a command of its own"
+                                : "can't set immutable config");
             }
         }
         return null;

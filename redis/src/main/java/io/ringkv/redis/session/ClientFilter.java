@@ -18,7 +18,10 @@ public final class ClientFilter {
     public static Predicate<ClientInfo> parse(Args args, long caller) throws RespException {
         return switch (args.name()) {
             case "client|list" -> ofList(args);
-            case "client|kill" -> args.count() == 3 ? client -> client.address().equals(args.text(2)) : ofKill(args, caller);
+            case "client|kill" ->
+                args.count() == 3
+                        ? client -> client.address().equals(args.text(2))
+                        : ofKill(args, caller);
             case "client|unblock" -> ofUnblock(args);
             default -> throw new IllegalArgumentException(args.command() + " selects no clients");
         };
@@ -60,14 +63,17 @@ public final class ClientFilter {
         return client -> filters.values().stream().allMatch(filter -> filter.test(client));
     }
 
-    private static Predicate<ClientInfo> ofKillOption(Args args, int i, long caller) throws RespException {
+    private static Predicate<ClientInfo> ofKillOption(Args args, int i, long caller)
+            throws RespException {
         String value = args.text(i + 1);
         return switch (args.option(i)) {
-            case "id" -> hasId(args.integer(i + 1, 1, Long.MAX_VALUE, "client-id should be greater than 0"));
+            case "id" ->
+                hasId(args.integer(i + 1, 1, Long.MAX_VALUE, "client-id should be greater than 0"));
             case "type" -> ofType(args, i + 1);
             case "addr" -> client -> client.address().equals(value);
             case "laddr" -> client -> client.localAddress().equals(value);
-            case "user" -> client -> client.user() != null && client.user().name().equals(value);
+            case "user" ->
+                client -> client.user() != null && client.user().name().equals(value);
             case "skipme" -> {
                 if (!args.is(i + 1, "yes", 0) && !args.is(i + 1, "no", 0)) {
                     throw RespException.syntax();

@@ -21,15 +21,23 @@ public final class ClientState {
     }
 
     /** The counts of what a connection has subscribed to. The node has the names. */
-    public record Subscriptions(long channels, long patterns, long shardChannels, boolean monitors) {
+    public record Subscriptions(
+            long channels, long patterns, long shardChannels, boolean monitors) {
         static final Subscriptions NONE = new Subscriptions(0, 0, 0, false);
 
         public static Subscriptions of(Reply reply) {
-            return new Subscriptions(reply.longField("sub", 0), reply.longField("psub", 0), reply.longField("ssub", 0), reply.longField("monitor", 0) > 0);
+            return new Subscriptions(
+                    reply.longField("sub", 0),
+                    reply.longField("psub", 0),
+                    reply.longField("ssub", 0),
+                    reply.longField("monitor", 0) > 0);
         }
 
         public Reply addTo(Reply reply) {
-            return reply.with("sub", channels).with("psub", patterns).with("ssub", shardChannels).with("monitor", monitors ? 1 : 0);
+            return reply.with("sub", channels)
+                    .with("psub", patterns)
+                    .with("ssub", shardChannels)
+                    .with("monitor", monitors ? 1 : 0);
         }
 
         public long count() {
@@ -69,7 +77,13 @@ public final class ClientState {
      * @param id unique in the cluster
      * @param clusterMode whether the client treats this node as one of a Redis Cluster, and follows {@code MOVED}
      */
-    public ClientState(long id, String address, String localAddress, boolean clusterMode, CommandMonitor monitor, WallClock clock) {
+    public ClientState(
+            long id,
+            String address,
+            String localAddress,
+            boolean clusterMode,
+            CommandMonitor monitor,
+            WallClock clock) {
         this.id = id;
         this.address = address;
         this.localAddress = localAddress;
@@ -236,17 +250,33 @@ public final class ClientState {
 
     public ClientInfo info(long connection, Login login, long idleSeconds) {
         String line = "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name
-                + " age=" + Math.max(0, clock.millis() - connectedMs) / 1000 + " idle=" + idleSeconds + " flags=" + flags()
-                + " db=" + database + " sub=" + subscriptions.channels + " psub=" + subscriptions.patterns
-                + " ssub=" + subscriptions.shardChannels + " cmd=" + (lastCommand.equals("NULL") ? lastCommand : lastCommand.toLowerCase(Locale.ROOT))
-                + " user=" + login.user().name() + " redir=" + (tracking == null ? -1 : tracking.redirect())
-                + " resp=" + (resp3 ? 3 : 2) + " lib-name=" + library + " lib-ver=" + libraryVersion + "\n";
-        return new ClientInfo(connection, id, address, localAddress, login.isAuthenticated() ? login.user() : null, subscriptions.count() > 0, line);
+                + " age=" + Math.max(0, clock.millis() - connectedMs) / 1000 + " idle="
+                + idleSeconds + " flags=" + flags()
+                + " db=" + database + " sub=" + subscriptions.channels + " psub="
+                + subscriptions.patterns
+                + " ssub=" + subscriptions.shardChannels + " cmd="
+                + (lastCommand.equals("NULL") ? lastCommand : lastCommand.toLowerCase(Locale.ROOT))
+                + " user=" + login.user().name() + " redir="
+                + (tracking == null ? -1 : tracking.redirect())
+                + " resp=" + (resp3 ? 3 : 2) + " lib-name=" + library + " lib-ver=" + libraryVersion
+                + "\n";
+        return new ClientInfo(
+                connection,
+                id,
+                address,
+                localAddress,
+                login.isAuthenticated() ? login.user() : null,
+                subscriptions.count() > 0,
+                line);
     }
 
     private String flags() {
-        String flags = (subscriptions.monitors ? "O" : "") + (subscriptions.count() > 0 ? "P" : "") + (blocked ? "b" : "")
-                + (tracking == null ? "" : tracking.prefixes().isEmpty() ? "t" : "tB") + (readOnly ? "r" : "") + (noEvict ? "e" : "");
+        String flags = (subscriptions.monitors ? "O" : "")
+                + (subscriptions.count() > 0 ? "P" : "")
+                + (blocked ? "b" : "")
+                + (tracking == null ? "" : tracking.prefixes().isEmpty() ? "t" : "tB")
+                + (readOnly ? "r" : "")
+                + (noEvict ? "e" : "");
         return flags.isEmpty() ? "N" : flags;
     }
 }

@@ -27,7 +27,9 @@ final class CommandGuard {
             return "ERR Command not allowed inside a transaction";
         }
         boolean changesSubscriptions = command.has(Flag.PUBSUB) && command.has(Flag.STATEFUL);
-        if (session.client().isInSubscribedMode() && !changesSubscriptions && !WHILE_SUBSCRIBED.contains(args.name())) {
+        if (session.client().isInSubscribedMode()
+                && !changesSubscriptions
+                && !WHILE_SUBSCRIBED.contains(args.name())) {
             return "ERR Can't execute '" + args.name()
                     + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
         }

@@ -37,7 +37,10 @@ public final class CommandMonitor {
     /** As in Redis, administrative commands are left out. */
     void report(Args args, int database, String address) {
         if (receiver != null && !args.command().has(Flag.ADMIN)) {
-            report(args.command().has(Flag.SECRET) ? args.words().subList(0, 1) : args.words(), database, address);
+            report(
+                    args.command().has(Flag.SECRET) ? args.words().subList(0, 1) : args.words(),
+                    database,
+                    address);
         }
     }
 
@@ -59,7 +62,13 @@ public final class CommandMonitor {
 
     private void report(List<byte[]> words, int database, String address) {
         long millis = clock.millis();
-        StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%d.%03d000 [%d %s]", millis / 1000, millis % 1000, database, address));
+        StringBuilder line = new StringBuilder(String.format(
+                Locale.ROOT,
+                "%d.%03d000 [%d %s]",
+                millis / 1000,
+                millis % 1000,
+                database,
+                address));
         int next = 0;
         while (next < words.size() && line.length() < LINE_CHARS_MAX) {
             appendQuoted(words.get(next++), line);
@@ -82,6 +91,9 @@ public final class CommandMonitor {
                 line.append((char) word[i]);
             }
         }
-        line.append(word.length > WORD_BYTES_MAX ? "... (" + (word.length - WORD_BYTES_MAX) + " more bytes)\"" : "\"");
+        line.append(
+                word.length > WORD_BYTES_MAX
+                        ? "... (" + (word.length - WORD_BYTES_MAX) + " more bytes)\""
+                        : "\"");
     }
 }

@@ -52,14 +52,20 @@ final class DataCommands {
     }
 
     /** The node tries the keys of several slots one by one, which is not possible for a move. */
-    private static void sendBlocking(Args args, boolean inOneSlot, Session session) throws RespException {
+    private static void sendBlocking(Args args, boolean inOneSlot, Session session)
+            throws RespException {
         ClientState client = session.client();
         args.blockMillis();
-        boolean waitsForAllKeys = Objects.requireNonNull(args.command().blocking()).waitedKeys(args).size() == args.keys().size();
+        boolean waitsForAllKeys = Objects.requireNonNull(args.command().blocking())
+                        .waitedKeys(args)
+                        .size()
+                == args.keys().size();
         if (!inOneSlot && (client.clusterMode() || !waitsForAllKeys)) {
             throw KeyRouting.crossSlot();
         }
-        session.sendAndPause(List.of(call(args, session)), ReplyHandlers.andThen(ReplyHandlers.RAW, () -> client.blocked(false)));
+        session.sendAndPause(
+                List.of(call(args, session)),
+                ReplyHandlers.andThen(ReplyHandlers.RAW, () -> client.blocked(false)));
         client.blocked(true);
     }
 

@@ -65,7 +65,10 @@ final class Exec implements ReplyHandler {
             Request request = requests.get(i);
             boolean loadsScript =
                     request.verb() == Verb.SCRIPT && request.argument(0).equals("LOAD");
-            (request.verb().isData() && request.hasKey() ? inBatch : loadsScript ? beforeBatch : afterBatch).add(i);
+            (request.verb().isData() && request.hasKey()
+                            ? inBatch
+                            : loadsScript ? beforeBatch : afterBatch)
+                    .add(i);
         }
         this.batchPending = !inBatch.isEmpty() || !watches.isEmpty();
     }

@@ -38,7 +38,10 @@ final class KeyRouting {
 
     static Request withOptions(Request request, ClientState client) {
         // A replica could return an old value after its invalidation, which would then stay cached.
-        boolean fromReplica = client.readOnly() && client.tracking() == null && !request.writes() && request.verb() != Verb.WATCH;
+        boolean fromReplica = client.readOnly()
+                && client.tracking() == null
+                && !request.writes()
+                && request.verb() != Verb.WATCH;
         if (!client.clusterMode() && !fromReplica || !request.verb().isData()) {
             return request.in(client.database());
         }

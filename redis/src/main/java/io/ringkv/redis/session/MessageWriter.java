@@ -18,7 +18,8 @@ public final class MessageWriter {
             case MONITORED -> out.simple(new String(message.payload(), StandardCharsets.UTF_8));
             case INVALIDATION -> writeInvalidation(message.channel(), out);
             case SHARD_PUBLISHED -> writePublished("smessage", message, out);
-            case PUBLISHED, KEY_EVENT -> writePublished(message.pattern() == null ? "message" : "pmessage", message, out);
+            case PUBLISHED, KEY_EVENT ->
+                writePublished(message.pattern() == null ? "message" : "pmessage", message, out);
         }
     }
 

@@ -78,8 +78,11 @@ public final class ReplyHandlers {
         if (reply.isError(ErrorCode.NOT_LOGGED_IN)) {
             return "WRONGPASS invalid username-password pair or user is disabled.";
         }
-        // A client that runs a session of its own gets errors that a server's session has translated already.
-        if (reply.isError(ErrorCode.COMMAND_FAILED) || reply.text().startsWith("CLUSTERDOWN ") || reply.text().startsWith("TRYAGAIN ")) {
+        // A client that runs a session of its own gets errors that a server's session has
+        // translated already.
+        if (reply.isError(ErrorCode.COMMAND_FAILED)
+                || reply.text().startsWith("CLUSTERDOWN ")
+                || reply.text().startsWith("TRYAGAIN ")) {
             return reply.text();
         }
         if ("coordinator".equals(reply.field("role"))) {

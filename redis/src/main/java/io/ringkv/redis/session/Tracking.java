@@ -88,10 +88,12 @@ public final class Tracking {
     /** Takes over the prefixes of the connection's earlier options, which must have the same mode. */
     public void succeed(Tracking earlier) throws RespException {
         if (broadcast != earlier.broadcast) {
-            throw new RespException("ERR You can't switch BCAST mode on/off before disabling tracking for this client, and then re-enabling it with a different mode.");
+            throw new RespException(
+                    "ERR You can't switch BCAST mode on/off before disabling tracking for this client, and then re-enabling it with a different mode.");
         }
         if (optIn && earlier.optOut || optOut && earlier.optIn) {
-            throw new RespException("ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, and then re-enabling it with a different mode.");
+            throw new RespException(
+                    "ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, and then re-enabling it with a different mode.");
         }
         earlier.prefixes.stream()
                 .filter(prefix -> prefixes.stream().noneMatch(own -> Arrays.equals(own, prefix)))
@@ -126,7 +128,8 @@ public final class Tracking {
     public void caching(boolean yes) throws RespException {
         if (yes ? !optIn : !optOut) {
             throw new RespException("ERR CLIENT CACHING " + (yes ? "YES" : "NO")
-                    + " is only valid when tracking is enabled in " + (yes ? "OPTIN" : "OPTOUT") + " mode.");
+                    + " is only valid when tracking is enabled in " + (yes ? "OPTIN" : "OPTOUT")
+                    + " mode.");
         }
         cachingCommands = 2;
     }
@@ -139,10 +142,13 @@ public final class Tracking {
     /** Returns the request that tracks the keys of a read or a script; null if there are none to track. */
     @Nullable
     Request requestFor(Args args) {
-        boolean reads = args.command().has(Flag.READONLY) || args.command().group() == CommandGroup.SCRIPTING;
+        boolean reads = args.command().has(Flag.READONLY)
+                || args.command().group() == CommandGroup.SCRIPTING;
         boolean isWanted = optIn ? cachingCommands > 0 : !broadcast && cachingCommands == 0;
         return reads && isWanted && !args.keys().isEmpty()
-                ? Request.builder(Verb.TRACK).value(RespArray.encode(args.keys())).build()
+                ? Request.builder(Verb.TRACK)
+                        .value(RespArray.encode(args.keys()))
+                        .build()
                 : null;
     }
 }

@@ -70,7 +70,8 @@ final class BlockingRead implements Blocking {
 
     @Override
     public Args forKey(Args args, int index) {
-        List<byte[]> words = new ArrayList<>(args.words().subList(0, args.count() - 2 * args.keys().size()));
+        List<byte[]> words = new ArrayList<>(
+                args.words().subList(0, args.count() - 2 * args.keys().size()));
         words.add(args.keys().get(index));
         words.add(args.bytes(idIndex(args, index)));
         return new Args(args.command(), words);

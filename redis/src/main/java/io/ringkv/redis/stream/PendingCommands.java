@@ -26,7 +26,8 @@ public final class PendingCommands {
             write("XACK key group id...", -4, PendingCommands::xack)
                     .key(1, WRITE)
                     .flags(FAST)
-                    .event("").summary("Acknowledges entries and returns how many were pending."),
+                    .event("")
+                    .summary("Acknowledges entries and returns how many were pending."),
             read(
                             "XPENDING key group [[IDLE min-idle-time] start end count [consumer]]",
                             -3,
@@ -39,14 +40,16 @@ public final class PendingCommands {
                             Claim::xclaim)
                     .key(1, READ_WRITE)
                     .flags(FAST)
-                    .event("").summary("Transfers pending entries to a consumer."),
+                    .event("")
+                    .summary("Transfers pending entries to a consumer."),
             write(
                             "XAUTOCLAIM key group consumer min-idle-time start [COUNT count] [JUSTID]",
                             -6,
                             Claim::xautoclaim)
                     .key(1, READ_WRITE)
                     .flags(FAST)
-                    .event("").summary("Transfers pending entries that have been idle for long enough."));
+                    .event("")
+                    .summary("Transfers pending entries that have been idle for long enough."));
 
     private PendingCommands() {}
 

@@ -45,7 +45,8 @@ public final class ReadCommands {
                     .streamKeys(4, READ_WRITE)
                     .parsedBy(ReadCommands::new)
                     .blocking(new BlockingRead())
-                    .event("").summary(
+                    .event("")
+                    .summary(
                             "Delivers new entries to a consumer for the id >, and otherwise its pending ones."));
 
     /** @param after null for the entries that the group has not delivered yet */

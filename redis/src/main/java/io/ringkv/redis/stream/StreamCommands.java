@@ -35,7 +35,8 @@ public final class StreamCommands {
                             StreamCommands::xadd)
                     .key(1, WRITE)
                     .flags(DENYOOM, FAST)
-                    .event("").summary("Appends an entry and returns its id, which is generated for *."),
+                    .event("")
+                    .summary("Appends an entry and returns its id, which is generated for *."),
             read(
                             "XLEN key",
                             2,

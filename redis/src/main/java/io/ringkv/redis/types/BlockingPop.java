@@ -27,7 +27,9 @@ public record BlockingPop(ValueType type, Form form) implements Blocking {
     private record Elements(ValueType type) implements Need {
         @Override
         public long available(Keyspace keys, byte[] key) throws RespException {
-            return type == ValueType.LIST ? keys.openList(key).size() : keys.openSortedSet(key).size();
+            return type == ValueType.LIST
+                    ? keys.openList(key).size()
+                    : keys.openSortedSet(key).size();
         }
     }
 
@@ -82,8 +84,11 @@ public record BlockingPop(ValueType type, Form form) implements Blocking {
         List<RespValue> parts = reply.elements();
         List<byte[]> words = new ArrayList<>();
         if (type == ValueType.LIST) {
-            boolean left = form == Form.SINGLE ? args.name().equals("blpop") : args.is(3 + args.keys().size(), "left", 0);
-            List<RespValue> taken = form == Form.SINGLE ? parts.subList(1, 2) : parts.get(1).elements();
+            boolean left = form == Form.SINGLE
+                    ? args.name().equals("blpop")
+                    : args.is(3 + args.keys().size(), "left", 0);
+            List<RespValue> taken =
+                    form == Form.SINGLE ? parts.subList(1, 2) : parts.get(1).elements();
             words.addAll(List.of(ascii(left ? "LPUSH" : "RPUSH"), parts.get(0).bytes()));
             for (int i = taken.size() - 1; i >= 0; i--) {
                 words.add(taken.get(i).bytes());
@@ -95,7 +100,8 @@ public record BlockingPop(ValueType type, Form form) implements Blocking {
         List<List<RespValue>> members = form == Form.SINGLE
                 ? List.of(parts.subList(1, 3))
                 : parts.get(1).elements().stream().map(RespValue::elements).toList();
-        members.forEach(member -> words.addAll(List.of(member.get(1).bytes(), member.get(0).bytes())));
+        members.forEach(member ->
+                words.addAll(List.of(member.get(1).bytes(), member.get(0).bytes())));
         return words;
     }
 

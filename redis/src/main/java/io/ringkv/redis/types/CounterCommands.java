@@ -23,16 +23,19 @@ import java.util.Objects;
 public final class CounterCommands {
     public static final List<Command> ALL = CommandGroup.STRING.of(
             counter("INCR key", 2, (args, keys, out) -> add(args, keys, out, 1))
-                    .event("incrby").summary("Adds 1 to an integer."),
+                    .event("incrby")
+                    .summary("Adds 1 to an integer."),
             counter("DECR key", 2, (args, keys, out) -> add(args, keys, out, -1))
-                    .event("incrby").summary("Subtracts 1 from an integer."),
+                    .event("incrby")
+                    .summary("Subtracts 1 from an integer."),
             counter(
                             "INCRBY key increment",
                             3,
                             (args, keys, out) -> add(args, keys, out, args.integer(2)))
                     .summary("Adds to an integer."),
             counter("DECRBY key decrement", 3, CounterCommands::decrby)
-                    .event("incrby").summary("Subtracts from an integer."),
+                    .event("incrby")
+                    .summary("Subtracts from an integer."),
             counter("INCRBYFLOAT key increment", 3, CounterCommands::incrbyfloat)
                     .summary("Adds to a floating-point number."));
 

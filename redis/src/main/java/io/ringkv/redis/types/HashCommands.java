@@ -40,11 +40,13 @@ public final class HashCommands {
             write("HMSET key (field value)...", -4, HashCommands::hmset)
                     .key(1, WRITE)
                     .flags(DENYOOM, FAST)
-                    .event("hset").summary("Sets fields."),
+                    .event("hset")
+                    .summary("Sets fields."),
             write("HSETNX key field value", 4, HashCommands::hsetnx)
                     .key(1, WRITE)
                     .flags(DENYOOM, FAST)
-                    .event("hset").summary("Sets a field unless it exists."),
+                    .event("hset")
+                    .summary("Sets a field unless it exists."),
             read("HGET key field", 3, (args, keys, out) -> out.bulkOrNil(value(args, keys)))
                     .key(1, READ)
                     .flags(FAST)

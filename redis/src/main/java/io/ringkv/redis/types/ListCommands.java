@@ -29,8 +29,12 @@ public final class ListCommands {
     public static final List<Command> ALL = CommandGroup.LIST.of(
             push("LPUSH", true, false).summary("Prepends elements and returns the new length."),
             push("RPUSH", false, false).summary("Appends elements and returns the new length."),
-            push("LPUSHX", true, true).event("lpush").summary("Prepends elements if the list exists."),
-            push("RPUSHX", false, true).event("rpush").summary("Appends elements if the list exists."),
+            push("LPUSHX", true, true)
+                    .event("lpush")
+                    .summary("Prepends elements if the list exists."),
+            push("RPUSHX", false, true)
+                    .event("rpush")
+                    .summary("Appends elements if the list exists."),
             read(
                             "LLEN key",
                             2,

@@ -42,7 +42,8 @@ public final class ListPopCommands {
                     .key(1, READ_WRITE)
                     .key(2, WRITE)
                     .flags(DENYOOM)
-                    .event("").summary("Moves an element from one list to another, and returns it."),
+                    .event("")
+                    .summary("Moves an element from one list to another, and returns it."),
             write(
                             "RPOPLPUSH source destination",
                             3,
@@ -50,11 +51,18 @@ public final class ListPopCommands {
                     .key(1, READ_WRITE)
                     .key(2, WRITE)
                     .flags(DENYOOM)
-                    .event("").summary("Is the same as LMOVE with RIGHT LEFT."),
-            
-            blockingPop("BLPOP", true).summary("Removes and returns the first element of the first list that has one, or waits."),
-            blockingPop("BRPOP", false).summary("Removes and returns the last element of the first list that has one, or waits."),
-            write("BLMPOP timeout numkeys key... (LEFT|RIGHT) [COUNT count]", -5, ListPopCommands::lmpop)
+                    .event("")
+                    .summary("Is the same as LMOVE with RIGHT LEFT."),
+            blockingPop("BLPOP", true)
+                    .summary(
+                            "Removes and returns the first element of the first list that has one, or waits."),
+            blockingPop("BRPOP", false)
+                    .summary(
+                            "Removes and returns the last element of the first list that has one, or waits."),
+            write(
+                            "BLMPOP timeout numkeys key... (LEFT|RIGHT) [COUNT count]",
+                            -5,
+                            ListPopCommands::lmpop)
                     .countedKeys(2, READ_WRITE)
                     .parsedBy(args -> MultiPop.parse(args, ValueType.LIST))
                     .blocking(new BlockingPop(ValueType.LIST, BlockingPop.Form.MULTIPLE))
@@ -65,7 +73,8 @@ public final class ListPopCommands {
                         isLeft(args, 4);
                     })
                     .summary("Is like LMOVE, but waits for an element."),
-            blockingMove("BRPOPLPUSH source destination timeout", 4).summary("Is the same as BLMOVE with RIGHT LEFT."));
+            blockingMove("BRPOPLPUSH source destination timeout", 4)
+                    .summary("Is the same as BLMOVE with RIGHT LEFT."));
 
     private ListPopCommands() {}
 
@@ -166,5 +175,4 @@ public final class ListPopCommands {
         keys.addEvent(ValueType.LIST, popEvent(fromLeft), args.bytes(1));
         out.bulk(element);
     }
-
 }

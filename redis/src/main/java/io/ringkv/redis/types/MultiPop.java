@@ -14,7 +14,8 @@ public record MultiPop(boolean fromStart, long count) {
         String start = type == ValueType.LIST ? "left" : "min";
         String end = type == ValueType.LIST ? "right" : "max";
         int keyCountAt = args.blocks() ? 2 : 1;
-        long keyCount = args.integer(keyCountAt, 1, Long.MAX_VALUE, "numkeys should be greater than 0");
+        long keyCount =
+                args.integer(keyCountAt, 1, Long.MAX_VALUE, "numkeys should be greater than 0");
         int at = (int) Math.min(keyCount, args.count()) + keyCountAt + 1;
         if (!args.is(at, start, 0) && !args.is(at, end, 0)) {
             throw RespException.syntax();

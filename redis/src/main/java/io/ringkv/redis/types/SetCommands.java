@@ -82,7 +82,8 @@ public final class SetCommands {
                     .key(1, READ_WRITE)
                     .key(2, WRITE)
                     .flags(FAST)
-                    .event("").summary("Moves a member from one set to another."),
+                    .event("")
+                    .summary("Moves a member from one set to another."),
             write("SPOP key [count]", -2, SetCommands::spop)
                     .key(1, READ_WRITE)
                     .flags(FAST)

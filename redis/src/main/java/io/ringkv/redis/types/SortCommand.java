@@ -39,7 +39,8 @@ public final class SortCommand {
             sort(write("SORT" + OPTIONS + " [STORE destination]", -2, SortCommand::run))
                     .keyAfter("store", 2, WRITE)
                     .flags(DENYOOM)
-                    .event("sortstore").summary("Returns or stores the sorted elements of a list, set or sorted set."),
+                    .event("sortstore")
+                    .summary("Returns or stores the sorted elements of a list, set or sorted set."),
             sort(read("SORT_RO" + OPTIONS, -2, SortCommand::run))
                     .summary("Returns the sorted elements of a list, set or sorted set."));
 

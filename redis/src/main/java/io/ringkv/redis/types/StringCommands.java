@@ -41,19 +41,23 @@ public final class StringCommands {
             write("SETNX key value", 3, StringCommands::setnx)
                     .key(1, WRITE)
                     .flags(DENYOOM, FAST)
-                    .event("set").summary("Sets a key unless it exists."),
+                    .event("set")
+                    .summary("Sets a key unless it exists."),
             write("SETEX key seconds value", 4, setex(ExpiryUnit.EX))
                     .key(1, WRITE)
                     .flags(DENYOOM)
-                    .event("set").summary("Sets a key with a time to live in seconds."),
+                    .event("set")
+                    .summary("Sets a key with a time to live in seconds."),
             write("PSETEX key milliseconds value", 4, setex(ExpiryUnit.PX))
                     .key(1, WRITE)
                     .flags(DENYOOM)
-                    .event("set").summary("Sets a key with a time to live in milliseconds."),
+                    .event("set")
+                    .summary("Sets a key with a time to live in milliseconds."),
             write("GETSET key value", 3, StringCommands::getset)
                     .key(1, READ_WRITE)
                     .flags(DENYOOM, FAST)
-                    .event("set").summary("Sets a key and returns its previous value."),
+                    .event("set")
+                    .summary("Sets a key and returns its previous value."),
             write("GETDEL key", 2, StringCommands::getdel)
                     .key(1, READ_WRITE)
                     .flags(FAST)
@@ -74,11 +78,13 @@ public final class StringCommands {
                     .keys(2, WRITE)
                     .acrossSlots(Declaration.Merge.ALL_OK)
                     .flags(DENYOOM)
-                    .event("set").summary("Sets several keys, atomically for each slot."),
+                    .event("set")
+                    .summary("Sets several keys, atomically for each slot."),
             write("MSETNX (key value)...", -3, StringCommands::msetnx)
                     .keys(2, WRITE)
                     .flags(DENYOOM)
-                    .event("set").summary("Sets several keys unless one of them exists."),
+                    .event("set")
+                    .summary("Sets several keys unless one of them exists."),
             read("STRLEN key", 2, StringCommands::strlen)
                     .key(1, METADATA)
                     .flags(FAST)

@@ -38,7 +38,9 @@ public record RespValue(Type type, byte[] bytes, List<RespValue> elements) {
 
     /** Whether the encoded reply is nil, in either version of RESP. */
     public static boolean isNil(byte @Nullable [] reply) {
-        return reply != null && reply.length > 1 && (reply[0] == '_' || (reply[0] == '$' || reply[0] == '*') && reply[1] == '-');
+        return reply != null
+                && reply.length > 1
+                && (reply[0] == '_' || (reply[0] == '$' || reply[0] == '*') && reply[1] == '-');
     }
 
     /** Returns {@link #bytes} decoded as UTF-8. */

@@ -98,9 +98,18 @@ public final class SortedSetCommands {
                     .countedKeys(1, READ_WRITE)
                     .parsedBy(args -> MultiPop.parse(args, ValueType.ZSET))
                     .summary("Removes and returns members of the first sorted set that has any."),
-            blockingPop("BZPOPMIN", false).event("zpopmin").summary("Removes and returns the lowest member of the first sorted set that has one, or waits."),
-            blockingPop("BZPOPMAX", true).event("zpopmax").summary("Removes and returns the highest member of the first sorted set that has one, or waits."),
-            write("BZMPOP timeout numkeys key... (MIN|MAX) [COUNT count]", -5, SortedSetCommands::zmpop)
+            blockingPop("BZPOPMIN", false)
+                    .event("zpopmin")
+                    .summary(
+                            "Removes and returns the lowest member of the first sorted set that has one, or waits."),
+            blockingPop("BZPOPMAX", true)
+                    .event("zpopmax")
+                    .summary(
+                            "Removes and returns the highest member of the first sorted set that has one, or waits."),
+            write(
+                            "BZMPOP timeout numkeys key... (MIN|MAX) [COUNT count]",
+                            -5,
+                            SortedSetCommands::zmpop)
                     .countedKeys(2, READ_WRITE)
                     .parsedBy(args -> MultiPop.parse(args, ValueType.ZSET))
                     .blocking(new BlockingPop(ValueType.ZSET, BlockingPop.Form.MULTIPLE))

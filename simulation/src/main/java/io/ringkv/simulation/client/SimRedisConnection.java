@@ -26,7 +26,12 @@ public final class SimRedisConnection implements ClientActor {
     private long connection = -1;
     private boolean isConnected;
 
-    public SimRedisConnection(World world, SimNetwork network, String name, Consumer<RespValue> onValue, Runnable onClosed) {
+    public SimRedisConnection(
+            World world,
+            SimNetwork network,
+            String name,
+            Consumer<RespValue> onValue,
+            Runnable onClosed) {
         this.host = new SimHost(world, name, 1, 0);
         this.network = network;
         this.onValue = onValue;
@@ -46,7 +51,10 @@ public final class SimRedisConnection implements ClientActor {
     /** Sends a command whose words are separated by spaces, followed by words that may contain spaces. */
     public void send(String command, String... more) {
         RespArray.write(
-                Stream.concat(Stream.of(command.split(" ")), Stream.of(more)).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList(), unsent);
+                Stream.concat(Stream.of(command.split(" ")), Stream.of(more))
+                        .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                        .toList(),
+                unsent);
         flush();
     }
 
@@ -92,7 +100,8 @@ public final class SimRedisConnection implements ClientActor {
 
     @Override
     public void reply(long now, long from, Reply reply) {
-        throw new IllegalStateException("a Redis client got a reply of the text protocol: " + reply);
+        throw new IllegalStateException(
+                "a Redis client got a reply of the text protocol: " + reply);
     }
 
     @Override

@@ -27,7 +27,8 @@ public final class MessagingClients {
         context = new Context(world, network, cluster.nodes(), new ArrayList<>());
         random = world.stream("messaging");
         SimHost host = new SimHost(world, "producer", 1, 0);
-        RequestSender producer = new RandomNodeSender(host, network, cluster, 0, world.stream("producer"));
+        RequestSender producer =
+                new RandomNodeSender(host, network, cluster, 0, world.stream("producer"));
         host.boot(producer);
         jobs = new SimJobQueue(context, producer);
         channel = new SimChannel(context, jobs);
@@ -64,7 +65,8 @@ public final class MessagingClients {
             throw new IllegalStateException("the remaining jobs cannot be read");
         }
         if (!await(channel::publishesEverywhere, boundNanos)) {
-            throw new IllegalStateException("some node cannot publish after all faults were healed");
+            throw new IllegalStateException(
+                    "some node cannot publish after all faults were healed");
         }
         if (!await(() -> channel.problem() == null, boundNanos)) {
             context.violated(Objects.requireNonNull(channel.problem()));
@@ -77,7 +79,9 @@ public final class MessagingClients {
 
     private boolean await(BooleanSupplier condition, long boundNanos) {
         World world = context.world();
-        for (long until = world.now() + boundNanos; world.now() < until; world.runUntil(world.now() + STEP_NANOS_MAX)) {
+        for (long until = world.now() + boundNanos;
+                world.now() < until;
+                world.runUntil(world.now() + STEP_NANOS_MAX)) {
             if (condition.getAsBoolean()) {
                 return true;
             }

@@ -26,7 +26,8 @@ final class SimCache {
             connection.open(context.randomNode(random));
             connection.send("HELLO 3");
             connection.send("SELECT " + SimJobQueue.DATABASE);
-            connection.send("CLIENT TRACKING ON" + (random.nextInt(4) == 0 ? " BCAST PREFIX " + SimJobQueue.LAST_JOB : ""));
+            connection.send("CLIENT TRACKING ON"
+                    + (random.nextInt(4) == 0 ? " BCAST PREFIX " + SimJobQueue.LAST_JOB : ""));
             pendingReplies = 3;
         } else if (pendingReplies == 0 && cached == null) {
             connection.send("GET " + SimJobQueue.LAST_JOB);

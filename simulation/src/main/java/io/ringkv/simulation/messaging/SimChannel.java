@@ -24,7 +24,9 @@ final class SimChannel {
             List.of("CLIENT LIST"),
             List.of("PUBSUB NUMSUB news"),
             List.of("CONFIG SET notify-keyspace-events KEA"),
-            List.of("FUNCTION LOAD REPLACE", "#!lua name=library\nredis.register_function('one', function() return 1 end)"),
+            List.of(
+                    "FUNCTION LOAD REPLACE",
+                    "#!lua name=library\nredis.register_function('one', function() return 1 end)"),
             List.of("FCALL one 0"));
 
     private record Published(long number, SimHost node, long generation) {}
@@ -140,7 +142,10 @@ final class SimChannel {
     /** Publishes through one running node after the other. Returns true once that has succeeded on each. */
     boolean publishesEverywhere() {
         isFinishing = true;
-        SimHost next = context.nodes().stream().filter(node -> node.running() && !working.contains(node.name())).findFirst().orElse(null);
+        SimHost next = context.nodes().stream()
+                .filter(node -> node.running() && !working.contains(node.name()))
+                .findFirst()
+                .orElse(null);
         if (!isBusy && next != null) {
             publisher.close();
             publisher.open(next);
@@ -157,7 +162,8 @@ final class SimChannel {
             int position = arrivalOrder.getOrDefault(message.number, -1);
             if (message.node.generation() == message.generation) {
                 if (position <= previous) {
-                    return "message " + message.number + " was acknowledged, but is missing or out of order, and its subscriber is still connected";
+                    return "message " + message.number
+                            + " was acknowledged, but is missing or out of order, and its subscriber is still connected";
                 }
                 previous = position;
             }

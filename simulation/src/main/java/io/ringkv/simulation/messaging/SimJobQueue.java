@@ -117,8 +117,19 @@ final class SimJobQueue implements RequestSender.Outcome {
         if (!isProducing) {
             isProducing = true;
             byte[] key = LAST_JOB.getBytes(StandardCharsets.UTF_8);
-            ScriptCall call = new ScriptCall(false, PUSH.getBytes(StandardCharsets.UTF_8), List.of(key), List.of(WholeNumber.text(++lastJob)));
-            producer.submit(Request.builder(Verb.EVAL).option(Option.DB, DATABASE).argument(key).value(call.encode()).build(), random.nextBoolean(), this);
+            ScriptCall call = new ScriptCall(
+                    false,
+                    PUSH.getBytes(StandardCharsets.UTF_8),
+                    List.of(key),
+                    List.of(WholeNumber.text(++lastJob)));
+            producer.submit(
+                    Request.builder(Verb.EVAL)
+                            .option(Option.DB, DATABASE)
+                            .argument(key)
+                            .value(call.encode())
+                            .build(),
+                    random.nextBoolean(),
+                    this);
         }
     }
 
@@ -167,8 +178,16 @@ final class SimJobQueue implements RequestSender.Outcome {
     boolean readStored() {
         if (stored == null && !isProducing) {
             isProducing = true;
-            List<byte[]> words = Stream.of("LRANGE", "jobs", "0", "-1").map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
-            producer.submit(Request.builder(Verb.CALL).option(Option.DB, DATABASE).value(RespArray.encode(words)).build(), false, new StoredJobs());
+            List<byte[]> words = Stream.of("LRANGE", "jobs", "0", "-1")
+                    .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                    .toList();
+            producer.submit(
+                    Request.builder(Verb.CALL)
+                            .option(Option.DB, DATABASE)
+                            .value(RespArray.encode(words))
+                            .build(),
+                    false,
+                    new StoredJobs());
         }
         return stored != null;
     }
@@ -176,7 +195,9 @@ final class SimJobQueue implements RequestSender.Outcome {
     private final class StoredJobs implements RequestSender.Outcome {
         @Override
         public void replied(Reply reply) {
-            stored = RespValue.parse(Objects.requireNonNull(reply.block())).elements().stream().map(job -> Long.parseLong(job.text())).toList();
+            stored = RespValue.parse(Objects.requireNonNull(reply.block())).elements().stream()
+                    .map(job -> Long.parseLong(job.text()))
+                    .toList();
         }
 
         @Override
@@ -198,7 +219,8 @@ final class SimJobQueue implements RequestSender.Outcome {
         }
         owed.removeAll(delivered);
         if (owed.size() > mayBeLost) {
-            context.violated("the jobs " + owed + " are lost, but only " + mayBeLost + " waits ended without a reply");
+            context.violated("the jobs " + owed + " are lost, but only " + mayBeLost
+                    + " waits ended without a reply");
         }
     }
 }

@@ -172,7 +172,8 @@ public record SimSettings(
     public boolean usesMessages() {
         return rules.allEnabled()
                 ? seed % 3 == 2
-                : Stream.of(Rule.K2, Rule.K3, Rule.K4, Rule.K5, Rule.P1, Rule.P3, Rule.P4).anyMatch(rule -> !rules.isEnabled(rule));
+                : Stream.of(Rule.K2, Rule.K3, Rule.K4, Rule.K5, Rule.P1, Rule.P3, Rule.P4)
+                        .anyMatch(rule -> !rules.isEnabled(rule));
     }
 
     /** Returns the time of one sync of a disk. */

@@ -81,7 +81,12 @@ final class ConnectionEnd {
     /** Makes this the server's end of a Redis client's connection. */
     void useResp() {
         client = new ClientState(id, other.owner.name(), false);
-        resp = new RespCodec(client, Login.ofServer(), SimNetwork.LIMITS, any -> true, () -> world.now() / 1_000_000);
+        resp = new RespCodec(
+                client,
+                Login.ofServer(),
+                SimNetwork.LIMITS,
+                any -> true,
+                () -> world.now() / 1_000_000);
     }
 
     @Nullable

@@ -264,7 +264,11 @@ public final class SimNetwork {
 
         @Override
         public List<ClientInfo> clients() {
-            return endpoints.values().stream().filter(end -> end.owner == host).map(ConnectionEnd::clientInfo).filter(Objects::nonNull).toList();
+            return endpoints.values().stream()
+                    .filter(end -> end.owner == host)
+                    .map(ConnectionEnd::clientInfo)
+                    .filter(Objects::nonNull)
+                    .toList();
         }
 
         @Override

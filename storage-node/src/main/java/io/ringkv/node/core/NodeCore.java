@@ -266,7 +266,8 @@ public final class NodeCore implements Actor, DiskEvents {
 
     @Override
     public boolean hasPendingWork() {
-        return parts.clients.hasPendingWork() || parts.scans.hasPendingWork()
+        return parts.clients.hasPendingWork()
+                || parts.scans.hasPendingWork()
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
                 || parts.expiries.hasPendingWork()

@@ -1,6 +1,5 @@
 package io.ringkv.node.core;
 
-import io.ringkv.http.Endpoint;
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.cluster.ClusterClock;
@@ -133,7 +132,11 @@ final class NodeParts {
         frameSender = new FrameSender(peers);
         frameReceiver = new FrameReceiver(network);
         ClusterClock clock = new ClusterClock(ports.clock());
-        replies = new OperationReplies(network, frameReceiver, new Traces(ports.journal()), new OwnRequestIds(clock, ports.random(), config.timing()));
+        replies = new OperationReplies(
+                network,
+                frameReceiver,
+                new Traces(ports.journal()),
+                new OwnRequestIds(clock, ports.random(), config.timing()));
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
         StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());
@@ -153,7 +156,9 @@ final class NodeParts {
                 peers,
                 frameSender,
                 replies,
-                clock, readRepairQueue, new UncommittedMessages(broker, replies, config.bounds()));
+                clock,
+                readRepairQueue,
+                new UncommittedMessages(broker, replies, config.bounds()));
         scriptKill = data.scriptKill(network);
         TransferWriter writer =
                 new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
@@ -218,7 +223,18 @@ final class NodeParts {
         sessionFloors = new SessionFloors(primaryRoles, data.writes(), clock, config.timing());
         purges = new Purges(primaryRoles, rows, data.writes(), config);
         expiries = new Expiries(primaryRoles, roleTable, rows, data.writes(), clock, config);
-        clients = new ClientServices(config, ports, views, peers, handshakes, roleTable, data, replies, clock, broker, expiries);
+        clients = new ClientServices(
+                config,
+                ports,
+                views,
+                peers,
+                handshakes,
+                roleTable,
+                data,
+                replies,
+                clock,
+                broker,
+                expiries);
         scans = new Scans(
                 config,
                 network,
@@ -264,7 +280,9 @@ final class NodeParts {
                         purges,
                         expiries,
                         evictions,
-pageCollector, clients, gossip));
+                        pageCollector,
+                        clients,
+                        gossip));
         HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());

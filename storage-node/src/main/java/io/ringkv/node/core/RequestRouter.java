@@ -71,7 +71,9 @@ final class RequestRouter {
                                 now, parts.handshakes.inboundPeer(connection) != null, request));
             case SET_USER, DELETE_USER -> parts.users.change(now, connection, sequence, request);
             case SET_CONFIG -> setConfig(now, connection, sequence, request);
-            case MESSAGES, CANCEL_WAIT, TRACK, CLIENTS -> parts.network.sendReply(connection, sequence, parts.clients.request(now, connection, request));
+            case MESSAGES, CANCEL_WAIT, TRACK, CLIENTS ->
+                parts.network.sendReply(
+                        connection, sequence, parts.clients.request(now, connection, request));
             case GET_USERS ->
                 parts.network.sendReply(
                         connection,
@@ -95,9 +97,16 @@ final class RequestRouter {
     }
 
     private void data(long now, long connection, long sequence, Request request) {
-        boolean isForNodes = request.optionCount() > 0 && (request.has(Option.WAITER) || request.has(Option.ID_OF_NODE));
+        boolean isForNodes = request.optionCount() > 0
+                && (request.has(Option.WAITER) || request.has(Option.ID_OF_NODE));
         if (isForNodes && parts.handshakes.inboundPeer(connection) == null) {
-            parts.network.sendReply(connection, sequence, Reply.error(ErrorCode.NOT_AUTHORIZED, Option.WAITER + " and " + Option.ID_OF_NODE + " are for nodes; nothing was applied"));
+            parts.network.sendReply(
+                    connection,
+                    sequence,
+                    Reply.error(
+                            ErrorCode.NOT_AUTHORIZED,
+                            Option.WAITER + " and " + Option.ID_OF_NODE
+                                    + " are for nodes; nothing was applied"));
         } else if (ClientServices.serves(request)) {
             parts.data.routeArrivals(now);
             parts.clients.call(now, connection, sequence, request);
@@ -111,7 +120,12 @@ final class RequestRouter {
         if (parts.views.view().format() >= Formats.MESSAGES) {
             parts.users.change(now, connection, sequence, request);
         } else {
-            parts.network.sendReply(connection, sequence, request.argumentCount() == 1 ? Reply.ok() : OperationReplies.UNSUPPORTED_FORMAT);
+            parts.network.sendReply(
+                    connection,
+                    sequence,
+                    request.argumentCount() == 1
+                            ? Reply.ok()
+                            : OperationReplies.UNSUPPORTED_FORMAT);
         }
     }
 

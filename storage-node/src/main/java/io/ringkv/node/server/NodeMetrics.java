@@ -50,9 +50,21 @@ final class NodeMetrics implements MetricSource {
                     "forwarded", true, "forwarded_requests", "Requests forwarded to another node."),
             new StatMetric(
                     "expired", true, "expired_keys", "Keys deleted because their TTL expired."),
-            new StatMetric("blocked-clients", false, "blocked_clients", "Clients of this node that wait in a blocking command."),
-            new StatMetric("subscribers", false, "subscribers", "Clients of this node that have subscriptions."),
-            new StatMetric("published", true, "published_messages", "Messages and keyspace notifications published on this node."),
+            new StatMetric(
+                    "blocked-clients",
+                    false,
+                    "blocked_clients",
+                    "Clients of this node that wait in a blocking command."),
+            new StatMetric(
+                    "subscribers",
+                    false,
+                    "subscribers",
+                    "Clients of this node that have subscriptions."),
+            new StatMetric(
+                    "published",
+                    true,
+                    "published_messages",
+                    "Messages and keyspace notifications published on this node."),
             new StatMetric("evicted", true, "evicted_keys", "Keys evicted to free space."),
             new StatMetric(
                     "pages",

@@ -95,14 +95,18 @@ public final class RequestCounts {
     public Reply reply() {
         Map<String, long[]> sums = new TreeMap<>();
         byName.forEach((name, counts) -> {
-            long[] sum = sums.computeIfAbsent(name.equals("put") ? "set" : name, any -> new long[3]);
+            long[] sum =
+                    sums.computeIfAbsent(name.equals("put") ? "set" : name, any -> new long[3]);
             sum[0] += LongStream.of(counts.buckets).sum();
             sum[1] += counts.nanos / 1_000;
             sum[2] += LongStream.of(counts.errors).sum();
         });
         List<Item> items = sums.entrySet().stream()
                 .filter(sum -> sum.getValue()[0] > 0)
-                .map(sum -> Item.of(sum.getKey()).with("calls", sum.getValue()[0]).with("took-us", sum.getValue()[1]).with("failed", sum.getValue()[2]))
+                .map(sum -> Item.of(sum.getKey())
+                        .with("calls", sum.getValue()[0])
+                        .with("took-us", sum.getValue()[1])
+                        .with("failed", sum.getValue()[2]))
                 .toList();
         return Reply.ok().withItems(items).with("section", SECTION);
     }

@@ -47,7 +47,8 @@ final class RefusedServers {
     private synchronized void failed(String host, Throwable cause) {
         String what = (HandshakeProblem.isSecretMismatch(cause)
                         ? "refusing a server at " + host + ": "
-                        : "a server at " + host + " did not finish its TLS handshake; it has stopped, or ")
+                        : "a server at " + host
+                                + " did not finish its TLS handshake; it has stopped, or ")
                 + secret.refusal().text();
         if (logFilter.shouldLog(System.nanoTime(), what)) {
             LOG.warn(what);

@@ -64,13 +64,17 @@ public final class UserChanges {
             onReply.accept(Reply.ok().withBlock(metadata.users().libraries().encode()));
             return;
         }
-        proposals.submit(() -> request.verb() == Verb.SET_CONFIG ? decideSetting(request) : decideLibraries(request), reply -> {
-            if (reply.isOk()) {
-                propagation.awaitAllUp(now, reply.longField("users", 0), reply, onReply);
-            } else {
-                onReply.accept(reply);
-            }
-        });
+        proposals.submit(
+                () -> request.verb() == Verb.SET_CONFIG
+                        ? decideSetting(request)
+                        : decideLibraries(request),
+                reply -> {
+                    if (reply.isOk()) {
+                        propagation.awaitAllUp(now, reply.longField("users", 0), reply, onReply);
+                    } else {
+                        onReply.accept(reply);
+                    }
+                });
     }
 
     private Decision decideLibraries(Request request) {
@@ -90,13 +94,15 @@ public final class UserChanges {
 
     private Decision decideSetting(Request request) {
         if (!request.argument(0).equalsIgnoreCase(KeyEvents.NAME)) {
-            return Decision.refused("the only setting is " + KeyEvents.NAME + "; nothing was changed");
+            return Decision.refused(
+                    "the only setting is " + KeyEvents.NAME + "; nothing was changed");
         }
         if (metadata.view().format() < Formats.MESSAGES) {
             return upgradePending("keyspace notifications");
         }
         try {
-            Users next = metadata.users().with(KeyEvents.parse(request.argumentCount() == 1 ? "" : request.argument(1)));
+            Users next = metadata.users()
+                    .with(KeyEvents.parse(request.argumentCount() == 1 ? "" : request.argument(1)));
             Reply done = Reply.ok().with("users", next.version());
             return next.version() == metadata.users().version()
                     ? Decision.replyOnly(done)

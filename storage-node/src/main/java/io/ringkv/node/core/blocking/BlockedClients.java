@@ -63,7 +63,9 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final OwnRequestIds popIds;
     private final NavigableMap<Long, Waiter> byId = new TreeMap<>();
     private final Map<Long, Waiter> byConnection = new LinkedHashMap<>();
-    private final NavigableSet<Waiter> byDeadline = new TreeSet<>(Comparator.<Waiter>comparingLong(waiter -> waiter.deadline).thenComparingLong(waiter -> waiter.id));
+    private final NavigableSet<Waiter> byDeadline =
+            new TreeSet<>(Comparator.<Waiter>comparingLong(waiter -> waiter.deadline)
+                    .thenComparingLong(waiter -> waiter.id));
     private final Set<Waiter> sleeping = new LinkedHashSet<>();
     private final Deque<Waiter> ready = new ArrayDeque<>();
     private final List<Waiter> retrying = new ArrayList<>();
@@ -71,7 +73,14 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private long bytes;
     private long now;
 
-    public BlockedClients(NodeConfig config, NodePorts ports, DurableView views, Peers peers, DataRequests data, WaitQueues localQueues, OwnRequestIds popIds) {
+    public BlockedClients(
+            NodeConfig config,
+            NodePorts ports,
+            DurableView views,
+            Peers peers,
+            DataRequests data,
+            WaitQueues localQueues,
+            OwnRequestIds popIds) {
         this.config = config;
         this.network = ports.network();
         this.views = views;
@@ -92,7 +101,8 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         try {
             waiter = new Waiter(nextId, at, connection, sequence, request);
         } catch (RespException e) {
-            network.sendReply(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+            network.sendReply(
+                    connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
             return;
         }
         nextId += waiter.parts.size();
@@ -116,7 +126,13 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     public boolean unblock(long connection, boolean withError) {
         Waiter waiter = byConnection.get(connection);
         if (waiter != null) {
-            waiter.cancel(withError ? Reply.error(ErrorCode.COMMAND_FAILED, "UNBLOCKED client unblocked via CLIENT UNBLOCK") : waiter.nil(), false);
+            waiter.cancel(
+                    withError
+                            ? Reply.error(
+                                    ErrorCode.COMMAND_FAILED,
+                                    "UNBLOCKED client unblocked via CLIENT UNBLOCK")
+                            : waiter.nil(),
+                    false);
             resume(waiter);
         }
         return waiter != null;
@@ -204,7 +220,8 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
             }
         }
         if (waiter.mayHaveLostElement()) {
-            journal.event("the client of " + Args.of(waiter.request) + " has left, and what was taken for it could not be put back");
+            journal.event("the client of " + Args.of(waiter.request)
+                    + " has left, and what was taken for it could not be put back");
         }
         network.sendReply(waiter.connection, waiter.sequence, waiter.result());
     }

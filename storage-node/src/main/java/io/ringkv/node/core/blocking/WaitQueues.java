@@ -58,7 +58,10 @@ public final class WaitQueues implements WaiterGate {
         final long ticket;
         final long bytes;
         final List<Queue> queues = new ArrayList<>(1);
-        @Nullable Queue reservedIn;
+
+        @Nullable
+        Queue reservedIn;
+
         long reservedUntil;
 
         Entry(WaiterId waiter, long ticket, long bytes) {
@@ -68,7 +71,8 @@ public final class WaitQueues implements WaiterGate {
         }
     }
 
-    private static final Comparator<Entry> OLDEST_FIRST = Comparator.<Entry>comparingLong(entry -> entry.ticket)
+    private static final Comparator<Entry> OLDEST_FIRST = Comparator.<Entry>comparingLong(
+                    entry -> entry.ticket)
             .thenComparingLong(entry -> entry.waiter.connection)
             .thenComparingLong(entry -> entry.waiter.id);
 
@@ -105,7 +109,14 @@ public final class WaitQueues implements WaiterGate {
      * @param isOpen whether a connection is another node's current one
      * @param wakeLocal wakes a waiter of this node
      */
-    public WaitQueues(NodeConfig config, Network network, DataRequests data, OperationReplies replies, ClusterClock clock, LongPredicate isOpen, LongConsumer wakeLocal) {
+    public WaitQueues(
+            NodeConfig config,
+            Network network,
+            DataRequests data,
+            OperationReplies replies,
+            ClusterClock clock,
+            LongPredicate isOpen,
+            LongConsumer wakeLocal) {
         this.config = config;
         this.network = network;
         this.data = data;
@@ -118,9 +129,11 @@ public final class WaitQueues implements WaiterGate {
     /** Admits the attempt if a key has something that is not reserved for older clients, or else queues it, in one step. */
     @Override
     public boolean admit(long now, Operation attempt, PrimaryRole role) {
-        WaiterId waiter = new WaiterId(attempt.connection(), attempt.request().longOption(Option.WAITER, 0));
+        WaiterId waiter =
+                new WaiterId(attempt.connection(), attempt.request().longOption(Option.WAITER, 0));
         if (!isReachable(waiter)) {
-            replies.unavailable(attempt, "the connection of the client's node has closed; nothing was applied");
+            replies.unavailable(
+                    attempt, "the connection of the client's node has closed; nothing was applied");
             return false;
         }
         if (waiter.id == 0) {
@@ -136,7 +149,8 @@ public final class WaitQueues implements WaiterGate {
             resolved = blocking.resolve(args, keys);
             List<byte[]> waited = blocking.waitedKeys(resolved);
             for (int i = 0; i < waited.size(); i++) {
-                wanted.add(new Queue(new Key(attempt.slot(), waited.get(i)), blocking.need(resolved, i), role));
+                wanted.add(new Queue(
+                        new Key(attempt.slot(), waited.get(i)), blocking.need(resolved, i), role));
             }
             if (mayTake(now, waiter, wanted, keys)) {
                 return true;
@@ -147,11 +161,21 @@ public final class WaitQueues implements WaiterGate {
             return true;
         }
         if (bytes + Waiter.bytesOf(args) > 2 * config.bounds().subscriptionBytes()) {
-            replies.overloaded(attempt, "too many clients wait for the keys of this primary; nothing was applied", "1s");
+            replies.overloaded(
+                    attempt,
+                    "too many clients wait for the keys of this primary; nothing was applied",
+                    "1s");
             return false;
         }
         Reply queued = Reply.notFound().with("ticket", enqueue(now, waiter, attempt, wanted));
-        data.reads().add(attempt, role, rows.highestSequenceRead(), resolved.equals(args) ? queued : queued.withBlock(RespArray.encode(resolved.words())));
+        data.reads()
+                .add(
+                        attempt,
+                        role,
+                        rows.highestSequenceRead(),
+                        resolved.equals(args)
+                                ? queued
+                                : queued.withBlock(RespArray.encode(resolved.words())));
         return false;
     }
 
@@ -160,15 +184,22 @@ public final class WaitQueues implements WaiterGate {
     }
 
     /** Also removes the waiter's earlier entry. */
-    private boolean mayTake(long now, WaiterId waiter, List<Queue> wanted, Keyspace keys) throws RespException {
+    private boolean mayTake(long now, WaiterId waiter, List<Queue> wanted, Keyspace keys)
+            throws RespException {
         // Older clients get the elements of this turn first.
-        wanted.stream().map(queue -> queue.key).filter(changed::remove).toList().forEach(key -> reserve(now, key));
+        wanted.stream()
+                .map(queue -> queue.key)
+                .filter(changed::remove)
+                .toList()
+                .forEach(key -> reserve(now, key));
         Entry earlier = entries.get(waiter);
         Queue reservedIn = earlier == null ? null : earlier.reservedIn;
         cancel(waiter.connection, waiter.id);
         for (Queue each : wanted) {
-            Queue existing = byKey.getOrDefault(each.key, Collections.emptyMap()).get(each.need);
-            int reservedForOthers = existing == null || existing.equals(reservedIn) ? 0 : existing.reserved;
+            Queue existing =
+                    byKey.getOrDefault(each.key, Collections.emptyMap()).get(each.need);
+            int reservedForOthers =
+                    existing == null || existing.equals(reservedIn) ? 0 : existing.reserved;
             if (each.need.available(keys, each.key.bytes()) > reservedForOthers) {
                 return true;
             }
@@ -185,7 +216,8 @@ public final class WaitQueues implements WaiterGate {
         }
         Entry entry = new Entry(waiter, ticket, Waiter.bytesOf(Args.of(attempt.request())));
         for (Queue each : wanted) {
-            Queue queue = byKey.computeIfAbsent(each.key, any -> new LinkedHashMap<>(2)).computeIfAbsent(each.need, any -> each);
+            Queue queue = byKey.computeIfAbsent(each.key, any -> new LinkedHashMap<>(2))
+                    .computeIfAbsent(each.need, any -> each);
             if (queue.sleeping.add(entry)) {
                 entry.queues.add(queue);
             }
@@ -209,7 +241,11 @@ public final class WaitQueues implements WaiterGate {
         for (Queue queue : entry.queues) {
             queue.sleeping.remove(entry);
             Map<Blocking.Need, Queue> queues = byKey.get(queue.key);
-            if (queues != null && queue.sleeping.isEmpty() && queue.reserved == 0 && queues.remove(queue.need, queue) && queues.isEmpty()) {
+            if (queues != null
+                    && queue.sleeping.isEmpty()
+                    && queue.reserved == 0
+                    && queues.remove(queue.need, queue)
+                    && queues.isEmpty()) {
                 byKey.remove(queue.key);
             }
         }
@@ -235,7 +271,8 @@ public final class WaitQueues implements WaiterGate {
     }
 
     private void reserve(long now, Key key) {
-        for (Queue queue : List.copyOf(byKey.getOrDefault(key, Collections.emptyMap()).values())) {
+        for (Queue queue :
+                List.copyOf(byKey.getOrDefault(key, Collections.emptyMap()).values())) {
             long available = queue.sleeping.isEmpty() ? 0 : available(now, queue);
             while (queue.reserved < available && !queue.sleeping.isEmpty()) {
                 Entry oldest = queue.sleeping.first();
@@ -251,7 +288,8 @@ public final class WaitQueues implements WaiterGate {
 
     private long available(long now, Queue queue) {
         try {
-            return queue.need.available(keyspace(data.writes().multiKey().peek(now, queue.role)), queue.key.bytes());
+            return queue.need.available(
+                    keyspace(data.writes().multiKey().peek(now, queue.role)), queue.key.bytes());
         } catch (RespException e) {
             return queue.need.failsWaiters() ? Long.MAX_VALUE : 0;
         } catch (DamagedCollectionException e) {
@@ -296,7 +334,10 @@ public final class WaitQueues implements WaiterGate {
 
     /** Drops the clients of connections that were closed or replaced. Their nodes try again by themselves. */
     public void peersChanged() {
-        entries.keySet().stream().filter(waiter -> !isReachable(waiter)).toList().forEach(waiter -> cancel(waiter.connection, waiter.id));
+        entries.keySet().stream()
+                .filter(waiter -> !isReachable(waiter))
+                .toList()
+                .forEach(waiter -> cancel(waiter.connection, waiter.id));
     }
 
     private boolean isReachable(WaiterId waiter) {

@@ -93,7 +93,8 @@ final class Waiter {
     private @Nullable Reply cancellation;
     private @Nullable Reply result;
 
-    Waiter(long id, long now, long connection, long sequence, Request request) throws RespException {
+    Waiter(long id, long now, long connection, long sequence, Request request)
+            throws RespException {
         this.id = id;
         this.connection = connection;
         this.sequence = sequence;
@@ -101,10 +102,15 @@ final class Waiter {
         Args args = Args.of(request);
         this.blocking = Objects.requireNonNull(args.command().blocking());
         long millis = args.blockMillis();
-        this.deadline = millis == 0 || millis > YEARS_100_MILLIS ? Long.MAX_VALUE : now + millis * 1_000_000;
+        this.deadline = millis == 0 || millis > YEARS_100_MILLIS
+                ? Long.MAX_VALUE
+                : now + millis * 1_000_000;
         boolean isInOneSlot = args.isInOneSlot(request.database());
         for (int i = 0; i < (isInOneSlot ? 1 : args.keys().size()); i++) {
-            parts.add(new Part(Slots.of(request.database(), args.keys().get(i)), isInOneSlot ? args : blocking.forKey(args, i), blocking.runsFirst(args)));
+            parts.add(new Part(
+                    Slots.of(request.database(), args.keys().get(i)),
+                    isInOneSlot ? args : blocking.forKey(args, i),
+                    blocking.runsFirst(args)));
         }
     }
 
@@ -126,7 +132,8 @@ final class Waiter {
         }
         Part part = part();
         isWoken &= current > 0;
-        // The repetition of a pop must store its result, so that the original cannot take effect later.
+        // The repetition of a pop must store its result, so that the original cannot take effect
+        // later.
         boolean skipsQueue = part.skipsQueue || isUncertain;
         part.isQueued |= !skipsQueue;
         long timeout = Math.min(timeoutNanos, Math.max(ATTEMPT_NANOS_MIN, deadline - now));
@@ -162,14 +169,19 @@ final class Waiter {
     }
 
     Reply nil() {
-        return Reply.ok().withBlock((request.longOption(Option.RESP, 2) == 3 ? "_\r\n" : "*-1\r\n").getBytes(StandardCharsets.US_ASCII));
+        return Reply.ok()
+                .withBlock((request.longOption(Option.RESP, 2) == 3 ? "_\r\n" : "*-1\r\n")
+                        .getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Joins arrays or maps that have one element each. */
     private byte[] merged() {
-        ByteBuf all = Unpooled.buffer().writeByte(found.get(0)[0]).writeBytes(WholeNumber.text(found.size()));
+        ByteBuf all = Unpooled.buffer()
+                .writeByte(found.get(0)[0])
+                .writeBytes(WholeNumber.text(found.size()));
         all.writeByte('\r').writeByte('\n');
-        found.forEach(one -> all.writeBytes(one, "*1\r\n".length(), one.length - "*1\r\n".length()));
+        found.forEach(
+                one -> all.writeBytes(one, "*1\r\n".length(), one.length - "*1\r\n".length()));
         return ByteBufUtil.getBytes(all);
     }
 
@@ -191,24 +203,33 @@ final class Waiter {
         byte[] block = reply.block();
         if (reply.status() == Status.NOT_FOUND) {
             part.ticket = reply.longField("ticket", 0);
-            part.args = block == null ? part.args : new Args(part.args.command(), CommandReader.parse(block));
+            part.args = block == null
+                    ? part.args
+                    : new Args(part.args.command(), CommandReader.parse(block));
             return nextPart();
         }
         if (block == null || RespValue.isNil(block)) {
             // The attempt was not queued, so nobody would wake it.
             return Next.ATTEMPT;
         }
-        return RespValue.errorIn(block) == null ? onData(part, block) : finish(found.isEmpty() ? reply : endOfWait());
+        return RespValue.errorIn(block) == null
+                ? onData(part, block)
+                : finish(found.isEmpty() ? reply : endOfWait());
     }
 
     private Next onData(Part part, byte[] block) {
-        List<byte[]> putBack = isGone ? blocking.undo(part.args, RespValue.parse(block)) : List.of();
+        List<byte[]> putBack =
+                isGone ? blocking.undo(part.args, RespValue.parse(block)) : List.of();
         if (!putBack.isEmpty()) {
-            undo = new Part(part.slot, new Args(Objects.requireNonNull(RedisCommands.TABLE.find(putBack)), putBack), true);
+            undo = new Part(
+                    part.slot,
+                    new Args(Objects.requireNonNull(RedisCommands.TABLE.find(putBack)), putBack),
+                    true);
             return Next.ATTEMPT;
         }
         found.add(block);
-        boolean hasSpace = found.stream().mapToLong(one -> one.length).sum() < Limits.OPERATION_BYTES_MAX;
+        boolean hasSpace =
+                found.stream().mapToLong(one -> one.length).sum() < Limits.OPERATION_BYTES_MAX;
         return blocking.readsAllKeys() && hasSpace ? nextPart() : finish(endOfWait());
     }
 
@@ -235,16 +256,25 @@ final class Waiter {
             finishPop();
         }
         failingSince = Math.min(failingSince, now);
-        boolean isTemporary = isUnknown || error.isError(ErrorCode.UNAVAILABLE) || error.isError(ErrorCode.OVERLOADED);
+        boolean isTemporary = isUnknown
+                || error.isError(ErrorCode.UNAVAILABLE)
+                || error.isError(ErrorCode.OVERLOADED);
         boolean mustResolve = isUncertain || undo != null;
-        boolean keepsTrying = mustResolve ? !(isUncertain && isExpired) : isTemporary && found.isEmpty() && (hasSlept || !isTimedOut);
+        boolean keepsTrying = mustResolve
+                ? !(isUncertain && isExpired)
+                : isTemporary && found.isEmpty() && (hasSlept || !isTimedOut);
         if (keepsTrying && now - failingSince < FAILING_NANOS_MAX) {
             return Next.RETRY;
         }
         if (!found.isEmpty()) {
             return finish(endOfWait());
         }
-        return finish(mustResolve ? Reply.error(ErrorCode.TIMEOUT, "the key's primary did not confirm the pop; an element may have been taken") : error);
+        return finish(
+                mustResolve
+                        ? Reply.error(
+                                ErrorCode.TIMEOUT,
+                                "the key's primary did not confirm the pop; an element may have been taken")
+                        : error);
     }
 
     private void finishPop() {

@@ -53,7 +53,12 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     private Map<Key, Set<Long>> readers = new LinkedHashMap<>();
     private long bytes;
 
-    public ClientCaches(NodeConfig config, Network network, DurableView views, Peers peers, TrackedKeys localKeys) {
+    public ClientCaches(
+            NodeConfig config,
+            Network network,
+            DurableView views,
+            Peers peers,
+            TrackedKeys localKeys) {
         this.config = config;
         this.network = network;
         this.views = views;
@@ -81,18 +86,25 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
             Key key = new Key(slot, name);
             Set<Long> known = readers.computeIfAbsent(key, any -> new LinkedHashSet<>(2));
             boolean isNew = known.isEmpty();
-            bytes += (known.add(connection) ? READER_BYTES : 0) + (isNew ? ENTRY_BYTES + name.length : 0);
+            bytes += (known.add(connection) ? READER_BYTES : 0)
+                    + (isNew ? ENTRY_BYTES + name.length : 0);
             Assignment assignment = views.view().assignment(slot);
             Peer primary = assignment == null ? null : peers.get(assignment.primary());
             if (isNew && primary != null && primary.ready()) {
-                byPrimary.computeIfAbsent(primary.id(), any -> new ArrayList<>()).add(name);
+                byPrimary
+                        .computeIfAbsent(primary.id(), any -> new ArrayList<>())
+                        .add(name);
             } else if (isNew) {
                 // If this node is not the primary either, that invalidates the key at once.
                 localKeys.track(OperationReplies.LOCAL, database, name);
             }
         }
         byPrimary.forEach((node, keys) -> peers.of(node)
-                .sendOneWay(Request.builder(Verb.TRACK).option(Option.DB, database).value(RespArray.encode(keys)).tag("t").build()));
+                .sendOneWay(Request.builder(Verb.TRACK)
+                        .option(Option.DB, database)
+                        .value(RespArray.encode(keys))
+                        .tag("t")
+                        .build()));
         while (bytes > config.bounds().subscriptionBytes() && !readers.isEmpty()) {
             invalidate(readers, readers.keySet().iterator().next());
         }
@@ -146,8 +158,11 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     /** A client whose receiver is gone would never learn of changes, so it is disconnected too. */
     void disconnected(long connection) {
         receivers.remove(connection);
-        for (Map.Entry<Long, Long> entry : receivers.entrySet().stream().filter(each -> each.getValue() == connection).toList()) {
-            network.disconnect(entry.getKey(), "the connection that received its invalidations has closed");
+        for (Map.Entry<Long, Long> entry : receivers.entrySet().stream()
+                .filter(each -> each.getValue() == connection)
+                .toList()) {
+            network.disconnect(
+                    entry.getKey(), "the connection that received its invalidations has closed");
         }
     }
 
@@ -167,6 +182,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
 
     @Override
     public Reply addStats(Reply stats) {
-        return stats.withItem(StatsSource.count("tracking-clients", receivers.size())).withItem(StatsSource.count("tracked-keys", readers.size()));
+        return stats.withItem(StatsSource.count("tracking-clients", receivers.size()))
+                .withItem(StatsSource.count("tracked-keys", readers.size()));
     }
 }

@@ -32,7 +32,9 @@ import java.util.function.Consumer;
 
 /** Executes {@code CLIENT LIST}, {@code KILL} and {@code UNBLOCK} on this node and on all nodes that it is connected to. */
 final class ClientDirectory {
-    private static final Reply TOO_LONG = Reply.error(ErrorCode.TOO_LARGE, "the list of clients is too long; ask each node on its cluster port");
+    private static final Reply TOO_LONG = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "the list of clients is too long; ask each node on its cluster port");
 
     private final Network network;
     private final DurableView views;
@@ -51,10 +53,16 @@ final class ClientDirectory {
         ClientInfo caller = network.client(connection);
         long callerId = caller == null ? 0 : caller.id();
         Args args = Args.of(request);
-        boolean onlyThisNode = request.has(Option.FORWARDED) || views.view().format() < Formats.MESSAGES;
-        List<Peer> others = onlyThisNode ? List.of() : peers.all().stream().filter(Peer::ready).toList();
+        boolean onlyThisNode =
+                request.has(Option.FORWARDED) || views.view().format() < Formats.MESSAGES;
+        List<Peer> others = onlyThisNode
+                ? List.of()
+                : peers.all().stream().filter(Peer::ready).toList();
         Gather gather = new Gather(others.size() + 1, respond);
-        Request forwarded = Request.builder(Verb.CLIENTS).option(Option.POS, callerId).value(RespArray.encode(args.words())).build();
+        Request forwarded = Request.builder(Verb.CLIENTS)
+                .option(Option.POS, callerId)
+                .value(RespArray.encode(args.words()))
+                .build();
         others.forEach(peer -> peer.sendRequest(forwarded, gather));
         gather.reply(runHere(args, callerId));
     }
@@ -62,7 +70,9 @@ final class ClientDirectory {
     /** Takes the request of another node. Throws IllegalArgumentException if it is malformed. */
     Reply fromPeer(Request request) {
         try {
-            return runHere(RedisCommands.TABLE.parse(CommandReader.parse(request.requiredValue())), request.longOption(Option.POS, 0));
+            return runHere(
+                    RedisCommands.TABLE.parse(CommandReader.parse(request.requiredValue())),
+                    request.longOption(Option.POS, 0));
         } catch (RespException e) {
             throw new IllegalArgumentException(e.error(), e);
         }
@@ -71,7 +81,9 @@ final class ClientDirectory {
     private Reply runHere(Args args, long callerId) {
         List<ClientInfo> selected;
         try {
-            selected = network.clients().stream().filter(ClientFilter.parse(args, callerId)).toList();
+            selected = network.clients().stream()
+                    .filter(ClientFilter.parse(args, callerId))
+                    .toList();
         } catch (RespException e) {
             return Reply.error(ErrorCode.COMMAND_FAILED, e.error());
         }
@@ -81,15 +93,20 @@ final class ClientDirectory {
             boolean counts = true;
             switch (args.name()) {
                 case "client|list" -> lines.append(client.line());
-                case "client|unblock" -> counts = blocked.unblock(client.connection(), args.is(3, "error", 0));
+                case "client|unblock" ->
+                    counts = blocked.unblock(client.connection(), args.is(3, "error", 0));
                 default -> {
                     blocked.cancel(client.connection());
-                    network.disconnect(client.connection(), client.id() == callerId ? null : "CLIENT KILL has selected it");
+                    network.disconnect(
+                            client.connection(),
+                            client.id() == callerId ? null : "CLIENT KILL has selected it");
                 }
             }
             count += counts ? 1 : 0;
         }
-        return Reply.ok().with("count", count).withBlock(lines.toString().getBytes(StandardCharsets.UTF_8));
+        return Reply.ok()
+                .with("count", count)
+                .withBlock(lines.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private static final class Gather implements Peer.ReplyHandler {
@@ -106,7 +123,8 @@ final class ClientDirectory {
 
         @Override
         public void reply(Reply reply) {
-            if (reply.isError() || lines.readableBytes() + reply.blockBytes() > Limits.OPERATION_BYTES_MAX) {
+            if (reply.isError()
+                    || lines.readableBytes() + reply.blockBytes() > Limits.OPERATION_BYTES_MAX) {
                 error = reply.isError() ? reply.withTag(null) : TOO_LONG;
             } else {
                 count += reply.longField("count", 0);
@@ -119,7 +137,12 @@ final class ClientDirectory {
         @Override
         public void lost() {
             if (--missing == 0) {
-                respond.accept(error == null ? Reply.ok().with("count", count).withBlock(ByteBufUtil.getBytes(lines)) : error);
+                respond.accept(
+                        error == null
+                                ? Reply.ok()
+                                        .with("count", count)
+                                        .withBlock(ByteBufUtil.getBytes(lines))
+                                : error);
             }
         }
     }

@@ -60,15 +60,26 @@ public final class ClientServices implements StatsSource {
     private KeyEvents keyEvents = KeyEvents.NONE;
 
     public ClientServices(
-            NodeConfig config, NodePorts ports, DurableView views, Peers peers, Handshakes handshakes, RoleTable roles,
-            DataRequests data, OperationReplies replies, ClusterClock clock, Broker broker, Expiries expiries) {
+            NodeConfig config,
+            NodePorts ports,
+            DurableView views,
+            Peers peers,
+            Handshakes handshakes,
+            RoleTable roles,
+            DataRequests data,
+            OperationReplies replies,
+            ClusterClock clock,
+            Broker broker,
+            Expiries expiries) {
         this.network = ports.network();
         this.handshakes = handshakes;
         this.data = data;
         this.broker = broker;
         this.expiries = expiries;
-        this.waitQueues = new WaitQueues(config, network, data, replies, clock, this::isCurrentPeer, this::wakeLocal);
-        this.blocked = new BlockedClients(config, ports, views, peers, data, waitQueues, replies.ownIds());
+        this.waitQueues = new WaitQueues(
+                config, network, data, replies, clock, this::isCurrentPeer, this::wakeLocal);
+        this.blocked =
+                new BlockedClients(config, ports, views, peers, data, waitQueues, replies.ownIds());
         this.trackedKeys = new TrackedKeys(network, roles, config.bounds(), this::invalidateLocal);
         this.caches = new ClientCaches(config, network, views, peers, trackedKeys);
         this.pubSub = new PubSubRequests(broker);
@@ -106,14 +117,16 @@ public final class ClientServices implements StatsSource {
 
     /** Whether {@link #call} executes a data request, instead of a primary. */
     public static boolean serves(Request request) {
-        return request.invocation() instanceof Args args && (!args.command().isData() || args.blocks() && !request.has(Option.WAITER));
+        return request.invocation() instanceof Args args
+                && (!args.command().isData() || args.blocks() && !request.has(Option.WAITER));
     }
 
     public void call(long now, long connection, long sequence, Request call) {
         Consumer<Reply> respond = reply -> network.sendReply(connection, sequence, reply);
         Args args = Args.of(call);
         switch (args.name()) {
-            case "client|list", "client|kill", "client|unblock" -> directory.request(connection, call, respond);
+            case "client|list", "client|kill", "client|unblock" ->
+                directory.request(connection, call, respond);
             case "reset" -> {
                 caches.disable(connection);
                 broker.subscribers().unsubscribeAll(connection);
@@ -144,18 +157,27 @@ public final class ClientServices implements StatsSource {
         }
         if (options == null) {
             caches.disable(connection);
-            List.copyOf(broker.subscribers().topics(connection, Topic.Kind.KEY_PREFIX)).forEach(prefix -> broker.subscribers().unsubscribe(connection, prefix));
+            List.copyOf(broker.subscribers().topics(connection, Topic.Kind.KEY_PREFIX))
+                    .forEach(prefix -> broker.subscribers().unsubscribe(connection, prefix));
             respond.accept(Reply.ok());
             return;
         }
         long receiver = options.redirect() == 0
                 ? connection
-                : network.clients().stream().filter(client -> client.id() == options.redirect()).mapToLong(ClientInfo::connection).findAny().orElse(-1);
+                : network.clients().stream()
+                        .filter(client -> client.id() == options.redirect())
+                        .mapToLong(ClientInfo::connection)
+                        .findAny()
+                        .orElse(-1);
         if (receiver < 0) {
-            respond.accept(Reply.error(ErrorCode.COMMAND_FAILED, "ERR The client ID you want redirect to does not exist on this node"));
+            respond.accept(Reply.error(
+                    ErrorCode.COMMAND_FAILED,
+                    "ERR The client ID you want redirect to does not exist on this node"));
             return;
         }
-        List<Topic> prefixes = options.prefixes().stream().map(prefix -> new Topic(Topic.Kind.KEY_PREFIX, prefix)).toList();
+        List<Topic> prefixes = options.prefixes().stream()
+                .map(prefix -> new Topic(Topic.Kind.KEY_PREFIX, prefix))
+                .toList();
         pubSub.subscribe(connection, call, prefixes, (prefix, out) -> {}, reply -> {
             if (reply.isOk() && network.client(connection) != null) {
                 caches.enable(connection, receiver);
@@ -178,7 +200,8 @@ public final class ClientServices implements StatsSource {
             case MESSAGES -> broker.receive(now, peer, request);
             case CLIENTS -> directory.fromPeer(request);
             case TRACK -> {
-                keys(request).forEach(key -> trackedKeys.track(connection, request.database(), key));
+                keys(request)
+                        .forEach(key -> trackedKeys.track(connection, request.database(), key));
                 yield Reply.ok();
             }
             default -> {
@@ -190,7 +213,9 @@ public final class ClientServices implements StatsSource {
 
     private List<byte[]> keys(Request track) {
         expiries.expirePromptly();
-        return RespValue.parse(track.requiredValue()).elements().stream().map(RespValue::bytes).toList();
+        return RespValue.parse(track.requiredValue()).elements().stream()
+                .map(RespValue::bytes)
+                .toList();
     }
 
     /** Takes a push of a primary. Returns false if it is not for this class. */
@@ -238,7 +263,8 @@ public final class ClientServices implements StatsSource {
         broker.tick(now);
         waitQueues.tick(now);
         blocked.tick(now);
-        if (keyEvents.has(KeyEvents.EXPIRED) || !broker.table().all(Topic.Kind.KEY_PREFIX).isEmpty()) {
+        if (keyEvents.has(KeyEvents.EXPIRED)
+                || !broker.table().all(Topic.Kind.KEY_PREFIX).isEmpty()) {
             expiries.expirePromptly();
         }
     }
@@ -262,6 +288,8 @@ public final class ClientServices implements StatsSource {
     @Override
     public Reply addStats(Reply stats) {
         Reply counts = caches.addStats(blocked.addStats(broker.addStats(stats)));
-        return keyEvents.isEmpty() ? counts : counts.withItem(Item.of(KeyEvents.NAME, keyEvents.toString()));
+        return keyEvents.isEmpty()
+                ? counts
+                : counts.withItem(Item.of(KeyEvents.NAME, keyEvents.toString()));
     }
 }

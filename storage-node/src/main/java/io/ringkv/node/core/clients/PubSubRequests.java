@@ -50,14 +50,36 @@ final class PubSubRequests {
         Args args = Args.of(request);
         switch (args.name()) {
             case "publish", "spublish" ->
-                broker.publish(args.message(), reply -> respond.accept(reply.isOk() ? resp(request, out -> out.integer(reply.longField(Broker.RECEIVERS, 0))) : reply));
+                broker.publish(
+                        args.message(),
+                        reply -> respond.accept(
+                                reply.isOk()
+                                        ? resp(
+                                                request,
+                                                out -> out.integer(
+                                                        reply.longField(Broker.RECEIVERS, 0)))
+                                        : reply));
             case "subscribe", "psubscribe", "ssubscribe" -> {
                 List<Topic> topics = topics(args);
-                subscribe(connection, request, topics, (topic, out) -> confirm(connection, args, topic.bytes(), out), respond);
+                subscribe(
+                        connection,
+                        request,
+                        topics,
+                        (topic, out) -> confirm(connection, args, topic.bytes(), out),
+                        respond);
             }
-            case "monitor" -> subscribe(connection, request, List.of(Topic.MONITOR), (topic, out) -> out.ok(), respond);
-            case "unsubscribe", "punsubscribe", "sunsubscribe" -> unsubscribe(connection, request, respond);
-            default -> broker.whenReady(() -> respond.accept(resp(request, out -> query(request, out))), respond);
+            case "monitor" ->
+                subscribe(
+                        connection,
+                        request,
+                        List.of(Topic.MONITOR),
+                        (topic, out) -> out.ok(),
+                        respond);
+            case "unsubscribe", "punsubscribe", "sunsubscribe" ->
+                unsubscribe(connection, request, respond);
+            default ->
+                broker.whenReady(
+                        () -> respond.accept(resp(request, out -> query(request, out))), respond);
         }
     }
 
@@ -70,7 +92,8 @@ final class PubSubRequests {
     private static Topic.Kind kind(Args args) {
         return switch (args.name()) {
             case "psubscribe", "punsubscribe" -> Topic.Kind.PATTERN;
-            case "ssubscribe", "sunsubscribe", "pubsub|shardchannels", "pubsub|shardnumsub" -> Topic.Kind.SHARD_CHANNEL;
+            case "ssubscribe", "sunsubscribe", "pubsub|shardchannels", "pubsub|shardnumsub" ->
+                Topic.Kind.SHARD_CHANNEL;
             default -> Topic.Kind.CHANNEL;
         };
     }
@@ -80,7 +103,12 @@ final class PubSubRequests {
     }
 
     /** Subscribes to all topics or to none, and replies once every living node knows them (rule P1). */
-    void subscribe(long connection, Request request, List<Topic> topics, BiConsumer<Topic, RespWriter> confirmation, Consumer<Reply> respond) {
+    void subscribe(
+            long connection,
+            Request request,
+            List<Topic> topics,
+            BiConsumer<Topic, RespWriter> confirmation,
+            Consumer<Reply> respond) {
         subscribing.add(connection);
         Runnable subscribe = () -> {
             if (!subscribing.remove(connection) || !broker.table().hasSpaceFor(topics)) {
@@ -88,16 +116,21 @@ final class PubSubRequests {
                 return;
             }
             List<Topic> added = new ArrayList<>();
-            Reply confirmations = resp(request, out -> topics.forEach(topic -> {
-                if (subscribers.subscribe(connection, topic, request.has(Option.FORWARDED))) {
-                    added.add(topic);
-                }
-                confirmation.accept(topic, out);
-            }));
+            Reply confirmations = resp(
+                    request,
+                    out -> topics.forEach(topic -> {
+                        if (subscribers.subscribe(
+                                connection, topic, request.has(Option.FORWARDED))) {
+                            added.add(topic);
+                        }
+                        confirmation.accept(topic, out);
+                    }));
             broker.whenAnnounced(announced -> {
                 if (announced.isError() && !added.isEmpty()) {
-                    // Messages may be queued already, so the subscription cannot be refused any more.
-                    subscribers.disconnect(connection, "another node did not confirm its subscription");
+                    // Messages may be queued already, so the subscription cannot be refused any
+                    // more.
+                    subscribers.disconnect(
+                            connection, "another node did not confirm its subscription");
                 }
                 respond.accept(withCounts(connection, confirmations));
             });
@@ -111,7 +144,9 @@ final class PubSubRequests {
     /** Takes effect at once. The reply waits only so that receiver counts are exact afterwards. */
     private void unsubscribe(long connection, Request request, Consumer<Reply> respond) {
         Args args = Args.of(request);
-        List<Topic> topics = args.count() > 1 ? topics(args) : List.copyOf(subscribers.topics(connection, kind(args)));
+        List<Topic> topics = args.count() > 1
+                ? topics(args)
+                : List.copyOf(subscribers.topics(connection, kind(args)));
         Reply confirmations = resp(request, out -> {
             if (topics.isEmpty()) {
                 confirm(connection, args, null, out);
@@ -128,9 +163,11 @@ final class PubSubRequests {
         out.push(3);
         out.bulk(args.name());
         out.bulkOrNil(name);
-        out.integer(kind(args) == Topic.Kind.SHARD_CHANNEL
-                ? count(connection, Topic.Kind.SHARD_CHANNEL)
-                : count(connection, Topic.Kind.CHANNEL) + count(connection, Topic.Kind.PATTERN));
+        out.integer(
+                kind(args) == Topic.Kind.SHARD_CHANNEL
+                        ? count(connection, Topic.Kind.SHARD_CHANNEL)
+                        : count(connection, Topic.Kind.CHANNEL)
+                                + count(connection, Topic.Kind.PATTERN));
     }
 
     private long count(long connection, Topic.Kind kind) {
@@ -153,7 +190,8 @@ final class PubSubRequests {
         if (args.name().endsWith("numsub")) {
             out.array(2L * (args.count() - 2));
             for (byte[] channel : args.from(2)) {
-                SubscriptionTable.Subscribers found = broker.table().find(new Topic(kind(args), channel));
+                SubscriptionTable.Subscribers found =
+                        broker.table().find(new Topic(kind(args), channel));
                 out.bulk(channel);
                 out.integer(found == null ? 0 : found.count(onlyThisNode));
             }
@@ -165,16 +203,22 @@ final class PubSubRequests {
     }
 
     private Stream<byte[]> names(Topic.Kind kind, boolean onlyThisNode) {
-        return broker.table().all(kind).stream().filter(each -> each.count(onlyThisNode) > 0).map(each -> each.topic().bytes());
+        return broker.table().all(kind).stream()
+                .filter(each -> each.count(onlyThisNode) > 0)
+                .map(each -> each.topic().bytes());
     }
 
     private void listChannels(Args args, boolean onlyThisNode, RespWriter out) {
         if (args.count() > 3) {
-            out.error("ERR unknown subcommand or wrong number of arguments for '" + args.text(1) + "'. Try PUBSUB HELP.");
+            out.error("ERR unknown subcommand or wrong number of arguments for '" + args.text(1)
+                    + "'. Try PUBSUB HELP.");
             return;
         }
         Glob glob = new Glob(args.count() == 3 ? args.bytes(2) : new byte[] {'*'});
-        List<byte[]> names = names(kind(args), onlyThisNode).takeWhile(name -> glob.steps() < MATCH_STEPS_MAX).filter(glob::matches).toList();
+        List<byte[]> names = names(kind(args), onlyThisNode)
+                .takeWhile(name -> glob.steps() < MATCH_STEPS_MAX)
+                .filter(glob::matches)
+                .toList();
         if (glob.steps() >= MATCH_STEPS_MAX) {
             out.error("ERR the pattern takes too long to match; use a simpler one");
         } else {

@@ -38,7 +38,8 @@ public final class TrackedKeys {
     private long bytes;
 
     /** @param invalidateLocal takes the pushes for this node's own clients */
-    public TrackedKeys(Network network, RoleTable roles, NodeBounds bounds, Consumer<Push> invalidateLocal) {
+    public TrackedKeys(
+            Network network, RoleTable roles, NodeBounds bounds, Consumer<Push> invalidateLocal) {
         this.network = network;
         this.roles = roles;
         this.bytesMax = bounds.subscriptionBytes();
@@ -69,7 +70,8 @@ public final class TrackedKeys {
         Readers readers = byKey.isEmpty() ? null : byKey.remove(key);
         if (readers != null) {
             bytes -= ENTRY_BYTES + key.bytes().length;
-            readers.connections.forEach(connection -> send(connection, invalidation(readers.database, key.bytes())));
+            readers.connections.forEach(
+                    connection -> send(connection, invalidation(readers.database, key.bytes())));
         }
     }
 
@@ -97,6 +99,7 @@ public final class TrackedKeys {
     }
 
     void retainConnections(LongPredicate isOpen) {
-        connections.removeIf(connection -> connection != OperationReplies.LOCAL && !isOpen.test(connection));
+        connections.removeIf(
+                connection -> connection != OperationReplies.LOCAL && !isOpen.test(connection));
     }
 }

@@ -41,7 +41,8 @@ public final class UserSync {
     private long reportedVersion = Long.MAX_VALUE;
     private long lastTick;
 
-    public UserSync(Network network, NodeDisk disk, CoordinatorLink coordinator, Consumer<Users> onChange) {
+    public UserSync(
+            Network network, NodeDisk disk, CoordinatorLink coordinator, Consumer<Users> onChange) {
         this.onChange = onChange;
         this.network = network;
         this.disk = disk;

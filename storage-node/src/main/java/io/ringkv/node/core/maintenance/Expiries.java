@@ -63,7 +63,12 @@ public final class Expiries implements StatsSource {
     private boolean paused;
 
     public Expiries(
-            PrimaryRoles roles, RoleTable roleTable, Rows rows, Writes writes, ClusterClock clock, NodeConfig config) {
+            PrimaryRoles roles,
+            RoleTable roleTable,
+            Rows rows,
+            Writes writes,
+            ClusterClock clock,
+            NodeConfig config) {
         this.roles = roles;
         this.roleTable = roleTable;
         this.queue = new ExpiryQueue(config.bounds().subscriptionBytes());
@@ -202,7 +207,11 @@ public final class Expiries implements StatsSource {
                     earliestRemainingMs = Math.min(earliestRemainingMs, expiryMs);
                     if (isPrompt && expiryMs <= nowMs + lookAheadMs) {
                         Key key = new Key(slot, cursor.key());
-                        keyChanged(role, key, Objects.requireNonNullElse(rows.find(slot, key), Row.of(cursor.row())));
+                        keyChanged(
+                                role,
+                                key,
+                                Objects.requireNonNullElse(
+                                        rows.find(slot, key), Row.of(cursor.row())));
                     }
                 } else if (expiryMs != Row.NEVER) {
                     expire(role, new Key(slot, cursor.key()), expiryMs);

@@ -16,7 +16,8 @@ final class ExpiryQueue {
 
     record Entry(long expiryMs, long number, int slot, Key key) {}
 
-    private final NavigableSet<Entry> byTime = new TreeSet<>(Comparator.comparingLong(Entry::expiryMs).thenComparingLong(Entry::number));
+    private final NavigableSet<Entry> byTime = new TreeSet<>(
+            Comparator.comparingLong(Entry::expiryMs).thenComparingLong(Entry::number));
     private final Map<Key, Entry> byKey = new LinkedHashMap<>();
     private final long bytesMax;
     private long bytes;

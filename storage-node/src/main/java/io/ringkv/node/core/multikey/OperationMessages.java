@@ -44,9 +44,14 @@ public final class OperationMessages {
         byte[] key = request.key();
         switch (change.effect()) {
             case DELETES -> addEvent(KeyEvents.GENERIC, "del", key);
-            case SETS_EXPIRY -> addEvent(KeyEvents.GENERIC, KeyEvents.ofExpiry(change.expiryMs(), nowMs), key);
+            case SETS_EXPIRY ->
+                addEvent(KeyEvents.GENERIC, KeyEvents.ofExpiry(change.expiryMs(), nowMs), key);
             case WRITES -> {
-                String event = request.verb() == Verb.PUT ? "set" : request.verb() == Verb.INCR ? "incrby" : request.has(Option.AT) ? "setrange" : "append";
+                String event = request.verb() == Verb.PUT
+                        ? "set"
+                        : request.verb() == Verb.INCR
+                                ? "incrby"
+                                : request.has(Option.AT) ? "setrange" : "append";
                 addEvent(KeyEvents.classOf(ValueType.STRING), event, key);
                 if (request.has(Option.TTL) || request.has(Option.UNTIL)) {
                     addEvent(KeyEvents.GENERIC, "expire", key);
@@ -59,7 +64,8 @@ public final class OperationMessages {
     /** Returns the number of receivers. */
     long publish(Message message) throws RespException {
         if (bytes + message.bytes() > Limits.OPERATION_BYTES_MAX) {
-            throw new RespException("ERR one script may publish at most " + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
+            throw new RespException("ERR one script may publish at most "
+                    + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
         }
         add(message);
         hasPublished = true;

@@ -76,7 +76,11 @@ public final class OperationRows {
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
     public OperationRows(
-            NewestRows rows, SlotLogPosition position, long nowMs, OperationLimits limits, Audience audience) {
+            NewestRows rows,
+            SlotLogPosition position,
+            long nowMs,
+            OperationLimits limits,
+            Audience audience) {
         this.messages = new OperationMessages(audience, position.slot());
         this.rows = rows;
         this.position = position;

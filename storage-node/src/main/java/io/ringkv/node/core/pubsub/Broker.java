@@ -36,11 +36,13 @@ public final class Broker implements Peers.Listener, StatsSource {
             ErrorCode.UNAVAILABLE,
             "this node cannot exchange messages with all other nodes; nothing was applied. See: kv status");
     private static final Reply OVERLOADED = Reply.error(
-                    ErrorCode.OVERLOADED, "too many messages wait for other nodes; nothing was published. Slow down and try again")
+                    ErrorCode.OVERLOADED,
+                    "too many messages wait for other nodes; nothing was published. Slow down and try again")
             .with("retry-after", "50ms");
 
     /** A message or a subscription that waits until the links are ready, or until a stream has space. */
-    private record Queued(BooleanSupplier tryRun, Consumer<Reply> fail, long bytes, long deadline) {}
+    private record Queued(
+            BooleanSupplier tryRun, Consumer<Reply> fail, long bytes, long deadline) {}
 
     private final NodeConfig config;
     private final Network network;
@@ -53,7 +55,12 @@ public final class Broker implements Peers.Listener, StatsSource {
     private long now;
     private boolean isMonitored;
 
-    public Broker(NodeConfig config, Network network, DurableView views, Peers peers, Predicate<String> isSuspected) {
+    public Broker(
+            NodeConfig config,
+            Network network,
+            DurableView views,
+            Peers peers,
+            Predicate<String> isSuspected) {
         this.config = config;
         this.network = network;
         this.table = new SubscriptionTable(config.bounds().subscriptionBytes());
@@ -112,7 +119,9 @@ public final class Broker implements Peers.Listener, StatsSource {
     public void reportGap(Message dropped) {
         for (SubscriptionTable.Subscribers missed : table.matching(dropped)) {
             missed.countsByNode.keySet().forEach(links::reportGap);
-            subscribers.disconnect(missed.connections, "it has missed a message, because this node is overloaded or cut off");
+            subscribers.disconnect(
+                    missed.connections,
+                    "it has missed a message, because this node is overloaded or cut off");
         }
     }
 
@@ -146,7 +155,8 @@ public final class Broker implements Peers.Listener, StatsSource {
         published++;
         links.published();
         long count = receivers;
-        Delivery delivery = new Delivery(false, reply -> onDone.accept(reply.isOk() ? reply.with(RECEIVERS, count) : reply));
+        Delivery delivery = new Delivery(
+                false, reply -> onDone.accept(reply.isOk() ? reply.with(RECEIVERS, count) : reply));
         for (MessageStream stream : streams) {
             stream.addMessage(now, message);
             stream.await(delivery);
@@ -173,7 +183,8 @@ public final class Broker implements Peers.Listener, StatsSource {
     public void lost(long at, Peer peer) {
         // The peer may have committed writes whose invalidations it could not send any more.
         for (SubscriptionTable.Subscribers prefix : List.copyOf(table.all(Topic.Kind.KEY_PREFIX))) {
-            subscribers.disconnect(prefix.connections, "it may have missed invalidations from " + peer.id());
+            subscribers.disconnect(
+                    prefix.connections, "it may have missed invalidations from " + peer.id());
         }
     }
 
@@ -202,16 +213,22 @@ public final class Broker implements Peers.Listener, StatsSource {
     private void updateMonitor() {
         if (isMonitored == table.all(Topic.Kind.MONITOR).isEmpty()) {
             isMonitored = !isMonitored;
-            network.monitor(isMonitored ? line -> publishOrReportGap(Message.monitored(line), () -> {}) : null);
+            network.monitor(
+                    isMonitored
+                            ? line -> publishOrReportGap(Message.monitored(line), () -> {})
+                            : null);
         }
     }
 
     @Override
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("subscribers", subscribers.count()))
-                .withItem(StatsSource.count("channels", table.all(Topic.Kind.CHANNEL).size()))
-                .withItem(StatsSource.count("patterns", table.all(Topic.Kind.PATTERN).size()))
-                .withItem(StatsSource.count("shard-channels", table.all(Topic.Kind.SHARD_CHANNEL).size()))
+                .withItem(StatsSource.count(
+                        "channels", table.all(Topic.Kind.CHANNEL).size()))
+                .withItem(StatsSource.count(
+                        "patterns", table.all(Topic.Kind.PATTERN).size()))
+                .withItem(StatsSource.count(
+                        "shard-channels", table.all(Topic.Kind.SHARD_CHANNEL).size()))
                 .withItem(StatsSource.count("published", published));
     }
 }

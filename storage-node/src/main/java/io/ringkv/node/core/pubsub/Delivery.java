@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 /** Waits until all streams that got a message or a change of subscriptions have it acknowledged. */
 final class Delivery {
     private static final Reply LOST = Reply.error(
-            ErrorCode.TIMEOUT, "a node of the cluster did not confirm this in time; see: kv status");
+            ErrorCode.TIMEOUT,
+            "a node of the cluster did not confirm this in time; see: kv status");
 
     private final boolean isOfSubscription;
     private final Consumer<Reply> onDone;

@@ -55,14 +55,19 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
     /** Returns a connection's topics of one kind, oldest first. */
     public Set<Topic> topics(long connection, Topic.Kind kind) {
         Subscriber subscriber = byConnection.get(connection);
-        return subscriber == null ? Collections.emptySet() : subscriber.topics.getOrDefault(kind, Collections.emptySet());
+        return subscriber == null
+                ? Collections.emptySet()
+                : subscriber.topics.getOrDefault(kind, Collections.emptySet());
     }
 
     /** Returns false if the connection had this subscription already. */
     public boolean subscribe(long connection, Topic topic, boolean isInClusterMode) {
         Subscriber subscriber = byConnection.computeIfAbsent(connection, any -> new Subscriber());
         subscriber.isInClusterMode = isInClusterMode;
-        boolean isNew = subscriber.topics.computeIfAbsent(topic.kind(), any -> new LinkedHashSet<>(2)).add(topic);
+        boolean isNew = subscriber
+                .topics
+                .computeIfAbsent(topic.kind(), any -> new LinkedHashSet<>(2))
+                .add(topic);
         if (isNew) {
             announce.accept(topic, table.setLocal(topic, connection, true));
         }
@@ -84,7 +89,11 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
     public void unsubscribeAll(long connection) {
         Subscriber subscriber = byConnection.remove(connection);
         if (subscriber != null) {
-            subscriber.topics.values().forEach(topics -> topics.forEach(topic -> announce.accept(topic, table.setLocal(topic, connection, false))));
+            subscriber
+                    .topics
+                    .values()
+                    .forEach(topics -> topics.forEach(topic ->
+                            announce.accept(topic, table.setLocal(topic, connection, false))));
         }
     }
 
@@ -93,12 +102,21 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
         deliver(message, table.matching(message), true);
     }
 
-    void deliver(Message message, List<SubscriptionTable.Subscribers> matching, boolean isFromOtherNode) {
-        boolean isForOneNode = isFromOtherNode && (message.kind() == Message.Kind.KEY_EVENT || message.kind() == Message.Kind.MONITORED || message.kind() == Message.Kind.INVALIDATION);
+    void deliver(
+            Message message,
+            List<SubscriptionTable.Subscribers> matching,
+            boolean isFromOtherNode) {
+        boolean isForOneNode = isFromOtherNode
+                && (message.kind() == Message.Kind.KEY_EVENT
+                        || message.kind() == Message.Kind.MONITORED
+                        || message.kind() == Message.Kind.INVALIDATION);
         for (SubscriptionTable.Subscribers each : matching) {
-            Message received = each.topic.kind() == Topic.Kind.PATTERN ? message.matchedBy(each.topic.bytes()) : message;
+            Message received = each.topic.kind() == Topic.Kind.PATTERN
+                    ? message.matchedBy(each.topic.bytes())
+                    : message;
             for (long connection : each.connections) {
-                if (isForOneNode && Objects.requireNonNull(byConnection.get(connection)).isInClusterMode) {
+                if (isForOneNode
+                        && Objects.requireNonNull(byConnection.get(connection)).isInClusterMode) {
                     continue;
                 }
                 if (message.kind() == Message.Kind.INVALIDATION) {
@@ -130,7 +148,10 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
         Set<Long> denied = new LinkedHashSet<>();
         byConnection.forEach((connection, subscriber) -> {
             ClientInfo client = network.client(connection);
-            if (client != null && !subscriber.topics.values().stream().flatMap(Set::stream).allMatch(topic -> isAllowed(client.user(), topic))) {
+            if (client != null
+                    && !subscriber.topics.values().stream()
+                            .flatMap(Set::stream)
+                            .allMatch(topic -> isAllowed(client.user(), topic))) {
                 denied.add(connection);
             }
         });
@@ -143,7 +164,9 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
                     case CHANNEL, SHARD_CHANNEL -> user.mayUseChannel(topic.bytes(), false);
                     case PATTERN -> user.mayUseChannel(topic.bytes(), true);
                     case KEY_PREFIX -> user.mayUsePrefix(topic.bytes(), true, false);
-                    case MONITOR -> user.may(Objects.requireNonNull(RedisCommands.TABLE.named("monitor")).acl());
+                    case MONITOR ->
+                        user.may(Objects.requireNonNull(RedisCommands.TABLE.named("monitor"))
+                                .acl());
                 };
     }
 }

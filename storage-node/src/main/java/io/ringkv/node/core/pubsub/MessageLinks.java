@@ -47,12 +47,15 @@ final class MessageLinks {
     /** Long enough that a node which has died is known as dead before, even on a busy machine. */
     private static final long UNREACHABLE_NANOS = 15_000_000_000L;
 
-    private static final Reply UNKNOWN_STREAM = Reply.error(ErrorCode.STALE_EPOCH, "this node does not know the stream; start a new one");
+    private static final Reply UNKNOWN_STREAM = Reply.error(
+            ErrorCode.STALE_EPOCH, "this node does not know the stream; start a new one");
 
     /** The state of both directions between this node and another. */
     private final class Link implements MessageStream.Reader {
         final Peer peer;
-        @Nullable MessageStream out;
+
+        @Nullable
+        MessageStream out;
 
         /** The incarnation of the peer when it was last connected. */
         long incarnation;
@@ -112,7 +115,13 @@ final class MessageLinks {
     private boolean isStarted;
     private boolean isCutOff;
 
-    MessageLinks(NodeConfig config, DurableView views, Peers peers, Predicate<String> isSuspected, SubscriptionTable table, Receiver receiver) {
+    MessageLinks(
+            NodeConfig config,
+            DurableView views,
+            Peers peers,
+            Predicate<String> isSuspected,
+            SubscriptionTable table,
+            Receiver receiver) {
         this.config = config;
         this.views = views;
         this.peers = peers;
@@ -163,7 +172,8 @@ final class MessageLinks {
             if (frame.longOption(Option.INCARNATION, 0) == config.incarnation()) {
                 receiver.gap("it may have missed messages from " + from.node());
             }
-            // The peer may have accepted this node's stream and dropped it again, which only a further frame would show.
+            // The peer may have accepted this node's stream and dropped it again, which only a
+            // further frame would show.
             if (frame.longOption(Option.COUNT, 0) > 0 && link.out != null && link.out.hasSent()) {
                 link.out.fail();
             }
@@ -185,22 +195,31 @@ final class MessageLinks {
             return;
         }
         isStarted = true;
-        List<Member> others = views.view().members().stream().filter(member -> !member.id().equals(config.id())).toList();
+        List<Member> others = views.view().members().stream()
+                .filter(member -> !member.id().equals(config.id()))
+                .toList();
         long up = others.stream().filter(Member::isUp).count();
-        long connected = others.stream().filter(member -> member.isUp() && peers.of(member.id()).ready()).count();
+        long connected = others.stream()
+                .filter(member -> member.isUp() && peers.of(member.id()).ready())
+                .count();
         boolean hasMajority = connected + 1 >= Majority.of((int) up + 1);
         majorityAt = hasMajority ? now : Math.min(now, majorityAt);
         others.forEach(member -> link(now, member.id()));
         List<Runnable> completions = new ArrayList<>();
         for (Link link : links.values()) {
             Member member = views.view().member(link.peer.id());
-            boolean isLiving = member != null && (link.peer.ready() || member.isUp() && !(hasMajority && isSuspected.test(member.id())));
-            long incarnation = member == null || !isLiving ? DEAD : link.peer.ready() ? link.peer.incarnation() : member.incarnation();
+            boolean isLiving = member != null
+                    && (link.peer.ready()
+                            || member.isUp() && !(hasMajority && isSuspected.test(member.id())));
+            long incarnation = member == null || !isLiving
+                    ? DEAD
+                    : link.peer.ready() ? link.peer.incarnation() : member.incarnation();
             updateLink(now, link, incarnation, completions);
         }
         dead = links.values().stream().filter(link -> link.out == null).toList();
         living = links.values().stream().filter(link -> link.out != null).toList();
-        isCutOff = now - majorityAt > MINORITY_NANOS || living.stream().anyMatch(link -> now - link.connectedAt > UNREACHABLE_NANOS);
+        isCutOff = now - majorityAt > MINORITY_NANOS
+                || living.stream().anyMatch(link -> now - link.connectedAt > UNREACHABLE_NANOS);
         if (isCutOff) {
             receiver.gap("this node is cut off from other nodes");
         }
@@ -208,9 +227,11 @@ final class MessageLinks {
     }
 
     /** @param completions gets the callbacks, which may use the streams and so must wait until all are updated */
-    private void updateLink(long now, Link link, long livingIncarnation, List<Runnable> completions) {
+    private void updateLink(
+            long now, Link link, long livingIncarnation, List<Runnable> completions) {
         boolean isLiving = livingIncarnation != DEAD;
-        boolean hasRestarted = link.peer.ready() && link.incarnation != 0 && link.incarnation != livingIncarnation;
+        boolean hasRestarted =
+                link.peer.ready() && link.incarnation != 0 && link.incarnation != livingIncarnation;
         link.connectedAt = link.peer.ready() || !isLiving ? now : link.connectedAt;
         link.incarnation = link.peer.ready() ? livingIncarnation : link.incarnation;
         if (!isLiving || hasRestarted && link.inIncarnation != livingIncarnation) {
@@ -228,12 +249,14 @@ final class MessageLinks {
                 link.out.await(delivery);
             }
             // A dead process had no subscribers left, so nothing is lost with it.
-            completions.add(() -> delivery.done(!isLiving || hasRestarted || !isLate && delivery.isOfSubscription()));
+            completions.add(() -> delivery.done(
+                    !isLiving || hasRestarted || !isLate && delivery.isOfSubscription()));
         }
     }
 
     private MessageStream start(long now, Link link, long incarnation) {
-        MessageStream stream = new MessageStream(link.peer, ++lastStreamId, link.hasGap ? incarnation : 0, link.inStream == 0);
+        MessageStream stream = new MessageStream(
+                link.peer, ++lastStreamId, link.hasGap ? incarnation : 0, link.inStream == 0);
         link.hasGap = false;
         for (Topic.Kind kind : Topic.Kind.values()) {
             for (SubscriptionTable.Subscribers subscribers : table.all(kind)) {

@@ -82,9 +82,14 @@ final class MessageStream {
         ByteBuf in = Unpooled.wrappedBuffer(frame);
         while (in.isReadable()) {
             switch (in.readByte()) {
-                case 'S' -> reader.subscription(new Topic(Topic.Kind.values()[in.readByte()], readField(in)), in.readInt());
+                case 'S' ->
+                    reader.subscription(
+                            new Topic(Topic.Kind.values()[in.readByte()], readField(in)),
+                            in.readInt());
                 case 'C' -> reader.complete();
-                case 'M' -> reader.message(new Message(Message.Kind.values()[in.readByte()], readField(in), readField(in)));
+                case 'M' ->
+                    reader.message(new Message(
+                            Message.Kind.values()[in.readByte()], readField(in), readField(in)));
                 default -> throw new IllegalArgumentException("a record has an unknown kind");
             }
         }
@@ -95,7 +100,12 @@ final class MessageStream {
     }
 
     void addSubscription(long now, Topic topic, int count) {
-        next(now).writeByte('S').writeByte(topic.kind().ordinal()).writeInt(topic.bytes().length).writeBytes(topic.bytes()).writeInt(count);
+        next(now)
+                .writeByte('S')
+                .writeByte(topic.kind().ordinal())
+                .writeInt(topic.bytes().length)
+                .writeBytes(topic.bytes())
+                .writeInt(count);
     }
 
     void addComplete(long now) {
@@ -163,7 +173,10 @@ final class MessageStream {
         if (open.isReadable() || !openDeliveries.isEmpty()) {
             closeFrame(now);
         }
-        while (!unsent.isEmpty() && peer.ready() && !hasFailed && inFlightBytes < IN_FLIGHT_BYTES_MAX) {
+        while (!unsent.isEmpty()
+                && peer.ready()
+                && !hasFailed
+                && inFlightBytes < IN_FLIGHT_BYTES_MAX) {
             Frame frame = unsent.remove();
             hasSent = true;
             inFlight.add(frame);
@@ -172,7 +185,8 @@ final class MessageStream {
                     Request.builder(Verb.MESSAGES)
                             .option(Option.ROUND, id)
                             .option(Option.POS, frame.number)
-                            .option(Option.INCARNATION, gapIncarnation).option(Option.COUNT, asksForStream ? 1 : 0)
+                            .option(Option.INCARNATION, gapIncarnation)
+                            .option(Option.COUNT, asksForStream ? 1 : 0)
                             .value(frame.records)
                             .build(),
                     new Acknowledgement());
@@ -206,7 +220,8 @@ final class MessageStream {
     List<Delivery> end() {
         hasFailed = true;
         List<Delivery> waiting = new ArrayList<>();
-        Stream.concat(inFlight.stream(), unsent.stream()).forEach(frame -> waiting.addAll(frame.deliveries));
+        Stream.concat(inFlight.stream(), unsent.stream())
+                .forEach(frame -> waiting.addAll(frame.deliveries));
         waiting.addAll(openDeliveries);
         return waiting;
     }

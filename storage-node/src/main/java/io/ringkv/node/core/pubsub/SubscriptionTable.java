@@ -85,7 +85,8 @@ public final class SubscriptionTable {
 
     /** Whether one connection may subscribe to these topics. */
     public boolean hasSpaceFor(List<Topic> topics) {
-        long patterns = (long) map(Topic.Kind.PATTERN).size() + map(Topic.Kind.KEY_PREFIX).size();
+        long patterns = (long) map(Topic.Kind.PATTERN).size()
+                + map(Topic.Kind.KEY_PREFIX).size();
         long patternTotal = patternBytes;
         long total = bytes;
         for (Topic topic : topics) {
@@ -104,7 +105,9 @@ public final class SubscriptionTable {
     /** Adds or removes a connection of this node. Returns the topic's new number of such connections. */
     int setLocal(Topic topic, long connection, boolean isSubscribed) {
         Subscribers subscribers = entry(topic);
-        if (isSubscribed ? subscribers.connections.add(connection) : subscribers.connections.remove(connection)) {
+        if (isSubscribed
+                ? subscribers.connections.add(connection)
+                : subscribers.connections.remove(connection)) {
             bytes += (isSubscribed ? 1L : -1L) * (SUBSCRIBER_BYTES + topic.bytes().length);
         }
         removeIfUnused(subscribers);
@@ -146,11 +149,15 @@ public final class SubscriptionTable {
     private void count(Topic topic, int change) {
         bytes += (long) change * (ENTRY_BYTES + topic.bytes().length);
         patternBytes += isScanned(topic) ? (long) change * topic.bytes().length : 0;
-        eventChannels += topic.kind() == Topic.Kind.CHANNEL && startsWith(topic.bytes(), EVENT_PREFIX) ? change : 0;
+        eventChannels +=
+                topic.kind() == Topic.Kind.CHANNEL && startsWith(topic.bytes(), EVENT_PREFIX)
+                        ? change
+                        : 0;
     }
 
     private static boolean startsWith(byte[] name, byte[] prefix) {
-        return name.length >= prefix.length && Arrays.equals(name, 0, prefix.length, prefix, 0, prefix.length);
+        return name.length >= prefix.length
+                && Arrays.equals(name, 0, prefix.length, prefix, 0, prefix.length);
     }
 
     /** Returns the topics that receive the message, an exact match first. */
@@ -167,8 +174,11 @@ public final class SubscriptionTable {
             found.add(exact);
         }
         boolean isInvalidation = message.kind() == Message.Kind.INVALIDATION;
-        if (isInvalidation || message.kind() == Message.Kind.PUBLISHED || message.kind() == Message.Kind.KEY_EVENT) {
-            for (Subscribers each : all(isInvalidation ? Topic.Kind.KEY_PREFIX : Topic.Kind.PATTERN)) {
+        if (isInvalidation
+                || message.kind() == Message.Kind.PUBLISHED
+                || message.kind() == Message.Kind.KEY_EVENT) {
+            for (Subscribers each :
+                    all(isInvalidation ? Topic.Kind.KEY_PREFIX : Topic.Kind.PATTERN)) {
                 byte[] name = each.topic.bytes();
                 if (isInvalidation ? startsWith(channel, name) : new Glob(name).matches(channel)) {
                     found.add(each);
@@ -180,6 +190,8 @@ public final class SubscriptionTable {
 
     /** Returns the number of subscriptions in the cluster that match the message. */
     public long receivers(Message message) {
-        return matching(message).stream().mapToLong(subscribers -> subscribers.count(false)).sum();
+        return matching(message).stream()
+                .mapToLong(subscribers -> subscribers.count(false))
+                .sum();
     }
 }

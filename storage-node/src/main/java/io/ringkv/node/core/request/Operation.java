@@ -33,7 +33,8 @@ public record Operation(
     }
 
     Operation with(Request changed) {
-        return new Operation(connection, sequence, changed, slot, key, level, arrivedAt, deadline, forwarded);
+        return new Operation(
+                connection, sequence, changed, slot, key, level, arrivedAt, deadline, forwarded);
     }
 
     public Verb verb() {

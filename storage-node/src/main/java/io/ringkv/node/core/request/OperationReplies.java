@@ -55,7 +55,8 @@ public final class OperationReplies {
     private long inFlightBytes;
     private long heldBytes;
 
-    public OperationReplies(Network network, FrameReceiver frames, Traces traces, OwnRequestIds ownIds) {
+    public OperationReplies(
+            Network network, FrameReceiver frames, Traces traces, OwnRequestIds ownIds) {
         this.ownIds = ownIds;
         this.frames = frames;
         this.network = network;
@@ -109,7 +110,10 @@ public final class OperationReplies {
         OwnRequestIds.Id id = ownIds.next(now, operation.slot());
         repeatable.put(new Address(operation), id);
         Request.Builder request = id.addTo(operation.request().toBuilder());
-        return operation.with((Operation.isMultiKey(operation.request()) ? request.option(Option.ID_OF_NODE) : request).build());
+        return operation.with((Operation.isMultiKey(operation.request())
+                        ? request.option(Option.ID_OF_NODE)
+                        : request)
+                .build());
     }
 
     /** Records that an attempt may have taken effect. Returns false if the operation cannot be repeated. */
@@ -132,7 +136,9 @@ public final class OperationReplies {
             return reply;
         }
         id.finish();
-        return id.isUncertain() && reply.isError() && reply.errorClass() != ErrorClass.FATAL ? CONNECTION_BROKE : reply;
+        return id.isUncertain() && reply.isError() && reply.errorClass() != ErrorClass.FATAL
+                ? CONNECTION_BROKE
+                : reply;
     }
 
     /** Passes the operation's reply to a holder, which completes the operation again after {@link #stopDeferring}. */
@@ -150,7 +156,8 @@ public final class OperationReplies {
     }
 
     public void complete(Operation operation, Reply reply) {
-        Consumer<Reply> holder = deferred.isEmpty() || reply.isError() ? null : deferred.get(new Address(operation));
+        Consumer<Reply> holder =
+                deferred.isEmpty() || reply.isError() ? null : deferred.get(new Address(operation));
         if (holder != null) {
             holder.accept(reply);
             return;

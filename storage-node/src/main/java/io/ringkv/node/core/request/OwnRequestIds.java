@@ -45,7 +45,9 @@ public final class OwnRequestIds {
         }
 
         public Request.Builder addTo(Request.Builder request) {
-            return request.option(Option.REQUEST_ID, new RequestId(session.createdMs, session.random, number).toString())
+            return request.option(
+                            Option.REQUEST_ID,
+                            new RequestId(session.createdMs, session.random, number).toString())
                     .option(Option.SETTLED, session.open.first() - 1);
         }
 
@@ -81,7 +83,9 @@ public final class OwnRequestIds {
     public Id next(long now, int slot) {
         long nowMs = clock.millisForSession(now);
         Session session = bySlot.get(slot);
-        if (session == null || session.isRetired || Math.abs(nowMs - session.createdMs) > renewalMs) {
+        if (session == null
+                || session.isRetired
+                || Math.abs(nowMs - session.createdMs) > renewalMs) {
             session = new Session(nowMs, random.nextLong());
             bySlot.put(slot, session);
         }

@@ -81,7 +81,8 @@ public final class DataRequests implements StatsSource {
             FrameSender frames,
             OperationReplies replies,
             ClusterClock clock,
-            ReadRepairQueue readRepairQueue, UncommittedMessages messages) {
+            ReadRepairQueue readRepairQueue,
+            UncommittedMessages messages) {
         this.config = config;
         this.slots = slots;
         this.roles = roles;
@@ -107,7 +108,9 @@ public final class DataRequests implements StatsSource {
                 capacity,
                 config.bounds(),
                 scripts,
-                longOperations, accessTimes, messages);
+                longOperations,
+                accessTimes,
+                messages);
         longOperations.writeWith(writes.multiKey());
         this.redirects = new Redirects(config, views, replies);
         this.admission = new RequestAdmission(config, views, replies, scriptTable, redirects);
@@ -159,8 +162,8 @@ public final class DataRequests implements StatsSource {
         return held.addStats(stats.withItem(StatsSource.count("writes", writes.count()))
                 .withItem(StatsSource.count("reads", localReads.count()))
                 .withItem(StatsSource.count("hits", localReads.hits()))
-.withItem(StatsSource.count("misses", localReads.misses()))
-.withItem(StatsSource.count("forwarded", forwarding.count())));
+                .withItem(StatsSource.count("misses", localReads.misses()))
+                .withItem(StatsSource.count("forwarded", forwarding.count())));
     }
 
     public void admit(long now, long connection, long sequence, Request received) {

@@ -85,7 +85,8 @@ final class Forwarding {
     }
 
     void forward(long now, Operation received, Peer primary, View view) {
-        Operation operation = isWorthRepeating(received, view) ? replies.makeRepeatable(now, received) : received;
+        Operation operation =
+                isWorthRepeating(received, view) ? replies.makeRepeatable(now, received) : received;
         count++;
         replies.traces().forwarded(operation, primary.id());
         SlotForwards forwards = forwardsBySlot[operation.slot()];
@@ -122,12 +123,18 @@ final class Forwarding {
      */
     private boolean isWorthRepeating(Operation operation, View view) {
         Request request = operation.request();
-        if (Slots.databaseOf(operation.slot()) == 0 || view.format() < Formats.MESSAGES || request.has(Option.REQUEST_ID) || request.has(Option.SETTLED)) {
+        if (Slots.databaseOf(operation.slot()) == 0
+                || view.format() < Formats.MESSAGES
+                || request.has(Option.REQUEST_ID)
+                || request.has(Option.SETTLED)) {
             return false;
         }
         SlotForwards forwards = forwardsBySlot[operation.slot()];
-        boolean hasExactReplay = Operation.isMultiKey(request) || request.verb() == Verb.PUT && request.optionCount() == 1;
-        return request.changes() && hasExactReplay && (forwards == null || !forwards.clients.containsKey(operation.connection()));
+        boolean hasExactReplay = Operation.isMultiKey(request)
+                || request.verb() == Verb.PUT && request.optionCount() == 1;
+        return request.changes()
+                && hasExactReplay
+                && (forwards == null || !forwards.clients.containsKey(operation.connection()));
     }
 
     private final class ForwardHandler implements Peer.ReplyHandler {

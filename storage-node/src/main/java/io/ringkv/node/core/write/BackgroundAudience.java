@@ -6,7 +6,8 @@ import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 
 /** The audience of an operation that is evaluated on a background thread. Only the event loop may read subscriptions. */
-record BackgroundAudience(KeyEvents keyEvents, Audience onLoop, Background.CoreAccess core) implements Audience {
+record BackgroundAudience(KeyEvents keyEvents, Audience onLoop, Background.CoreAccess core)
+        implements Audience {
     @Override
     public long receivers(Message message) {
         long[] count = {0};

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.multikey.NewestRows;
@@ -130,7 +129,8 @@ public final class LongOperations {
         private final Scripts scripts;
         private final long heldBytes =
                 Objects.requireNonNull(writes).largeReplies().bytes();
-        private final KeyEvents keyEvents = Objects.requireNonNull(writes).audience().keyEvents();
+        private final KeyEvents keyEvents =
+                Objects.requireNonNull(writes).audience().keyEvents();
         private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
 
@@ -159,7 +159,8 @@ public final class LongOperations {
                     slotLock.position,
                     slotLock.nowMs,
                     OperationLimits.inBackground(bounds, heldBytes),
- new BackgroundAudience(keyEvents, Objects.requireNonNull(writes).audience(), core));
+                    new BackgroundAudience(
+                            keyEvents, Objects.requireNonNull(writes).audience(), core));
             try {
                 decision = MultiKeyEvaluator.evaluate(
                         slotLock.operation.request(),

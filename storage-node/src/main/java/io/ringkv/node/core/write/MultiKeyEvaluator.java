@@ -119,7 +119,8 @@ public final class MultiKeyEvaluator {
     /** The replies of a command that is split by slot are merged, so they cannot be passed on in chunks. */
     private static boolean mayReplyInChunks(Request request) {
         return request.verb() == Verb.CALL
-                && !request.writes() && !request.has(Option.WAITER)
+                && !request.writes()
+                && !request.has(Option.WAITER)
                 && Args.of(request).command().merge() == null;
     }
 

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
@@ -53,7 +52,8 @@ public final class MultiKeyWrites {
                     + " request of their own, or leave out the request id");
 
     private static final Reply REPLY_NOT_STORED = Reply.error(
-            ErrorCode.TIMEOUT, "the request was applied, but its reply was too long to be stored. Read the keys");
+            ErrorCode.TIMEOUT,
+            "the request was applied, but its reply was too long to be stored. Read the keys");
 
     private final Rows rows;
     private final Writes writes;
@@ -132,7 +132,8 @@ public final class MultiKeyWrites {
     }
 
     private OperationRows newRows(SlotLogPosition position, long nowMs) {
-        return new OperationRows(key -> rows.find(position.slot(), key), position, nowMs, limits, audience());
+        return new OperationRows(
+                key -> rows.find(position.slot(), key), position, nowMs, limits, audience());
     }
 
     public LargeReplies largeReplies() {
@@ -142,8 +143,7 @@ public final class MultiKeyWrites {
     /** Returns null if the operation exceeds its time slice. */
     private MultiKeyEvaluator.@Nullable Decision evaluateNow(
             Operation operation, SlotLogPosition position, long nowMs) {
-        OperationRows operationRows =
-                newRows(position, nowMs);
+        OperationRows operationRows = newRows(position, nowMs);
         try {
             return MultiKeyEvaluator.evaluate(
                     operation.request(),
@@ -274,7 +274,10 @@ public final class MultiKeyWrites {
             return;
         }
         if (publishes && writes.messages().isFull()) {
-            replies.overloaded(operation, "too many messages wait for their commit; nothing was applied. Slow down and try again", "50ms");
+            replies.overloaded(
+                    operation,
+                    "too many messages wait for their commit; nothing was applied. Slow down and try again",
+                    "50ms");
             return;
         }
         if (written.isEmpty() && id == null && !publishes) {
@@ -282,8 +285,11 @@ public final class MultiKeyWrites {
             return;
         }
         byte[] storedReply = id == null ? null : StoredReply.encode(operation.request(), reply);
-        // The node of a blocked client acknowledges each id with its next pop, so those replies are not kept for long.
-        if (storedReply != null && storedReply.length > StoredReply.BYTES_MAX && !operation.request().has(Option.WAITER)) {
+        // The node of a blocked client acknowledges each id with its next pop, so those replies are
+        // not kept for long.
+        if (storedReply != null
+                && storedReply.length > StoredReply.BYTES_MAX
+                && !operation.request().has(Option.WAITER)) {
             if (!operation.request().has(Option.ID_OF_NODE)) {
                 replies.complete(operation, REPLY_TOO_LONG);
                 return;
@@ -310,7 +316,8 @@ public final class MultiKeyWrites {
             releaseAcknowledgedIds(role, records);
         }
         if (records.isEmpty()) {
-            // A script that only publishes needs a log position too, which tells whether it has happened.
+            // A script that only publishes needs a log position too, which tells whether it has
+            // happened.
             records.add(emptyRecord(role, operation.key()));
         }
         slotLog.append(role, records);
@@ -350,7 +357,8 @@ public final class MultiKeyWrites {
     private static ReplicatedRecord emptyRecord(PrimaryRole role, Key key) {
         int slot = role.slotNumber();
         Row emptyRow = Row.note(slot, key.bytes(), new Version(role.term(), role.nextSequence()));
-        return new ReplicatedRecord(slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null);
+        return new ReplicatedRecord(
+                slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null);
     }
 
     private ReplicatedRecord record(PrimaryRole role, Key key, @Nullable Row previous, Row row) {

@@ -36,9 +36,11 @@ public final class UncommittedMessages implements Audience {
         boolean isInherited;
 
         /** The script whose reply waits for the messages. */
-        @Nullable Operation script;
+        @Nullable
+        Operation script;
 
-        @Nullable Reply reply;
+        @Nullable
+        Reply reply;
 
         Entry(PrimaryRole role, List<Message> messages) {
             this.role = role;
@@ -111,7 +113,11 @@ public final class UncommittedMessages implements Audience {
     }
 
     /** Adds the messages of the multi-key operation that was appended last, after those about expired and new keys. */
-    void addAll(Operation operation, PrimaryRole role, OperationRows rows, List<OperationRows.Written> written) {
+    void addAll(
+            Operation operation,
+            PrimaryRole role,
+            OperationRows rows,
+            List<OperationRows.Written> written) {
         OperationMessages messages = rows.messages();
         if (messages.publishesEvents()) {
             OperationMessages first = new OperationMessages(this, role.slotNumber());
@@ -121,7 +127,8 @@ public final class UncommittedMessages implements Audience {
                 if (hasExpired) {
                     first.addEvent(KeyEvents.EXPIRED, "expired", write.key().bytes());
                 }
-                if (write.row().holdsKey() && (before == null || before.isTombstone() || hasExpired)) {
+                if (write.row().holdsKey()
+                        && (before == null || before.isTombstone() || hasExpired)) {
                     first.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());
                 }
             }
@@ -163,7 +170,8 @@ public final class UncommittedMessages implements Audience {
                 bytes -= entry.bytes;
                 publish(entry);
             }
-            if (!entries.isEmpty() && (entries.element().role.hasEnded() || entries.element().isInherited)) {
+            if (!entries.isEmpty()
+                    && (entries.element().role.hasEnded() || entries.element().isInherited)) {
                 entries.removeIf(this::dropIfLost);
             }
         }
@@ -172,7 +180,8 @@ public final class UncommittedMessages implements Audience {
 
     private static boolean isCommitted(Entry entry) {
         boolean isValid = !entry.isInherited || entry.role.inheritsWrites();
-        return isValid && entry.role.committed() >= entry.sequence || !entry.role.rules().isEnabled(Rule.P4);
+        return isValid && entry.role.committed() >= entry.sequence
+                || !entry.role.rules().isEnabled(Rule.P4);
     }
 
     private boolean dropIfLost(Entry entry) {

@@ -124,7 +124,8 @@ public final class WriteAdmission {
     /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
     boolean admitRequestId(Operation operation, PrimaryRole role) {
         // A node acknowledges its ids with its next write, so they take next to no space.
-        boolean isOfNode = operation.request().has(Option.ID_OF_NODE) || operation.request().has(Option.WAITER);
+        boolean isOfNode = operation.request().has(Option.ID_OF_NODE)
+                || operation.request().has(Option.WAITER);
         return (isOfNode || !refuseIfReserveIsLow(operation))
                 && !refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
     }

@@ -74,7 +74,8 @@ public final class Writes {
             NodeBounds bounds,
             Scripts scripts,
             LongOperations longOperations,
-            AccessTimes accessTimes, UncommittedMessages messages) {
+            AccessTimes accessTimes,
+            UncommittedMessages messages) {
         this.messages = messages;
         this.bounds = bounds;
         this.rows = rows;
@@ -261,7 +262,8 @@ public final class Writes {
         return row != null && row.term() == role.term() ? row.sequence() : 0;
     }
 
-    private void write(long now,
+    private void write(
+            long now,
             Operation operation,
             PrimaryRole role,
             @Nullable Row previous,

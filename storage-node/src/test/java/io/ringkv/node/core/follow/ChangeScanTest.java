@@ -1,7 +1,8 @@
 package io.ringkv.node.core.follow;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.cluster.ClusterClock;
@@ -50,7 +51,11 @@ class ChangeScanTest {
             new OperationReplies(
                     new ScriptedNetwork(),
                     new FrameReceiver(new ScriptedNetwork()),
-                    new Traces(what -> {}), new OwnRequestIds(new ClusterClock(() -> 0), new SplittableRandom(1), NodeTiming.DEFAULT)),
+                    new Traces(what -> {}),
+                    new OwnRequestIds(
+                            new ClusterClock(() -> 0),
+                            new SplittableRandom(1),
+                            NodeTiming.DEFAULT)),
             Rules.ALL,
             busy -> {});
 

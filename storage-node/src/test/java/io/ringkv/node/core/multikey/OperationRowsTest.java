@@ -1,7 +1,8 @@
 package io.ringkv.node.core.multikey;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
@@ -42,7 +43,8 @@ class OperationRowsTest {
                 key -> Row.put(SLOT, key.bytes(), old, null, new byte[VALUE_BYTES]),
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
-                new OperationLimits(2 * VALUE_BYTES, 1_024, VALUE_BYTES, false), NOBODY);
+                new OperationLimits(2 * VALUE_BYTES, 1_024, VALUE_BYTES, false),
+                NOBODY);
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;
         VerbExecutor.execute(
