@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 class BlockingScenarioTest extends Scenario {
-    private Script.RedisClient block(int replica, String command) {
-        Script.RedisClient client = script.redis(replicas.get(replica)).send(command);
+    private RedisClient block(int replica, String command) {
+        RedisClient client = script.redis(replicas.get(replica)).send(command);
         script.seconds(0.1);
         return client;
     }
@@ -26,7 +26,7 @@ class BlockingScenarioTest extends Scenario {
 
     @Test
     void waiters_on_all_nodes_are_served_oldest_first_also_after_a_handoff() {
-        List<Script.RedisClient> waiters = Stream.of(2, 1, 2, 1)
+        List<RedisClient> waiters = Stream.of(2, 1, 2, 1)
                 .map(replica -> block(replica, "BLPOP " + KEY + " 0"))
                 .toList();
         run("RPUSH " + KEY + " 0");
@@ -44,7 +44,7 @@ class BlockingScenarioTest extends Scenario {
     @Test
     void a_wait_for_several_slots_takes_one_element_and_times_out_otherwise() {
         String other = script.keyOf(replicas.get(1));
-        Script.RedisClient waiter = block(2, "BRPOP " + other + " " + KEY + " 0")
+        RedisClient waiter = block(2, "BRPOP " + other + " " + KEY + " 0")
                 .send("BRPOP " + other + " " + KEY + " 0")
                 .send("BZPOPMIN " + other + " " + KEY + " 0.5")
                 .send("PING");
@@ -60,11 +60,11 @@ class BlockingScenarioTest extends Scenario {
     void a_script_wakes_every_reader_of_a_stream_and_one_consumer_of_a_group() {
         run("XGROUP CREATE " + KEY + " workers $ MKSTREAM");
         String streams = "BLOCK 0 STREAMS " + KEY + " " + script.keyOf(replicas.get(1)) + " $ $";
-        List<Script.RedisClient> served = List.of(
+        List<RedisClient> served = List.of(
                 block(1, "XREAD " + streams),
                 block(2, "XREAD " + streams),
                 block(1, "XREADGROUP GROUP workers a BLOCK 0 STREAMS " + KEY + " >"));
-        Script.RedisClient second =
+        RedisClient second =
                 block(0, "XREADGROUP GROUP workers b BLOCK 0 STREAMS " + KEY + " >");
         run("EVAL", "return redis.call('XADD', KEYS[1], '1-1', 'f', 'v')", "1", KEY);
         assertThat(served)
@@ -79,7 +79,7 @@ class BlockingScenarioTest extends Scenario {
     void the_waiters_of_a_frozen_node_pass_their_turn_on() {
         block(2, "BLPOP " + KEY + " 0");
         block(2, "BLPOP " + KEY + " 0");
-        Script.RedisClient younger = block(1, "BLPOP " + KEY + " 0");
+        RedisClient younger = block(1, "BLPOP " + KEY + " 0");
         script.cluster().pause(replicas.get(2));
         run("RPUSH " + KEY + " job");
         script.seconds(0.6);
@@ -102,7 +102,7 @@ class BlockingScenarioTest extends Scenario {
 
     @Test
     void a_wait_ends_with_an_error_when_its_slot_has_no_majority() {
-        Script.RedisClient waiter = block(0, "BLPOP " + KEY + " 0");
+        RedisClient waiter = block(0, "BLPOP " + KEY + " 0");
         script.cluster().kill(replicas.get(1));
         script.cluster().kill(replicas.get(2));
         script.seconds(36);
@@ -119,7 +119,7 @@ class BlockingScenarioTest extends Scenario {
                 .findAny()
                 .orElseThrow();
         script.cutOneWay(primary, others.get(0));
-        Script.RedisClient worker = script.redis(others.get(0))
+        RedisClient worker = script.redis(others.get(0))
                 .send("SELECT 1")
                 .send("MULTI")
                 .send("INCR done")

@@ -8,7 +8,7 @@ final class MessagingSchedules {
 
     private MessagingSchedules() {}
 
-    private static void expect(Script script, Script.RedisClient client, String... expected) {
+    private static void expect(Script script, RedisClient client, String... expected) {
         if (!client.received().equals(List.of(expected))) {
             script.violated(
                     "a client received " + client.received() + " instead of " + List.of(expected));
@@ -22,7 +22,7 @@ final class MessagingSchedules {
 
     static void thePrimaryOfABlockedClientDies(RuleFixture fixture) {
         Script script = fixture.script;
-        Script.RedisClient consumer = script.redis(fixture.third).send("BLPOP " + KEY + " 0");
+        RedisClient consumer = script.redis(fixture.third).send("BLPOP " + KEY + " 0");
         script.seconds(0.1);
         failOver(fixture);
         script.redis(fixture.successor, "RPUSH " + KEY + " job");
@@ -35,7 +35,7 @@ final class MessagingSchedules {
         Script script = fixture.script;
         script.redis(fixture.primary, "RPUSH " + KEY + " first second");
         script.cutOneWay(fixture.primary, fixture.third);
-        Script.RedisClient consumer = script.redis(fixture.third).send("BLPOP " + KEY + " 0");
+        RedisClient consumer = script.redis(fixture.third).send("BLPOP " + KEY + " 0");
         script.seconds(0.3);
         failOver(fixture);
         script.seconds(3);
@@ -46,20 +46,20 @@ final class MessagingSchedules {
         Script script = fixture.script;
         script.redis(fixture.primary, "RPUSH " + KEY + " first second");
         script.cutOneWay(fixture.primary, fixture.third);
-        Script.RedisClient consumer = script.redis(fixture.third).send("BLPOP " + KEY + " 0");
+        RedisClient consumer = script.redis(fixture.third).send("BLPOP " + KEY + " 0");
         script.seconds(0.3);
-        consumer.connection().close();
+        consumer.close();
         script.seconds(0.1);
         script.heal();
         script.seconds(0.3);
-        Script.RedisClient reader = script.redis(fixture.primary).send("LRANGE " + KEY + " 0 -1");
+        RedisClient reader = script.redis(fixture.primary).send("LRANGE " + KEY + " 0 -1");
         script.seconds(0.3);
         expect(script, reader, "[first, second]");
     }
 
     static void thePrimaryOfACachedKeyDies(RuleFixture fixture) {
         Script script = fixture.script;
-        Script.RedisClient cache = script.redis(fixture.third)
+        RedisClient cache = script.redis(fixture.third)
                 .send("HELLO 3")
                 .send("CLIENT TRACKING ON")
                 .send("GET " + KEY);
@@ -75,7 +75,7 @@ final class MessagingSchedules {
     static void aSubscriptionIsSlowToReachAnotherNode(RuleFixture fixture) {
         Script script = fixture.script;
         script.cutOneWay(fixture.third, fixture.primary);
-        Script.RedisClient subscriber = script.redis(fixture.third).send("SUBSCRIBE news");
+        RedisClient subscriber = script.redis(fixture.third).send("SUBSCRIBE news");
         script.seconds(0.3);
         if (subscriber.received().isEmpty()) {
             script.heal();
@@ -88,10 +88,10 @@ final class MessagingSchedules {
 
     static void theAcknowledgementOfAMessageIsLost(RuleFixture fixture) {
         Script script = fixture.script;
-        Script.RedisClient subscriber = script.redis(fixture.third).send("SUBSCRIBE news");
+        RedisClient subscriber = script.redis(fixture.third).send("SUBSCRIBE news");
         script.seconds(0.1);
         script.cutOneWay(fixture.third, fixture.primary);
-        Script.RedisClient publisher = script.redis(fixture.primary).send("PUBLISH news hello");
+        RedisClient publisher = script.redis(fixture.primary).send("PUBLISH news hello");
         script.seconds(2.5);
         script.heal();
         script.seconds(1);
@@ -101,7 +101,7 @@ final class MessagingSchedules {
 
     static void aScriptPublishesAndIsNeverCommitted(RuleFixture fixture) {
         Script script = fixture.script;
-        Script.RedisClient subscriber = script.redis(fixture.primary).send("SUBSCRIBE news");
+        RedisClient subscriber = script.redis(fixture.primary).send("SUBSCRIBE news");
         script.seconds(0.1);
         fixture.cutOff(fixture.primary);
         script.redis(fixture.primary)

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import java.util.stream.Stream;
 
 class PubSubScenarioTest extends Scenario {
-    private Script.RedisClient client(int replica, String... commands) {
-        Script.RedisClient client = script.redis(replicas.get(replica));
+    private RedisClient client(int replica, String... commands) {
+        RedisClient client = script.redis(replicas.get(replica));
         Stream.of(commands).forEach(client::send);
         script.seconds(0.2);
         client.received().clear();
@@ -17,8 +17,8 @@ class PubSubScenarioTest extends Scenario {
 
     @Test
     void receivers_are_counted_on_all_nodes_and_the_death_of_a_node_disconnects_nobody_else() {
-        Script.RedisClient byName = client(1, "SUBSCRIBE news");
-        Script.RedisClient byPattern = client(2, "PSUBSCRIBE n*");
+        RedisClient byName = client(1, "SUBSCRIBE news");
+        RedisClient byPattern = client(2, "PSUBSCRIBE n*");
         client(0, "SUBSCRIBE news");
         assertThat(script.redis(replicas.get(2), "PUBLISH news one")).isEqualTo("3");
         script.cluster().kill(replicas.get(0));
@@ -34,8 +34,8 @@ class PubSubScenarioTest extends Scenario {
     @Test
     void
             a_node_that_is_cut_off_invalidates_its_caches_within_three_seconds_and_then_closes_its_subscribers() {
-        Script.RedisClient subscriber = client(0, "SUBSCRIBE news");
-        Script.RedisClient cache = client(0, "HELLO 3", "CLIENT TRACKING ON", "GET " + KEY);
+        RedisClient subscriber = client(0, "SUBSCRIBE news");
+        RedisClient cache = client(0, "HELLO 3", "CLIENT TRACKING ON", "GET " + KEY);
         script.cut(replicas.get(0), replicas.get(1));
         script.cut(replicas.get(0), replicas.get(2));
         script.seconds(3);
@@ -47,7 +47,7 @@ class PubSubScenarioTest extends Scenario {
 
     @Test
     void a_node_that_was_taken_for_dead_exchanges_messages_again_when_it_returns() {
-        Script.RedisClient subscriber = client(1, "SUBSCRIBE news");
+        RedisClient subscriber = client(1, "SUBSCRIBE news");
         script.cluster().pause(replicas.get(0));
         script.seconds(8);
         script.cluster().resume(replicas.get(0));
@@ -66,7 +66,7 @@ class PubSubScenarioTest extends Scenario {
                 .isEqualTo("OK");
         double expiry = script.now() + 30;
         script.redis(replicas.get(1), "SET {" + KEY + "}2 v EX 30");
-        Script.RedisClient subscriber = client(2, "SUBSCRIBE __keyevent@0__:expired");
+        RedisClient subscriber = client(2, "SUBSCRIBE __keyevent@0__:expired");
         script.cluster().kill(replicas.get(0));
         script.seconds(expiry + 1 - script.now());
         assertThat(subscriber.received())
@@ -77,8 +77,8 @@ class PubSubScenarioTest extends Scenario {
 
     @Test
     void the_messages_of_a_transaction_and_of_a_long_script_are_sent_once() {
-        Script.RedisClient subscriber = client(2, "SUBSCRIBE news");
-        Script.RedisClient publisher = script.redis(replicas.get(1))
+        RedisClient subscriber = client(2, "SUBSCRIBE news");
+        RedisClient publisher = script.redis(replicas.get(1))
                 .send("MULTI")
                 .send("SET " + KEY + " v")
                 .send("PUBLISH news one")

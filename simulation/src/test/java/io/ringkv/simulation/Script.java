@@ -15,10 +15,8 @@ import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
-import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.check.Invariant;
 import io.ringkv.simulation.check.Invariants;
-import io.ringkv.simulation.client.SimRedisConnection;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.history.Linearizability;
 import io.ringkv.simulation.history.Operation;
@@ -312,40 +310,16 @@ final class Script {
         return connection;
     }
 
-    /** A Redis client, and all that it has received, as text. A closed connection adds "closed". */
-    record RedisClient(SimRedisConnection connection, List<String> received) {
-        RedisClient send(String command, String... more) {
-            connection.send(command, more);
-            return this;
-        }
-    }
-
     RedisClient redis(SimHost node) {
-        List<String> received = new ArrayList<>();
-        SimRedisConnection connection = new SimRedisConnection(
-                world,
-                network,
-                "script" + ++clients,
-                value -> received.add(text(value)),
-                () -> received.add("closed"));
-        connection.open(node);
-        return new RedisClient(connection, received);
-    }
-
-    private static String text(RespValue value) {
-        return switch (value.type()) {
-            case NIL -> "nil";
-            case ARRAY -> value.elements().stream().map(Script::text).toList().toString();
-            default -> value.text();
-        };
+        return new RedisClient(world, network, "script" + ++clients, node);
     }
 
     /** Sends a Redis command through one node, and waits for the reply. */
     String redis(SimHost node, String command, String... more) {
         RedisClient client = redis(node).send(command, more);
-        waitFor("the reply to " + command, () -> !client.received.isEmpty());
-        client.connection.close();
-        return client.received.get(0);
+        waitFor("the reply to " + command, () -> !client.received().isEmpty());
+        client.close();
+        return client.received().get(0);
     }
 
     /** Holds back what one host sends to the other, but not the opposite direction. */

@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -13,14 +12,11 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientInfo;
-import io.ringkv.protocol.codec.PushEncoder;
-import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.VerbPermissions;
 import io.ringkv.transport.auth.PasswordRequests;
 import io.ringkv.transport.flow.OrderingBarrier;
 import io.ringkv.transport.flow.Pipeline;
 import io.ringkv.transport.flow.ReadSlice;
-import io.ringkv.transport.stats.RequestTimes;
 import io.ringkv.transport.tls.CertifiedUser;
 import io.ringkv.transport.tls.TlsDetector;
 
@@ -34,8 +30,6 @@ import java.net.InetSocketAddress;
  * actor has accepted the peer as a server, the limits for connections between servers apply.
  */
 final class AcceptedConnection extends PausableConnection {
-    private static final int PUSH_BACKLOG_BYTES_MAX = 16 << 20;
-
     /**
      * A Redis client that closes its socket after waiting this long has timed out, and may retry its command. A program
      * like netcat closes its output at once, and still reads the replies.
@@ -53,15 +47,12 @@ final class AcceptedConnection extends PausableConnection {
     private final String peer;
     private final Limits nodeLimits;
     private final ProtocolNegotiator negotiator;
-    private final Pipeline pipeline;
     private final OrderingBarrier barrier = new OrderingBarrier();
     private final Admission admission;
     private final PasswordRequests passwordRequests;
-    private final RequestTimes times;
-    private final OutputBudget.Share outputShare;
     private final InputBudget.Share inputShare;
-    private final Mailboxes.Mailbox mailbox;
-    private @Nullable BlockedRequest blocked;
+    private final Responder responder;
+    private final Pipeline pipeline;
     private long lastRequestAt = System.nanoTime();
     private long serverHelloSequence = -1;
     private boolean isServer;
@@ -76,7 +67,6 @@ final class AcceptedConnection extends PausableConnection {
         this.clientAddress = Sockets.text(channel.remoteAddress());
         this.peer = "from " + clientAddress;
         this.nodeLimits = nodeLimits;
-        this.outputShare = owner.outputBudget().share(this);
         this.inputShare = owner.inputBudget().share(this);
         this.admission = new Admission(owner.users());
         this.passwordRequests = owner.passwordRequests();
@@ -86,9 +76,8 @@ final class AcceptedConnection extends PausableConnection {
                 limits,
                 inputShare,
                 owner.clientCounts());
-        this.mailbox = owner.mailboxes().of(this);
-        this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
-        this.times = owner.requestTimes(clientAddress);
+        this.responder = new Responder(this, owner, negotiator, limits, clientAddress);
+        this.pipeline = responder.pipeline();
     }
 
     @Override
@@ -108,9 +97,10 @@ final class AcceptedConnection extends PausableConnection {
 
     /** Applies a changed user list, and closes the connection if its user was deleted, or may no longer run its FOLLOW or its blocking command. */
     void updateUsers(Users users) {
+        Request blocked = responder.blocked();
         boolean isAllowed = admission.updateUsers(users)
                 && (blocked == null
-                        || VerbPermissions.refusal(admission.login(), blocked.request()) == null);
+                        || VerbPermissions.refusal(admission.login(), blocked) == null);
         if (!isAllowed && !isServer) {
             closeGracefully();
         }
@@ -124,7 +114,7 @@ final class AcceptedConnection extends PausableConnection {
     }
 
     private void cancelWait() {
-        if (blocked != null) {
+        if (responder.blocked() != null) {
             turns().input(actor -> actor.cancelWait(id()));
         }
     }
@@ -140,10 +130,6 @@ final class AcceptedConnection extends PausableConnection {
                                 id(),
                                 admission.login(),
                                 (System.nanoTime() - lastRequestAt) / 1_000_000_000);
-    }
-
-    boolean isEvictable() {
-        return !negotiator.client().noEvict();
     }
 
     @Override
@@ -167,11 +153,12 @@ final class AcceptedConnection extends PausableConnection {
     void decode(Actor actor, ByteBuf bytes) {
         decodeAll(actor, bytes);
         long held = heldBytes(bytes);
-        if (paused() || draining() || closing()) {
+        if (paused() && responder.blocked() == null || draining() || closing()) {
             // This connection reads no more input for now, so its bytes are only accounted for, and
             // never refused.
             inputShare.setHeld(held);
         } else if (!inputShare.tryHold(held)) {
+            cancelWait();
             refuse(negotiator.codec().closeOutOfMemory());
             bytes.skipBytes(bytes.readableBytes());
             inputShare.setHeld(0);
@@ -181,11 +168,11 @@ final class AcceptedConnection extends PausableConnection {
     /**
      * Returns the input memory to account for. A whole buffer stays in memory while any part of it is unread. One
      * read's worth of requests that are only waiting to be served is not counted: with many clients, these buffers
-     * would use up the budget, and any request that arrives in two fragments would be refused.
+     * would use up the budget, and any request that arrives in two fragments would be refused. Those behind a blocking command may stay for ever, so they count.
      */
     private long heldBytes(ByteBuf bytes) {
         boolean onlyDeferred =
-                paused() && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
+                paused() && responder.blocked() == null && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
         return negotiator.codec().heldBytes()
                 + barrier.heldBytes()
                 + (bytes.isReadable() && !onlyDeferred ? bytes.capacity() : 0);
@@ -233,17 +220,17 @@ final class AcceptedConnection extends PausableConnection {
                 ? !pipeline.isEmpty()
                 : negotiator.codec().isPaused();
         // Queued messages go before the replies to later commands.
-        boolean sendsMessages = !mailbox.isEmpty() && negotiator.codec().isBetweenCommands();
+        boolean sendsMessages = responder.hasMessages() && negotiator.codec().isBetweenCommands();
         if (isReadBlocked() || waits || sendsMessages) {
             return true;
         }
         boolean unsent = !writable() || outBytes() >= WATER_MARK.high();
-        return unsent || !isServer && (pipeline.isFull(paused()) || outputShare.mustWait());
+        return unsent || !isServer && (pipeline.isFull(paused()) || responder.mustWait());
     }
 
     @Override
     boolean watchesForClose() {
-        return blocked != null && received().readableBytes() < READ_BYTES_MAX;
+        return responder.blocked() != null && received().readableBytes() < READ_BYTES_MAX;
     }
 
     private void serve(long now, Actor actor, Request request) {
@@ -271,11 +258,8 @@ final class AcceptedConnection extends PausableConnection {
         if (request.verb() == Verb.FOLLOW) {
             // Not timed: FOLLOW waits for changes, so it is not a slow request.
             admission.follows(request);
-        } else if (BlockedRequest.waits(request)) {
-            blocked = new BlockedRequest(sequence, request);
-            pipeline.waitsForData(true);
         } else if (request.verb().role() != Verb.Role.NODE) {
-            times.started(sequence, now, request);
+            responder.started(sequence, now, request);
         }
         try {
             actor.request(now, id(), sequence, request);
@@ -328,7 +312,7 @@ final class AcceptedConnection extends PausableConnection {
     void inputEnded() {
         cancelWait();
         turns().input(actor -> {
-            if (negotiator.isResp() && times.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
+            if (negotiator.isResp() && responder.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
                 actor.abandoned(id());
             }
             if (!paused()) {
@@ -351,98 +335,32 @@ final class AcceptedConnection extends PausableConnection {
 
     // ---- replies out
 
+    Responder responder() {
+        return responder;
+    }
+
     void sendReply(long sequence, Reply reply) {
         if (closing() || channel() == null) {
             return;
         }
-        if (blocked != null && blocked.sequence() == sequence) {
-            times.started(sequence, clock.now(), blocked.request());
-            pipeline.waitsForData(false);
-            blocked = null;
-        }
-        Reply bounded = outputShare.replyOrError(times.inFlight(sequence), reply);
-        long before = pipeline.parkedBytes() + outBytes();
-        pipeline.complete(sequence, bounded);
-        times.finished(sequence, clock.now(), bounded);
-        outputShare.grew(pipeline.parkedBytes() + outBytes() - before);
+        responder.reply(sequence, reply);
         if (sequence == serverHelloSequence && reply.isOk() && !isServer) {
             isServer = true;
-            times.fromServer();
+            responder.useServerLimits();
             negotiator.useServerCodec(nodeLimits);
-            outputShare.release();
             inputShare.release();
-        }
-        scheduleFlush();
-    }
-
-    /**
-     * Returns the size of the replies that have not reached the client. They wait for earlier replies, for the end of
-     * the event loop turn, or for the client to read.
-     */
-    long unsentBytes() {
-        return pipeline.parkedBytes() + outBytes() + pendingBytes();
-    }
-
-    private void write(Reply reply) {
-        Channel to = channel();
-        if (to != null && !negotiator.tryWrite(reply, out(to))) {
-            closeNow("its reply could not be encoded");
-        } else if (negotiator.codec().isInReply()) {
-            // Resuming asks the codec for the next chunk's request, once the client has read
-            // enough.
-            pause(true);
-        }
-    }
-
-    void allowOutOfOrderReplies() {
-        pipeline.allowOutOfOrderReplies();
-    }
-
-    void deliver(Message message) {
-        if (!closing() && !draining()) {
-            scheduleFlush();
-            mailbox.add(message);
         }
     }
 
     @Override
     void beforeFlush() {
-        if (!mailbox.isEmpty() && !closing() && negotiator.codec().acceptsMessages()) {
-            mailbox.drain(this::tryWrite);
-        }
-    }
-
-    private boolean tryWrite(Message message) {
-        Channel to = channel();
-        if (to == null
-                || !writable()
-                || outBytes() >= WATER_MARK.high()
-                || !outputShare.fits(message.bytes())) {
-            return false;
-        }
-        int before = outBytes();
-        negotiator.codec().write(message, out(to));
-        outputShare.grew((long) outBytes() - before);
-        return true;
+        responder.writeMessages();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (writable() && (paused() || !mailbox.isEmpty())) {
+        if (writable() && (paused() || responder.hasMessages())) {
             scheduleFlush();
-        }
-    }
-
-    void push(Push push) {
-        Channel to = channel();
-        if (closing() || to == null) {
-            return;
-        }
-        if (!push.event().equals(Push.FORWARDED_REPLIES)
-                && backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
-            closeNow("it does not read the pushes that it subscribed to");
-        } else {
-            PushEncoder.encode(push, out(to));
         }
     }
 
@@ -450,7 +368,7 @@ final class AcceptedConnection extends PausableConnection {
      * Whether the client has read all replies so far, and so may be waiting for the replies to its pending requests.
      */
     boolean waitsForReplies() {
-        return (paused() || !pipeline.isEmpty() && !admission.follows()) && unsentBytes() == 0;
+        return (paused() || !pipeline.isEmpty() && !admission.follows()) && responder.unsentBytes() == 0;
     }
 
     /** Closes the connection, because other connections need the memory of its incomplete request. */
@@ -461,17 +379,14 @@ final class AcceptedConnection extends PausableConnection {
 
     @Override
     void freeResources() {
-        mailbox.clear();
         negotiator.release();
-        times.clientDisconnected();
-        pipeline.release();
-        outputShare.release();
+        responder.release();
         inputShare.release();
     }
 
     @Override
     void flushed() {
-        outputShare.count();
+        responder.flushed();
         if (draining()) {
             if (pipeline.isEmpty()) {
                 close();

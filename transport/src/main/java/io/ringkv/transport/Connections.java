@@ -318,14 +318,14 @@ final class Connections implements Network {
     @Override
     public void allowOutOfOrderReplies(long connection) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
-            accepted.allowOutOfOrderReplies();
+            accepted.responder().pipeline().allowOutOfOrderReplies();
         }
     }
 
     @Override
     public void push(long connection, Push push) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
-            accepted.push(push);
+            accepted.responder().push(push);
         } else {
             subscriptions.push(connection, push);
         }
@@ -334,7 +334,7 @@ final class Connections implements Network {
     @Override
     public void deliver(long connection, Message message) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
-            accepted.deliver(message);
+            accepted.responder().deliver(message);
         }
     }
 
@@ -372,7 +372,7 @@ final class Connections implements Network {
     @Override
     public long unsentBytes(long connection) {
         return byId.get(connection) instanceof AcceptedConnection accepted
-                ? accepted.unsentBytes()
+                ? accepted.responder().unsentBytes()
                 : subscriptions.unsentBytes(connection);
     }
 

@@ -55,8 +55,8 @@ final class OutputBudget {
         return Math.max(share, 2L * limits.valueBytesMax());
     }
 
-    Share share(AcceptedConnection connection) {
-        return new Share(connection);
+    Share share(PausableConnection connection, Responder responder) {
+        return new Share(connection, responder);
     }
 
     /**
@@ -95,7 +95,7 @@ final class OutputBudget {
     private void closeStalled(long now) {
         List<Share> stalled = new ArrayList<>(waiting);
         stalled.removeIf(share ->
-                now - share.lastProgressAt < STALLED_NANOS || !share.connection.isEvictable());
+                now - share.lastProgressAt < STALLED_NANOS || !share.responder.isEvictable());
         stalled.sort(Comparator.comparingLong(share -> share.lastProgressAt));
         for (int i = 0; i < stalled.size() && isUnderPressure(); i++) {
             stalled.get(i).close();
@@ -104,7 +104,8 @@ final class OutputBudget {
 
     /** One connection's share of the limit. */
     final class Share {
-        private final AcceptedConnection connection;
+        private final PausableConnection connection;
+        private final Responder responder;
         private long unsent;
         private long sentBytes;
         private long lastProgressAt;
@@ -112,7 +113,8 @@ final class OutputBudget {
         /** Whether this share is in the {@code waiting} set; cached, because every flush checks it. */
         private boolean isWaiting;
 
-        private Share(AcceptedConnection connection) {
+        private Share(PausableConnection connection, Responder responder) {
+            this.responder = responder;
             this.connection = connection;
         }
 
@@ -174,7 +176,7 @@ final class OutputBudget {
                 sentBytes = sentNow;
                 lastProgressAt = clock.getAsLong();
             }
-            long unsentNow = connection.unsentBytes();
+            long unsentNow = responder.unsentBytes();
             bytes += unsentNow - unsent;
             unsent = unsentNow;
             if (isWaiting == unsent > 0) {

@@ -176,6 +176,15 @@ class InputBudgetTest {
         assertThat(line(completeSender)).isEqualTo("PONG");
     }
 
+    @Test
+    void requestsBehindABlockingCommandCount() throws IOException {
+        Socket waiting = connect();
+        send(waiting, "*3\r\n$5\r\nBLPOP\r\n$5\r\nnever\r\n$1\r\n0\r\n" + "PING\r\n".repeat(5_000));
+        awaitHeld(30_000);
+        waiting.close();
+        Wait.until(() -> actor.cancelledWaits.get() > 0);
+    }
+
     /** Returns an MGET whose keys lie in many slots, so that the actor gets many requests. No other key shares the slot of "never", whose GET it must not answer. */
     private static String mget(String firstKey, int keys) {
         return "*" + (keys + 1) + "\r\n$4\r\nMGET\r\n$5\r\n" + firstKey + "\r\n"

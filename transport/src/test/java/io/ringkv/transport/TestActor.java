@@ -19,6 +19,7 @@ final class TestActor implements Actor {
     final AtomicLong requests = new AtomicLong();
     final AtomicLong turns = new AtomicLong();
     final AtomicLong ticks = new AtomicLong();
+    final AtomicLong cancelledWaits = new AtomicLong();
     final AtomicLong disconnects = new AtomicLong();
     final AtomicLong abandonments = new AtomicLong();
     final AtomicLong replies = new AtomicLong();
@@ -67,6 +68,9 @@ final class TestActor implements Actor {
     @Override
     public void request(long now, long connection, long sequence, Request request) {
         requests.incrementAndGet();
+        if (request.name().equals("BLPOP")) {
+            return;
+        }
         switch (request.has(Option.GET) ? Verb.GET : request.verb()) {
             case GET -> get(connection, sequence, request);
             case HELLO -> {
@@ -79,6 +83,11 @@ final class TestActor implements Actor {
             case DELETE -> throw new IllegalStateException("a bug");
             default -> network.sendReply(connection, sequence, Reply.pong());
         }
+    }
+
+    @Override
+    public void cancelWait(long connection) {
+        cancelledWaits.incrementAndGet();
     }
 
     private void get(long connection, long sequence, Request request) {

@@ -24,6 +24,7 @@ public record Topic(Kind kind, ByteBuffer name) {
         this(kind, ByteBuffer.wrap(name));
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The buffer wraps a whole array.
     public byte[] bytes() {
         return name.array();
     }

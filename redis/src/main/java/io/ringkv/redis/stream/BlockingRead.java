@@ -8,7 +8,6 @@ import io.ringkv.redis.command.Blocking;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +24,11 @@ final class BlockingRead implements Blocking {
     }
 
     /** Each entry goes to one consumer of the group. */
-    private record Undelivered(ByteBuffer groupName) implements Need {
+    private record Undelivered(String groupName) implements Need {
         @Override
         public long available(Keyspace keys, byte[] key) throws RespException {
             StreamValue stream = keys.openStream(key);
-            ConsumerGroup group = stream.group(groupName.array());
+            ConsumerGroup group = stream.group(groupName.getBytes(StandardCharsets.ISO_8859_1));
             if (group == null) {
                 throw RespException.noSuchKey();
             }
@@ -61,7 +60,7 @@ final class BlockingRead implements Blocking {
         byte[] group = new ReadCommands(args).group();
         return group == null
                 ? new EntriesAfter(Streams.parse(args.text(idIndex(args, index)), 0))
-                : new Undelivered(ByteBuffer.wrap(group));
+                : new Undelivered(new String(group, StandardCharsets.ISO_8859_1));
     }
 
     private static int idIndex(Args args, int keyIndex) {
