@@ -1,5 +1,13 @@
 package io.ringkv.client;
 
+import io.ringkv.client.core.Route;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Consumer;
+import io.ringkv.protocol.actor.Actor;
+import io.ringkv.client.core.ChangeSubscriber;
+import io.ringkv.client.blocking.BlockingCalls;
+import io.ringkv.client.blocking.BlockingCall;
 import io.ringkv.client.core.ClientCallback;
 import io.ringkv.client.core.ClientCore;
 import io.ringkv.client.core.ClientRequest;
@@ -24,8 +32,9 @@ final class ClientLoop implements AutoCloseable {
     private final Outgoing tls;
     private final ActorLoop loop;
     private final ClientCore core;
+    private final BlockingCalls blocking;
     private final Set<Completion> pending = ConcurrentHashMap.newKeySet();
-    private final Set<Following> subscriptions = ConcurrentHashMap.newKeySet();
+    private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
     private boolean closed;
 
@@ -35,30 +44,64 @@ final class ClientLoop implements AutoCloseable {
         Limits limits = Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING);
         loop = ActorLoop.create("ringkv-client", limits, this::failed);
         core = new ClientCore(settings, loop.network(), new SplittableRandom());
+        blocking = new BlockingCalls(core, settings, loop.network());
         loop.useTls(tls);
-        loop.run(core);
+        loop.run(blocking);
     }
 
-    /** Starts a change feed subscription, which uses its own connections. */
-    Following follow(Request follow, byte @Nullable [] cursor, ChangeListener listener) {
-        Following following =
-                Following.start(settings, tls, follow, cursor, listener, subscriptions::remove);
+    /** Starts a subscription, which uses its own connections. */
+    Subscription subscribe(
+            Request request, byte @Nullable [] cursor, ChangeSubscriber.Listener listener) {
+        Subscription subscription = new Subscription(subscriptions::remove);
         synchronized (this) {
             if (!closed) {
-                subscriptions.add(following);
-                return following;
+                subscriptions.add(subscription);
+                subscription.start(settings, tls, request, cursor, listener);
+                return subscription;
             }
         }
-        following.abort(new CannotConnectException("this client is closed"));
-        return following;
+        subscription.abort(new CannotConnectException("this client is closed"));
+        return subscription;
+    }
+
+    CompletableFuture<Subscription> subscribe(Request request, MessageListener listener) {
+        MessageAdapter adapter = new MessageAdapter(listener);
+        return adapter.whenSubscribed(subscribe(request, null, adapter));
     }
 
     CompletableFuture<Reply> submit(ClientRequest request) {
         Completion completion = new Completion();
+        return start(completion, actor -> core.submit(loop.now(), request, completion));
+    }
+
+    /** Runs a blocking command. If the caller completes the future, as by cancelling it, the wait ends. */
+    <T> CompletableFuture<T> submitBlocking(Request command, Duration timeout, Function<Reply, T> convert) {
+        ClientRequest request = ClientRequest.of(command, Route.NODE, timeout.toNanos());
+        Completion completion = new Completion();
+        CompletableFuture<T> result = new InterruptibleFuture<>();
+        CompletableFuture<Reply> reply = start(completion, actor -> {
+            BlockingCall call = blocking.submit(loop.now(), request, completion);
+            var unused = result.whenComplete((value, failure) -> {
+                if (pending.remove(completion)) {
+                    loop.execute(same -> blocking.cancel(call));
+                }
+            });
+        });
+        var unused = reply.thenApply(convert).whenComplete((value, failure) -> {
+            if (failure == null) {
+                result.complete(value);
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
+        return result;
+    }
+
+    private CompletableFuture<Reply> start(Completion completion, Consumer<Actor> submission) {
         try {
             if (!stopped) {
                 pending.add(completion);
-                loop.execute(actor -> core.submit(loop.now(), request, completion));
+                loop.execute(submission);
             }
         } catch (RejectedExecutionException e) {
             stopped = true;
@@ -88,14 +131,17 @@ final class ClientLoop implements AutoCloseable {
                 return;
             }
             closed = true;
-            loop.execute(actor -> core.close());
+            loop.execute(actor -> {
+                blocking.close();
+                core.close();
+            });
             loop.close();
             failPending("the client was closed before this request completed; after a write, "
                     + "read the key before you write again");
         }
         // Done last and outside the lock: a listener may be waiting for a request, or closing the
         // client too.
-        subscriptions.forEach(Following::close);
+        subscriptions.forEach(Subscription::close);
     }
 
     private final class Completion implements ClientCallback {

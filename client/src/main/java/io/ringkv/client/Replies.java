@@ -1,6 +1,6 @@
 package io.ringkv.client;
 
-import io.ringkv.protocol.ErrorClass;
+import java.util.Objects;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.keys.ListedKeys;
@@ -100,12 +100,17 @@ final class Replies {
     }
 
     private static Reply successful(Reply reply) {
-        ErrorClass errorClass = reply.errorClass();
-        if (errorClass != null) {
-            String code = reply.errorCode();
-            throw new KvException(errorClass, code == null ? "" : code, reply.text());
+        if (reply.isError()) {
+            throw failure(reply);
         }
         return reply;
+    }
+
+    static KvException failure(Reply error) {
+        return new KvException(
+                Objects.requireNonNull(error.errorClass()),
+                Objects.requireNonNullElse(error.errorCode(), ""),
+                error.text());
     }
 
     private static Version version(Reply reply) {

@@ -1,5 +1,9 @@
 package io.ringkv.client;
 
+import io.ringkv.protocol.codec.RespArray;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import java.util.List;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -30,6 +34,32 @@ final class Requests {
             expiry(request, verb, options.expiry());
         }
         return request.argument(key);
+    }
+
+    static Request deleteAll(String prefix, Duration timeout) {
+        return withPrefix(Verb.DELETE_ALL, prefix)
+                .option(Option.TIMEOUT, Math.max(1, timeout.toMillis()) + "ms")
+                .build();
+    }
+
+    static Request follow(String prefix) {
+        return withPrefix(Verb.FOLLOW, prefix).build();
+    }
+
+    private static Request.Builder withPrefix(Verb verb, String prefix) {
+        Request.Builder request = Request.builder(verb);
+        return prefix.isEmpty() ? request : request.argument(prefix);
+    }
+
+    /** @param command {@code SUBSCRIBE} or {@code PSUBSCRIBE} */
+    static Request subscribe(String command, List<String> names) {
+        if (names.isEmpty()) {
+            throw new IllegalArgumentException("a subscription needs a channel or a pattern");
+        }
+        List<byte[]> words = Stream.concat(Stream.of(command), names.stream())
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList();
+        return Request.builder(Verb.CALL).value(RespArray.encode(words)).build();
     }
 
     private static void expiry(Request.Builder request, Verb verb, String expiry) {

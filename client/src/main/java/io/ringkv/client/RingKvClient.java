@@ -1,5 +1,6 @@
 package io.ringkv.client;
 
+import io.ringkv.client.blocking.BlockingCalls;
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.client.core.HostAndPort;
@@ -266,20 +267,14 @@ public final class RingKvClient implements AutoCloseable {
      * meanwhile may survive. On a timeout the future fails, and some of the keys are deleted.
      */
     public CompletableFuture<Long> deleteAll(String prefix, Duration timeout) {
-        Request.Builder request = Request.builder(Verb.DELETE_ALL)
-                .option(Option.TIMEOUT, Math.max(1, timeout.toMillis()) + "ms");
         return submit(ClientRequest.of(
-                        prefix.isEmpty()
-                                ? request.build()
-                                : request.argument(prefix).build(),
-                        Route.NODE,
-                        timeout.toNanos()))
+                        Requests.deleteAll(prefix, timeout), Route.NODE, timeout.toNanos()))
                 .thenApply(reply -> Replies.number(reply, "deleted"));
     }
 
     /** Subscribes a listener to all future changes of the keys with a prefix; an empty prefix matches all keys. */
     public Following follow(String prefix, ChangeListener listener) {
-        return loop.follow(followRequest(prefix), null, listener);
+        return new Following(loop, Requests.follow(prefix).in(database), null, listener);
     }
 
     /**
@@ -287,12 +282,7 @@ public final class RingKvClient implements AutoCloseable {
      *     ChangeListener#reached received}
      */
     public Following follow(String prefix, byte[] cursor, ChangeListener listener) {
-        return loop.follow(followRequest(prefix), cursor.clone(), listener);
-    }
-
-    private Request followRequest(String prefix) {
-        Request.Builder follow = Request.builder(Verb.FOLLOW);
-        return (prefix.isEmpty() ? follow : follow.argument(prefix)).build().in(database);
+        return new Following(loop, Requests.follow(prefix).in(database), cursor.clone(), listener);
     }
 
     /** Runs a Redis command whose words are UTF-8, such as {@code call("SET", "a", "b", "NX")}; see {@link #call(List, Duration)}. */
@@ -304,12 +294,49 @@ public final class RingKvClient implements AutoCloseable {
      * Runs a Redis command, its name first. A command that writes keys is retried with a request id, so it takes effect at most
      * once, and its reply may have up to 64 KiB. An error reply fails the future with a {@link KvException}.
      *
+     * <p>A blocking command, such as {@code BLPOP}, waits on a connection of its own, up to 1,024 at a time, and its own
+     * timeout is added to {@code timeout}. Cancelling the future, or interrupting its {@code get}, ends the wait; an
+     * element whose reply is already on its way is then lost, unless {@code BLMOVE} or a consumer group keeps it. If the
+     * node fails during the wait, the future fails with {@link UnknownOutcomeException}.
+     *
      * @throws IllegalArgumentException for a command such as {@code MULTI} or {@code SELECT}, because all threads share the
-     *     connections; use {@link #apply}, a script or {@link #database} instead
+     *     connections; use {@link #apply}, a script, {@link #database} or {@link #subscribe} instead
      */
     public CompletableFuture<CommandReply> call(List<byte[]> command, Duration timeout) {
-        return request(CallRequests.forSharedConnection(List.copyOf(command)), timeout)
-                .thenApply(Replies::command);
+        Request request = CallRequests.forSharedConnection(List.copyOf(command));
+        return BlockingCalls.blocks(request)
+                ? loop.submitBlocking(request.in(database), timeout, Replies::command)
+                : request(request, timeout).thenApply(Replies::command);
+    }
+
+    /** Publishes a message. Channel and message are encoded as UTF-8. */
+    public CompletableFuture<Long> publish(String channel, String message) {
+        return publish(channel, utf8(message));
+    }
+
+    /**
+     * Publishes a message, and completes with the number of receivers in the whole cluster. If the reply is lost, the
+     * future fails with {@link UnknownOutcomeException}; the message is never sent twice.
+     */
+    public CompletableFuture<Long> publish(String channel, byte[] message) {
+        return call(List.of(utf8("PUBLISH"), utf8(channel), message), DEFAULT_TIMEOUT)
+                .thenApply(CommandReply::integer);
+    }
+
+    /**
+     * Subscribes a listener to channels, which all databases share. Once the future has completed, the listener gets every
+     * message. After a broken connection the client subscribes at another node, and {@linkplain MessageListener#missed
+     * reports the gap}.
+     */
+    public CompletableFuture<Subscription> subscribe(
+            List<String> channels, MessageListener listener) {
+        return loop.subscribe(Requests.subscribe("SUBSCRIBE", channels), listener);
+    }
+
+    /** Like {@link #subscribe(List, MessageListener)}, for the channels that match glob patterns such as {@code news:*}. */
+    public CompletableFuture<Subscription> subscribeToPatterns(
+            List<String> patterns, MessageListener listener) {
+        return loop.subscribe(Requests.subscribe("PSUBSCRIBE", patterns), listener);
     }
 
     private static byte[] utf8(String text) {
@@ -329,7 +356,9 @@ public final class RingKvClient implements AutoCloseable {
 
     /** Sends any request to a server that handles its verb. An error reply completes the future normally. */
     public CompletableFuture<Reply> request(Request request, Duration timeout) {
-        return submit(new ClientRequest(request, Route.of(request), timeout.toNanos(), true));
+        return BlockingCalls.blocks(request)
+                ? loop.submitBlocking(request.in(database), timeout, reply -> reply)
+                : submit(new ClientRequest(request, Route.of(request), timeout.toNanos(), true));
     }
 
     /** Sends any request to one specific server. */
@@ -342,8 +371,8 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Completes every pending request, in all databases, with the outcome known so far, and closes every {@link
-     * Following}. Closing again does nothing, and neither does closing a client that {@link #database} returned.
+     * Completes every pending request, in all databases, with the outcome known so far, and closes every
+     * subscription. Closing again does nothing, and neither does closing a client that {@link #database} returned.
      */
     @Override
     public void close() {

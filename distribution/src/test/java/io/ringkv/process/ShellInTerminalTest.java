@@ -10,12 +10,11 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 
 /** The shell in a real terminal. */
 @Tag("process")
-class ShellInTerminalTest {
+class ShellInTerminalTest implements ShellScreenCases {
     private static RealCluster cluster;
     private static String server;
 
@@ -28,6 +27,16 @@ class ShellInTerminalTest {
     @AfterAll
     static void stop() throws IOException {
         cluster.close();
+    }
+
+    @Override
+    public Path home() {
+        return cluster.dir();
+    }
+
+    @Override
+    public String server() {
+        return server;
     }
 
     @Test
@@ -49,18 +58,6 @@ class ShellInTerminalTest {
                     .type("\u0004");
             assertThat(terminal.exitCode()).isZero();
             assertThat(terminal.screen()).doesNotContain("Exception");
-        }
-    }
-
-    @Test
-    void whatIsTypedBeforeThePromptIsRun() throws Exception {
-        try (Terminal terminal = shell()) {
-            terminal.type("put early bird\r")
-                    .expect("OK v=")
-                    .type("get early\r")
-                    .expect("bird\r\n")
-                    .type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
         }
     }
 
@@ -86,35 +83,6 @@ class ShellInTerminalTest {
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server " + server)) {
             terminal.expect("kv> ").type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-        }
-    }
-
-    /** Starts the shell without any setup, as a new user would. */
-    private static Terminal shell(String... environment) throws IOException {
-        String variables = String.join(" ", environment);
-        return new Terminal(
-                cluster.dir(), "env " + variables + " '" + Tool.KV + "' --server " + server);
-    }
-
-    @Test
-    void tabCompletesVerbsOptionsAndKeys() throws Exception {
-        try (Terminal terminal = shell()) {
-            // Without completion, this line would be rejected.
-            terminal.expect("kv> ")
-                    .type("pu\t--lev\tqu\tcompleted:key by hand\r")
-                    .expect("OK v=")
-                    .type("get compl\t\r")
-                    .expect("by hand\r\n")
-                    .type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-        }
-    }
-
-    @Test
-    void aHintShowsWhatIsMissing() throws Exception {
-        try (Terminal terminal = shell()) {
-            terminal.expect("kv> ").type("put ").expect("[options] key value").type("\u0003exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
     }
@@ -177,58 +145,31 @@ class ShellInTerminalTest {
     }
 
     @Test
+    void controlCEndsAWaitAndASubscription() throws Exception {
+        try (Terminal terminal = shell("PAGER=less");
+                Wire wire = cluster.nodes().get(0).wire()) {
+            terminal.expect("kv> ").type("BLPOP jobs 0\r");
+            Await.until("the shell waits", Tool.TIMEOUT, () -> Tool.kv(home(), server, "", "INFO")
+                    .out()
+                    .contains("blocked_clients:1"));
+            terminal.type("\u0003").expect("kv: interrupted\r\n").expect("> ");
+            assertThat(wire.call("RPUSH jobs kept").isOk()).isTrue();
+            terminal.type("BLPOP jobs 0\r").expect("\"kept\"");
+
+            terminal.type("PSUBSCRIBE n*\r").expect("subscribed at n1");
+            assertThat(wire.call("PUBLISH news hello").field("value")).isEqualTo("1");
+            terminal.expect("news hello\r\n").type("\u0003").expect("kv: interrupted").expect("> ");
+            terminal.type("publish other two words\r").expect("(integer) 0").type("exit\r");
+            assertThat(terminal.exitCode()).isZero();
+        }
+    }
+
+    @Test
     void topShowsLiveOutput() throws Exception {
         try (Terminal terminal = shell()) {
             terminal.expect("kv> ").type("top\r").expect("writes/s").expect("Ctrl-C exits");
             terminal.type("\u0003").expect("interrupted").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
-        }
-    }
-
-    @Test
-    void theHistoryIsSearchedAndKeepsNoSecret() throws Exception {
-        Path history = cluster.dir().resolve(".ringkv_history");
-        try (Terminal terminal = shell()) {
-            terminal.expect("kv> ")
-                    .type("put searched found-again\r")
-                    .expect("OK v=")
-                    .type("auth s3cret\r")
-                    .expect("AUTH is a connection-level verb")
-                    .type("put --length=7 block\r")
-                    .expect("7 bytes remaining  > ")
-                    .type("of-data\r")
-                    .expect("OK v=")
-                    .type("\u0012searched")
-                    .expect("put searched found-again")
-                    .type("\r\u0004");
-            assertThat(terminal.exitCode()).isZero();
-        }
-        assertThat(Files.readString(history))
-                .contains("put searched")
-                .doesNotContain("s3cret", "of-data");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(history)))
-                .isEqualTo("rw-------");
-    }
-
-    @Test
-    void outputGoesToAProgramAndLongOutputToThePager() throws Exception {
-        Path paged = cluster.dir().resolve("paged");
-        try (Terminal terminal = shell("PAGER='tee " + paged + "'")) {
-            terminal.expect("kv> ")
-                    .type("put loud whisper | shout\r")
-                    .expect("OK v=")
-                    .type("get loud | tr a-z A-Z\r")
-                    .expect("WHISPER | SHOUT")
-                    .type("get loud | wc -c\r")
-                    .expect("\r\n15\r\n")
-                    .type("nodes --output jsonl | wc -l\r")
-                    .expect("\r\n1\r\n")
-                    .type("get loud | (exit 7)\r")
-                    .expect("kv: '(exit 7)' failed with exit code 7\r\n");
-            assertThat(paged).as("short output is not paged").doesNotExist();
-            terminal.type("help put\r").expect("In the text protocol:").type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-            assertThat(paged).content().contains("Usage: kv put").contains("In the text protocol:");
         }
     }
 
@@ -290,54 +231,6 @@ class ShellInTerminalTest {
     }
 
     @Test
-    void pastedLinesNeedConfirmation() throws Exception {
-        try (Terminal terminal = shell()) {
-            terminal.expect("kv> ")
-                    .type("\u001b[200~put js {\r\"a\": 1,\rPUT torn apart\u001b[201~\r")
-                    .expect("3 lines were pasted")
-                    .type("n\r")
-                    .expect("kv: nothing was run")
-                    .type("exists torn\r")
-                    .expect("NOT_FOUND")
-                    .type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-        }
-    }
-
-    @Test
-    void controlCDoesNotEndTheShellOfADumbTerminal() throws Exception {
-        try (Terminal terminal = shell("TERM=dumb")) {
-            terminal.expect("kv> ")
-                    .type("get half")
-                    .expect("get half")
-                    .type("\u0003")
-                    .expect("^C\r\nkv> ")
-                    .type("put whole c\r")
-                    .expect("OK v=")
-                    .type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-        }
-    }
-
-    @Test
-    void escapeSequencesInAValueAreNotSentToTheTerminal() throws Exception {
-        assertThat(Tool.kv(cluster.dir(), server, "a\u001b[2Jx", "put", "loud", "-")
-                        .exitCode())
-                .isZero();
-        try (Terminal terminal = shell()) {
-            terminal.expect("kv> ")
-                    .type("get loud\r")
-                    .expect("a\\x1b[2Jx\r\n")
-                    .type("get loud --level one\r")
-                    .type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-            assertThat(terminal.raw()).doesNotContain("a\u001b[2J");
-        }
-        assertThat(Tool.kv(cluster.dir(), server, "", "get", "loud").out())
-                .isEqualTo("a\u001b[2Jx");
-    }
-
-    @Test
     void withoutItsCoordinatorAClusterIsNotUnreachable() throws Exception {
         String coordinatorAddress = "127.0.0.1:" + cluster.coordinator().port();
         // The shell's discovery of the nodes at startup fails, as it may on a busy machine.
@@ -375,31 +268,6 @@ class ShellInTerminalTest {
             }
             terminal.type("exit\r");
             assertThat(terminal.exitCode()).isZero();
-        }
-    }
-
-    @Test
-    void noColorAndDumbTerminalsDisableColours() throws Exception {
-        String green = "\u001b[32mkv";
-        try (Terminal terminal = shell()) {
-            terminal.expect("kv> ").type("ping\r").expect("PONG").type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-            assertThat(terminal.raw()).contains(green);
-        }
-        try (Terminal terminal = shell("NO_COLOR=1")) {
-            terminal.expect("kv> ").type("ping\r").expect("PONG").type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-            assertThat(terminal.raw()).doesNotContain(green);
-        }
-        try (Terminal terminal = shell("TERM=dumb")) {
-            terminal.expect("kv> ")
-                    .type("put a\r")
-                    .expect("kv: ")
-                    .type("ping\r")
-                    .expect("PONG")
-                    .type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-            assertThat(terminal.raw()).doesNotContain("\u001b").doesNotContain("[options]");
         }
     }
 

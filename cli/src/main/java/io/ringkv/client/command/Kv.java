@@ -1,5 +1,7 @@
 package io.ringkv.client.command;
 
+import io.ringkv.client.command.keys.SubscribeCommand;
+import io.ringkv.client.command.keys.PublishCommand;
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
@@ -94,6 +96,8 @@ public final class Kv extends CommonOptions implements Callable<Integer> {
             PersistCommand.class,
             BatchCommand.class,
             CallCommand.class,
+            PublishCommand.class,
+            SubscribeCommand.class,
             ScanCommand.class,
             CountCommand.class,
             ExportCommand.class,

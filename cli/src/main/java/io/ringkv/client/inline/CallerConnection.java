@@ -243,6 +243,17 @@ final class CallerConnection {
         }
     }
 
+    void finishSending() {
+        out.clear();
+        try {
+            if (channel != null) {
+                channel.shutdownOutput();
+            }
+        } catch (IOException e) {
+            loop.notifyLater(this, this::disconnected);
+        }
+    }
+
     void close() {
         SocketChannel open = channel;
         channel = null;

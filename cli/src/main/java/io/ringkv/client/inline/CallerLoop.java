@@ -150,6 +150,14 @@ public final class CallerLoop implements Network, AutoCloseable {
         }
     }
 
+    /** Closes only the output of a connection, so that its replies still arrive. Unsent bytes are dropped. */
+    public void finishSending(long connection) {
+        CallerConnection known = byId.get(connection);
+        if (known != null) {
+            known.finishSending();
+        }
+    }
+
     @Override
     public void close(long connection) {
         CallerConnection known = byId.remove(connection);

@@ -221,8 +221,11 @@ final class Call {
         String keyAdvice = id == null
                 ? "; read the key before you decide to write again"
                 : "; read the key, or repeat it with --request-id=" + id;
-        // Admin requests are idempotent, so they can simply be retried.
-        finish().unknown(text + (request.hasKey() ? keyAdvice : "; it is safe to retry"));
+        // Other requests without a key are idempotent, so they can simply be retried.
+        String keylessAdvice = request.name().endsWith("PUBLISH")
+                ? "; a retry may deliver the message twice"
+                : "; it is safe to retry";
+        finish().unknown(text + (request.hasKey() ? keyAdvice : keylessAdvice));
     }
 
     void unreachable(String text) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Subscribes to a cluster's change feed at any node, and resumes at another node if that one fails. Before each
+ * Subscribes to a cluster's change feed, or to channels, at any node, and resumes at another node if that one fails. Before each
  * attempt, it fetches the view from some server to pick a node.
  */
 public final class ChangeSubscriber implements ClientActor {
@@ -32,7 +32,7 @@ public final class ChangeSubscriber implements ClientActor {
 
     /** Receives the events and state changes of the subscription. */
     public interface Listener {
-        /** A change, gap or cursor event arrived. */
+        /** A change, gap, cursor or message arrived. */
         void pushed(Push push);
 
         /** A node has accepted the subscription. */
@@ -61,9 +61,10 @@ public final class ChangeSubscriber implements ClientActor {
     private long nextAttemptAt = Long.MIN_VALUE;
     private long lastReceivedAt;
     private long pingedAt;
+    private long tickedAt;
 
     /**
-     * @param follow the FOLLOW request, with its prefix and database
+     * @param follow the request that subscribes: FOLLOW with its prefix and database, or a Redis command
      * @param cursor where to resume; null to start now
      */
     public ChangeSubscriber(
@@ -108,6 +109,11 @@ public final class ChangeSubscriber implements ClientActor {
 
     @Override
     public void tick(long now) {
+        if (now - tickedAt > PING_NANOS) {
+            // The listener has blocked this thread, so the silence says nothing about the node.
+            lastReceivedAt = now;
+        }
+        tickedAt = now;
         if (connection == NONE) {
             if (now >= nextAttemptAt) {
                 connect(now);
@@ -154,7 +160,11 @@ public final class ChangeSubscriber implements ClientActor {
                 connection,
                 node == null
                         ? Request.of(Verb.GET_VIEW).withTag(VIEW_TAG)
-                        : follow.toBuilder().value(cursor).build().withTag(FOLLOW_TAG));
+                        : resumed().withTag(FOLLOW_TAG));
+    }
+
+    private Request resumed() {
+        return cursor == null ? follow : follow.toBuilder().value(cursor).build();
     }
 
     @Override

@@ -125,6 +125,10 @@ final class FakeServers implements Network {
         settle();
     }
 
+    boolean isOpen(long connection) {
+        return open.containsKey(connection);
+    }
+
     void disconnect(String address) {
         for (Map.Entry<Long, String> entry : new ArrayList<>(open.entrySet())) {
             if (entry.getValue().equals(address)) {

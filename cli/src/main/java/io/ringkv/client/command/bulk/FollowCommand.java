@@ -1,29 +1,21 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.client.Credentials;
-import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.Feed;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.OutputFormat;
-import io.ringkv.client.core.ChangeSubscriber;
-import io.ringkv.client.core.ClientSettings;
-import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Push;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.SplittableRandom;
 
 /** {@code kv follow}: prints the cluster's change feed. */
 @Command(
@@ -64,86 +56,45 @@ public final class FollowCommand extends InspectCommand {
             file = new CursorFile(path);
             cursor = file.read();
         }
-        // Fail with the usual connection error if no server is reachable.
-        View unused = cluster.view();
-        Credentials credentials = options().credentials();
         Request.Builder follow = Request.builder(Verb.FOLLOW);
         if (prefix != null) {
             follow.argument(prefix);
         }
-        PrintingListener listener = new PrintingListener(cursor != null);
-        ChangeSubscriber subscriber = new ChangeSubscriber(
-                ClientSettings.of("kv", options().servers())
-                        .withLogin(credentials == null ? null : credentials.auth()),
-                cluster.network(),
-                new SplittableRandom(),
-                follow.build().in(options().database()),
-                cursor,
-                listener);
-        cluster.runUntil(subscriber, () -> listener.failure != null || listener.out.checkError());
-        subscriber.close();
-        if (listener.failure != null) {
-            throw listener.failure;
-        }
+        new PrintingFeed(cursor != null).run(cluster, follow.build(), cursor);
         return ExitCode.OK;
     }
 
-    /** Prints the events, and reports disconnects and reconnects. */
-    private final class PrintingListener implements ChangeSubscriber.Listener {
+    /** Prints the events, and reports reconnects. */
+    private final class PrintingFeed extends Feed {
         private final PrintStream out = options().streams().out();
         private final ChangeWriter writer =
                 new ChangeWriter(format(), out, options().context().stdoutIsTerminal());
-        private final long startDeadline =
-                System.nanoTime() + options().requestTimeout().toNanos();
         private boolean hasCursor;
-        /**
-         * Whether a node has accepted the subscription and there is a cursor. Without a cursor, another node could not
-         * resume it.
-         */
+
+        /** Without a cursor, another node could not resume the subscription. */
         private boolean isEstablished;
 
-        private boolean isDisconnected;
-        private @Nullable KvException failure;
-
-        PrintingListener(boolean hasCursor) {
+        PrintingFeed(boolean hasCursor) {
+            super(FollowCommand.this::warn);
             this.hasCursor = hasCursor;
         }
 
         @Override
-        public void subscribed(String node) {
-            if (isDisconnected) {
+        protected boolean isEstablished() {
+            return isEstablished;
+        }
+
+        @Override
+        protected boolean isDone() {
+            return out.checkError();
+        }
+
+        @Override
+        protected void subscribed(String node, boolean afterFailure) {
+            if (afterFailure) {
                 warn("follows " + node);
             }
-            isDisconnected = false;
             isEstablished = hasCursor;
-        }
-
-        @Override
-        public void failed(String why) {
-            if (isEstablished && !isDisconnected) {
-                warn(why + "; resuming at another node");
-            }
-            isDisconnected = true;
-            failed(new KvException(ErrorClass.RETRY, "", why + "; see the nodes with: kv status"));
-        }
-
-        @Override
-        public void refused(Reply refusal) {
-            try {
-                Reply unused = Cluster.throwIfError(refusal);
-            } catch (KvException e) {
-                failed(e);
-            }
-        }
-
-        /** Keeps retrying, unless the error is permanent or the subscription has not started within the timeout. */
-        private void failed(KvException why) {
-            boolean isFinal =
-                    why.errorClass() == ErrorClass.AUTH || why.errorClass() == ErrorClass.FATAL;
-            boolean isTooLate = !isEstablished && System.nanoTime() > startDeadline;
-            if (isFinal || isTooLate) {
-                failure = why;
-            }
         }
 
         @Override

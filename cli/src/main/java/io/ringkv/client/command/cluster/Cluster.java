@@ -4,9 +4,12 @@ import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.KvException;
 import io.ringkv.client.Tls;
+import io.ringkv.client.blocking.BlockingCall;
+import io.ringkv.client.blocking.BlockingCalls;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientCore;
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
@@ -20,10 +23,9 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
+import io.ringkv.redis.TextReplies;
 
 import org.jspecify.annotations.Nullable;
 
@@ -109,12 +111,13 @@ public final class Cluster implements AutoCloseable {
                 tls == null ? null : tls.protection());
     }
 
+    private ClientSettings settings(List<HostAndPort> servers) {
+        return ClientSettings.of("kv", servers)
+                .withLogin(credentials == null ? null : credentials.auth());
+    }
+
     private ClientCore client(List<HostAndPort> servers) {
-        ClientCore client = new ClientCore(
-                ClientSettings.of("kv", servers)
-                        .withLogin(credentials == null ? null : credentials.auth()),
-                loop,
-                new SplittableRandom());
+        ClientCore client = new ClientCore(settings(servers), loop, new SplittableRandom());
         ServerCache.CachedCluster cached = serverCache.lookup(seeds);
         if (cached != null) {
             client.addCachedServers(cached.cluster(), cached.servers());
@@ -130,10 +133,13 @@ public final class Cluster implements AutoCloseable {
 
     /**
      * Sends a request and returns the reply, even if it is an error. The request's {@code --timeout} overrides the
-     * command's.
+     * command's. A blocking command waits as long as it says.
      */
     public Reply send(Request request) {
         long nanos = Math.max(1, request.nanosOption(Option.TIMEOUT, timeout.toNanos()));
+        if (BlockingCalls.blocks(request)) {
+            return awaitBlocking(ClientRequest.of(request, Route.NODE, nanos));
+        }
         Reply reply = await(new ClientRequest(request, Route.of(request), nanos, true));
         // The reply of a command such as GETDEL may be too long to be stored under a request id.
         return request.verb() == Verb.CALL && reply.isError(ErrorCode.TOO_LARGE)
@@ -191,6 +197,10 @@ public final class Cluster implements AutoCloseable {
         return reply;
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     public int database() {
         return database;
     }
@@ -222,39 +232,91 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Returns the network for another client, which is run by {@link #runUntil}. */
-    public Network network() {
-        return loop;
-    }
-
-    /** Runs another client on the command's thread until the condition holds. Later requests use new connections. */
-    public void runUntil(Actor other, BooleanSupplier done) {
+    /** Runs a subscription on the command's thread until the condition holds. Later requests use new connections. */
+    void subscribe(
+            Request request,
+            byte @Nullable [] cursor,
+            ChangeSubscriber.Listener listener,
+            BooleanSupplier done) {
+        ChangeSubscriber subscriber = new ChangeSubscriber(
+                settings(core.servers()),
+                loop,
+                new SplittableRandom(),
+                request.in(database),
+                cursor,
+                listener);
         core.close();
         try {
-            loop.runUntil(other, done);
+            loop.runUntil(subscriber, done);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException(ExitCode.INTERRUPTED, "interrupted");
+            throw interrupted("interrupted");
         } finally {
+            subscriber.close();
             core = client(core.servers());
         }
     }
 
-    private Reply await(ClientRequest request) {
+    private static CommandException interrupted(String text) {
+        Thread.currentThread().interrupt();
+        return new CommandException(ExitCode.INTERRUPTED, text);
+    }
+
+    private void restartIfIdle() {
         if (System.nanoTime() - lastRequestAt > IDLE_NANOS_MAX) {
             restart();
         }
+    }
+
+    private Reply awaitBlocking(ClientRequest request) {
+        restartIfIdle();
+        BlockingCalls calls = new BlockingCalls(core, settings(core.servers()), loop);
+        Outcome outcome = new Outcome();
+        BlockingCall call = calls.submit(System.nanoTime(), request.in(database), outcome);
+        try {
+            loop.runUntil(calls, outcome::known);
+            return outcome.get();
+        } catch (InterruptedException e) {
+            return cancel(calls, call, outcome);
+        } finally {
+            calls.close();
+            lastRequestAt = System.nanoTime();
+        }
+    }
+
+    /**
+     * Ends a wait by closing only the output of its connection, and reads on until the node closes it too. An element that
+     * was already on its way is returned instead of being lost.
+     */
+    private Reply cancel(BlockingCalls calls, BlockingCall call, Outcome outcome) {
+        long now = System.nanoTime();
+        long connection = call.stopRetrying(now);
+        if (connection == BlockingCall.NO_CONNECTION) {
+            throw interrupted("interrupted");
+        }
+        loop.finishSending(connection);
+        String unconfirmed = "interrupted; the node did not respond, and may have taken an element";
+        try {
+            loop.runUntil(
+                    calls, () -> outcome.known() || System.nanoTime() - now > timeout.toNanos());
+        } catch (InterruptedException again) {
+            throw interrupted(unconfirmed);
+        }
+        if (outcome.hasReply() && TextReplies.withStatus(outcome.get()).isOk()) {
+            return outcome.get();
+        }
+        throw interrupted(outcome.known() ? "interrupted" : unconfirmed);
+    }
+
+    private Reply await(ClientRequest request) {
+        restartIfIdle();
         Outcome outcome = new Outcome();
         core.submit(System.nanoTime(), request.in(database), outcome);
         try {
             loop.runUntil(core, outcome::known);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             restart();
             boolean write = request.request().verb().supports(Option.REQUEST_ID);
-            throw new CommandException(
-                    ExitCode.INTERRUPTED,
-                    write ? "interrupted; the write may have been applied" : "interrupted");
+            throw interrupted(write ? "interrupted; the write may have been applied" : "interrupted");
         }
         lastRequestAt = System.nanoTime();
         return outcome.get();

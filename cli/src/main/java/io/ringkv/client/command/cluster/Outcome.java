@@ -17,6 +17,10 @@ final class Outcome implements ClientCallback {
         return reply != null || failure != null;
     }
 
+    boolean hasReply() {
+        return reply != null;
+    }
+
     Reply get() {
         if (failure != null) {
             throw failure;

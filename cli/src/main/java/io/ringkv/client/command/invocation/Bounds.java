@@ -38,4 +38,11 @@ public final class Bounds {
                     ExitCode.USAGE, "KEY is empty; write a key of at least one byte");
         }
     }
+
+    public static void channel(String name) {
+        if (name.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.USAGE, "CHANNEL is empty; write a name of at least one byte");
+        }
+    }
 }

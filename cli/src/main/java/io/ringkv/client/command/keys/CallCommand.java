@@ -32,6 +32,8 @@ import java.util.concurrent.Callable;
             "",
             "Unless kv has a command of the same name, call can be left out: kv SET a b.",
             "kv help call lists the Redis commands. A nil reply has the exit code 1.",
+            "A blocking command, such as BLPOP jobs 30, waits as long as it says, whatever",
+            "--timeout is, and then replies nil. SUBSCRIBE and MONITOR print until Ctrl-C.",
             "",
             "Example: kv call EXPIRE user:alice 60"
         })
@@ -50,15 +52,33 @@ public final class CallCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommonOptions common = Objects.requireNonNull(options);
-        Request request = request(words.stream()
-                .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                .toList());
         try (Cluster cluster = Cluster.of(common)) {
-            Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
-            new ReplyWriter(common.streams().out(), common.context().stdoutIsTerminal())
-                    .write(request, reply, common.output(OutputFormat.table));
-            return ExitCode.of(reply);
+            if (MessageFeed.subscribes(words.get(0))) {
+                feed(common).run(cluster, utf8(words));
+                return ExitCode.OK;
+            }
+            return run(cluster, common, request(utf8(words)));
         }
+    }
+
+    static List<byte[]> utf8(List<String> words) {
+        return words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
+    }
+
+    static MessageFeed feed(CommonOptions options) {
+        return new MessageFeed(
+                options.streams().out(),
+                options.output(OutputFormat.table),
+                options.context().stdoutIsTerminal(),
+                options::printMessage);
+    }
+
+    /** Sends a command, prints the reply, and returns the exit code. */
+    static int run(Cluster cluster, CommonOptions options, Request request) {
+        Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
+        new ReplyWriter(options.streams().out(), options.context().stdoutIsTerminal())
+                .write(request, reply, options.output(OutputFormat.table));
+        return ExitCode.of(reply);
     }
 
     /** Returns the request for a command. Throws a {@link CommandException} if the command needs a connection of its own. */

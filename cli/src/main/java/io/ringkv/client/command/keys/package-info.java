@@ -1,4 +1,4 @@
-/** The commands about keys, such as put and get. */
+/** The commands about keys and channels, such as put, get and publish. */
 @NullMarked
 package io.ringkv.client.command.keys;
 

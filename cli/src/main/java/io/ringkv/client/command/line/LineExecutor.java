@@ -1,5 +1,7 @@
 package io.ringkv.client.command.line;
 
+import io.ringkv.client.command.keys.MessageFeed;
+import java.util.List;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.admin.RemoveCommand;
 import io.ringkv.client.command.cluster.Cluster;
@@ -175,7 +177,12 @@ final class LineExecutor {
                         request.verb() + " is a connection-level verb; kv sends it automatically");
             }
             case CALL -> {
-                return print(request, redis.run(request));
+                List<byte[]> subscription = redis.subscription(request);
+                if (subscription == null) {
+                    return print(request, redis.run(request));
+                }
+                new MessageFeed(out, formatFor(true), toTerminal, this::printError)
+                        .run(cluster, subscription);
             }
             case FOLLOW -> {
                 return fail(
@@ -224,15 +231,18 @@ final class LineExecutor {
         if (toProgram && noValue && !format.isMachineReadable()) {
             return fail(code, "there is no " + TerminalEscaper.key(request.argument(0)));
         }
-        boolean rawOutput = interactive
-                && toProgram
-                && (reply.status() == Status.VALUE || request.verb() == Verb.CALL);
         writer.write(
                 request,
                 reply.withTag(request.tag()),
-                rawOutput && format == OutputFormat.table ? OutputFormat.raw : format);
+                formatFor(reply.status() == Status.VALUE || request.verb() == Verb.CALL));
         exitCode = exitCode == 0 ? code : exitCode;
         return code;
+    }
+
+    /** A program that the shell pipes a value to gets only its bytes. */
+    private OutputFormat formatFor(boolean isValue) {
+        boolean isRaw = interactive && toProgram && isValue && format == OutputFormat.table;
+        return isRaw ? OutputFormat.raw : format;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.line;
 
+import io.ringkv.client.command.keys.MessageFeed;
+import java.nio.charset.StandardCharsets;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -51,6 +53,18 @@ final class RedisLines {
     void checkVerb(Request request) {
         try {
             checks.checkVerb(request, isInTransaction());
+        } catch (RespException e) {
+            throw rejected(e.error());
+        }
+    }
+
+    /** Returns the command of a {@code CALL} line if it starts a subscription; otherwise null. */
+    @Nullable
+    List<byte[]> subscription(Request line) {
+        try {
+            List<byte[]> words = CallRequests.words(line);
+            String name = new String(words.get(0), StandardCharsets.UTF_8);
+            return MessageFeed.subscribes(name) && !isInTransaction() ? words : null;
         } catch (RespException e) {
             throw rejected(e.error());
         }

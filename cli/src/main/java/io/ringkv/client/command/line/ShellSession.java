@@ -1,5 +1,6 @@
 package io.ringkv.client.command.line;
 
+import io.ringkv.client.command.keys.MessageFeed;
 import io.ringkv.client.Health;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
@@ -162,7 +163,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         PipedLine piped = PipedLine.of(line);
         String program = piped.program();
         try (LineOutput output = program == null
-                ? terminal.output(LIVE_COMMANDS.contains(firstWord(line)))
+                ? terminal.output(isLive(line))
                 : LineOutput.toProgram(program, this::printError)) {
             return answer(piped.command(), output.stream(), program != null);
         } catch (IOException e) {
@@ -206,6 +207,11 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
             return Shell.State.ENDED;
         }
         return complete ? Shell.State.READY : Shell.State.NEEDS_BLOCK;
+    }
+
+    private static boolean isLive(String line) {
+        String command = firstWord(line.replaceFirst("(?i)^\\s*(@\\S+ +)?call +(--\\S+ +)*+", ""));
+        return LIVE_COMMANDS.contains(command) || MessageFeed.subscribes(command);
     }
 
     private static String firstWord(String line) {

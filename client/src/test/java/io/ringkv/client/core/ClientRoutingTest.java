@@ -9,73 +9,13 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.View;
 
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.SplittableRandom;
 
-class ClientCoreTest {
-    private static final long SECOND = 1_000_000_000L;
-    private final FakeServers servers = new FakeServers();
-    private final List<String> outcomes = new ArrayList<>();
-    private String whyUnknown = "";
-    private long timeout = 5 * SECOND;
-    private ClientCore client = newClient("c:1");
-
-    private ClientCore newClient(String... seeds) {
-        List<HostAndPort> addresses =
-                Arrays.stream(seeds).map(HostAndPort::parse).toList();
-        return new ClientCore(
-                ClientSettings.of("test", addresses), servers, new SplittableRandom(1));
-    }
-
-    @BeforeEach
-    void aClusterOfThree() {
-        servers.coordinators.add("c:1");
-        servers.serve(client, FakeServers.viewOf(5, "n1"));
-    }
-
-    private void submit(Request request, Route route, boolean withId) {
-        client.submit(
-                servers.now,
-                new ClientRequest(request, route, timeout, withId),
-                new ClientCallback() {
-                    @Override
-                    public void replied(Reply reply) {
-                        outcomes.add(reply.line().words().get(0)
-                                + (reply.isError() ? " " + reply.errorCode() : ""));
-                    }
-
-                    @Override
-                    public void unknown(String text) {
-                        outcomes.add("unknown");
-                        whyUnknown = text;
-                    }
-
-                    @Override
-                    public void unreachable(String text) {
-                        outcomes.add(text);
-                    }
-                });
-        servers.settle();
-    }
-
-    private void get() {
-        submit(Request.builder(Verb.GET).argument("k").build(), Route.PRIMARY, false);
-    }
-
-    private void put(boolean withId) {
-        submit(
-                Request.builder(Verb.PUT).argument("k").value(new byte[] {1}).build(),
-                Route.PRIMARY,
-                withId);
-    }
-
+/** Which server gets a request, also if some are unreachable. */
+class ClientRoutingTest extends ClientCoreTestBase {
     @Test
     void sendsARequestToThePrimaryThatTheViewNames() {
         get();
@@ -94,17 +34,6 @@ class ClientCoreTest {
         put(true);
         assertThat(outcomes).containsExactly("ERR NOT_LOGGED_IN");
         assertThat(client.pendingCount()).isZero();
-    }
-
-    @Test
-    void aWriteKeepsItsRequestIdAcrossRetries() {
-        put(true);
-        assertThat(servers.only().request().option(Option.REQUEST_ID)).isEqualTo("1700-ab-1");
-        servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        servers.advance(1000);
-        assertThat(servers.only().request().option(Option.REQUEST_ID)).isEqualTo("1700-ab-1");
-        servers.answer(Reply.ok());
-        assertThat(outcomes).containsExactly("OK");
     }
 
     @Test
@@ -144,91 +73,6 @@ class ClientCoreTest {
         assertThat(outcomes).containsExactly("NOT_FOUND");
     }
 
-    private @Nullable String settledInTheNextPut() {
-        put(true);
-        return servers.sent.get(servers.sent.size() - 1).request().option(Option.SETTLED);
-    }
-
-    @Test
-    void eachWriteAcknowledgesTheCompletedRequestIdsBeforeIt() {
-        assertThat(settledInTheNextPut()).isNull();
-        assertThat(settledInTheNextPut())
-                .as("the first write is still in flight")
-                .isNull();
-        servers.answer(Reply.ok());
-        assertThat(settledInTheNextPut()).isEqualTo("1");
-        servers.answer(Reply.ok());
-        servers.answer(Reply.conflict());
-        assertThat(settledInTheNextPut()).isEqualTo("3");
-    }
-
-    @Test
-    void aWriteWithATimedOutAttemptAndLaterWritesOfItsSessionAreNotAcknowledged() {
-        put(true);
-        servers.answer(Reply.ok());
-        put(true);
-        servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        servers.advance(200);
-        servers.answer(Reply.ok());
-        put(true);
-        servers.answer(Reply.ok());
-        assertThat(outcomes).containsExactly("OK", "OK", "OK");
-        assertThat(settledInTheNextPut()).isEqualTo("1");
-        servers.answer(Reply.ok());
-        servers.advance(200_000);
-        assertThat(settledInTheNextPut())
-                .as("a new session is not held back by the unknown write")
-                .isEqualTo("4");
-    }
-
-    @Test
-    void renewsItsSessionWellBeforeItExpires() {
-        put(true);
-        servers.answer(Reply.ok());
-        servers.advance(200_000);
-        put(true);
-        String id = servers.only().request().option(Option.REQUEST_ID);
-        assertThat(id).isNotNull().doesNotStartWith("1700-ab").endsWith("-2");
-    }
-
-    @Test
-    void assignsNoRequestIdIfTheSessionCouldNotBeRenewed() {
-        put(true);
-        servers.answer(Reply.ok());
-        servers.issuesSessions = false;
-        servers.advance(400_000);
-        put(true);
-        assertThat(servers.only().request().option(Option.REQUEST_ID)).isNull();
-    }
-
-    @Test
-    void neverRetriesAnUnknownWriteWithoutAnId() {
-        put(false);
-        servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        assertThat(outcomes).containsExactly("unknown");
-        servers.advance(6000);
-        assertThat(servers.sent).isEmpty();
-    }
-
-    @Test
-    void aConnectionLostAfterSendingAWriteWithoutIdIsUnknown() {
-        put(false);
-        servers.disconnect("n1:7");
-        assertThat(outcomes).containsExactly("unknown");
-    }
-
-    @Test
-    void aWriteWithIdIsRetriedElsewhereAfterALostConnection() {
-        put(true);
-        servers.down.add("n1:7");
-        servers.disconnect("n1:7");
-        servers.advance(200);
-        assertThat(servers.only().address()).isIn("n2:7", "n3:7");
-        assertThat(servers.only().request().option(Option.REQUEST_ID)).isEqualTo("1700-ab-1");
-        servers.answer(Reply.ok());
-        assertThat(outcomes).containsExactly("OK");
-    }
-
     @Test
     void aWriteThatWasNeverSentGoesToAnotherNode() {
         servers.down.add("n1:7");
@@ -236,38 +80,6 @@ class ClientCoreTest {
         assertThat(servers.only().address()).isIn("n2:7", "n3:7");
         servers.answer(Reply.ok());
         assertThat(outcomes).containsExactly("OK");
-    }
-
-    @Test
-    void anUnknownWriteStaysUnknownWhenTheRetryConflicts() {
-        put(true);
-        servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        servers.advance(200);
-        servers.answer(Reply.conflict());
-        assertThat(outcomes).containsExactly("unknown");
-        assertThat(whyUnknown).contains("no reply, and the last one changed nothing; read");
-    }
-
-    @Test
-    void anUnknownExpiryChangeStaysUnknownWhenTheRetryChangesNothing() {
-        Reply alreadyGone = Reply.ok().with("changed", "0");
-        for (Reply repeat : List.of(Reply.notFound(), alreadyGone)) {
-            submit(Request.builder(Verb.PERSIST).argument("k").build(), Route.PRIMARY, true);
-            servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-            servers.advance(1000);
-            servers.answer(repeat);
-        }
-        assertThat(outcomes).containsExactly("unknown", "unknown");
-    }
-
-    @Test
-    void anUnknownWriteWithIdEndsUnknownAtItsDeadline() {
-        put(true);
-        servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
-        servers.advance(200);
-        servers.answer(Reply.error(ErrorCode.UNAVAILABLE, "nobody"));
-        servers.advance(5000);
-        assertThat(outcomes).containsExactly("unknown");
     }
 
     @Test
@@ -279,30 +91,6 @@ class ClientCoreTest {
                 .with("epoch", 6));
         assertThat(servers.only().address()).isEqualTo("n3:7");
         assertThat(client.view().epoch()).isEqualTo(6);
-    }
-
-    @Test
-    void retriesARefusedRequestUntilTheDeadlineAndThenReportsTheError() {
-        get();
-        int tries = 0;
-        for (; outcomes.isEmpty(); tries++) {
-            if (!servers.sent.isEmpty()) {
-                servers.answer(Reply.error(ErrorCode.UNAVAILABLE, "nobody"));
-            }
-            servers.advance(100);
-        }
-        assertThat(outcomes).containsExactly("ERR UNAVAILABLE");
-        assertThat(tries).isBetween(8, 51);
-    }
-
-    @Test
-    void honoursTheRetryAfterOfABusyServer() {
-        get();
-        servers.answer(Reply.error(ErrorCode.OVERLOADED, "busy").with("retry-after", "2s"));
-        servers.advance(1900);
-        assertThat(servers.sent).isEmpty();
-        servers.advance(200);
-        assertThat(servers.sent).hasSize(1);
     }
 
     @Test
@@ -391,23 +179,6 @@ class ClientCoreTest {
     }
 
     @Test
-    void anOversizedKeyIsRejectedWithoutBeingSent() {
-        submit(Request.builder(Verb.GET).argument("k".repeat(1025)).build(), Route.PRIMARY, false);
-        assertThat(outcomes).containsExactly("ERR TOO_LARGE");
-        assertThat(servers.sent).isEmpty();
-    }
-
-    @Test
-    void nonIdempotentAdminRequestsCountAsWrites() {
-        for (Verb verb :
-                List.of(Verb.ACCEPT_LOSS, Verb.ACKNOWLEDGE_LOSS, Verb.REMOVE_COORDINATOR)) {
-            assertThat(Verdict.isWrite(Request.builder(verb).argument("5").build()))
-                    .as(verb.name())
-                    .isTrue();
-        }
-    }
-
-    @Test
     void learnsTheViewFromANodeAsWell() {
         client = newClient("n2:7");
         servers.serve(client, FakeServers.viewOf(5, "n1"));
@@ -440,30 +211,6 @@ class ClientCoreTest {
         servers.serve(client, FakeServers.viewOf(5, "n1"));
         submit(Request.of(Verb.STATUS), Route.COORDINATOR, false);
         assertThat(servers.only().address()).isEqualTo("c:1");
-    }
-
-    @Test
-    void aLateReplyToAnAbandonedAttemptIsIgnored() {
-        put(true);
-        FakeServers.Sent first = servers.only();
-        servers.sent.clear();
-        servers.advance(3000);
-        assertThat(servers.sent).hasSize(1);
-        client.reply(
-                servers.now,
-                first.connection(),
-                Reply.ok().withTag(first.request().tag()));
-        assertThat(outcomes).isEmpty();
-        servers.answer(Reply.ok());
-        assertThat(outcomes).containsExactly("OK");
-    }
-
-    @Test
-    void closingCompletesEveryRequestOnce() {
-        put(false);
-        get();
-        client.close();
-        assertThat(outcomes).hasSize(2).contains("unknown");
     }
 
     @Test
