@@ -39,7 +39,7 @@ class VocabularyTest {
     void verbsAreCompletedInTheCaseOfTheirFirstLetters() {
         assertThat(complete("get")).startsWith("get_nodes_for_key", "get_view", "get");
         assertThat(complete("GET_V")).containsExactly("GET_VIEW");
-        assertThat(complete("@7 PU")).containsExactly("PUT");
+        assertThat(complete("@7 PU")).startsWith("PUT").contains("PUBLISH");
         assertThat(complete("no")).containsExactly("nodes");
         assertThat(complete("REPL")).as("internal verbs are not offered").isEmpty();
         assertThat(complete("MDEL")).as("unsupported verbs are not offered").isEmpty();

@@ -130,7 +130,7 @@ final class FakeServers implements Network {
     }
 
     void disconnect(String address) {
-        for (Map.Entry<Long, String> entry : new ArrayList<>(open.entrySet())) {
+        for (Map.Entry<Long, String> entry : new TreeMap<>(open).entrySet()) {
             if (entry.getValue().equals(address)) {
                 open.remove(entry.getKey());
                 sent.removeIf(s -> s.connection == entry.getKey());
