@@ -38,7 +38,7 @@ interface ShellScreenCases {
         try (Terminal terminal = shell()) {
             // Without completion, this line would be rejected.
             terminal.expect("kv> ")
-                    .type("pu\t--lev\tqu\tcompleted:key by hand\r")
+                    .type("appe\t--lev\tqu\tcompleted:key by hand\r")
                     .expect("OK v=")
                     .type("get compl\t\r")
                     .expect("by hand\r\n")

@@ -1,10 +1,10 @@
 package io.ringkv.client.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.ScriptedServer;
 import io.ringkv.client.Tls;
@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Tests both clients, {@code kv} and the Java library, against TLS servers. */
 class KvTlsTest extends InProcessKv {
@@ -37,6 +38,7 @@ class KvTlsTest extends InProcessKv {
     private @Nullable ServerTls tls;
     private Path caFile = Path.of("");
     private TestCertificate signer;
+    private volatile String reply = LARGE;
 
     @BeforeEach
     void createCa() throws Exception {
@@ -54,7 +56,7 @@ class KvTlsTest extends InProcessKv {
 
     private ScriptedServer serverWith(ListenOptions.@Nullable Tls options) throws Exception {
         tls = ServerTls.open(options, "");
-        ScriptedServer created = ScriptedServer.node(request -> Reply.value(LARGE.getBytes(UTF_8)))
+        ScriptedServer created = ScriptedServer.node(request -> Reply.value(reply.getBytes(UTF_8)))
                 .with(tls);
         server = created.address().toString();
         return created;
@@ -95,6 +97,24 @@ class KvTlsTest extends InProcessKv {
     void large_values_are_transferred() throws Exception {
         try (ScriptedServer secure = serverWith(signer.sign("localhost"))) {
             assertThat(getTrustingCa(secure)).containsExactly(LARGE, LARGE);
+        }
+    }
+
+    @Test
+    void the_connection_of_a_blocking_command_uses_tls_and_logs_in() throws Exception {
+        Users users = Users.NONE
+                .with("app", List.of("on", "nopass", "~*", "+@all"))
+                .with("default", List.of("-@all"));
+        try (ScriptedServer secure = serverWith(signer.sign("localhost")).withUsers(users);
+                RingKvClient client = RingKvClient.connect(
+                        "test",
+                        List.of(secure.address()),
+                        new Credentials("app", "any"),
+                        Tls.trusting(caFile))) {
+            reply = "$3\r\njob\r\n";
+            assertThat(client.call("BRPOPLPUSH", "{q}a", "{q}b", "0").join().text()).isEqualTo("job");
+            environment.putAll(Map.of("RINGKV_USER", "app", "RINGKV_PASSWORD", "any"));
+            assertThat(kv("--tls-ca=" + caFile, "BRPOPLPUSH", "{q}a", "{q}b", "0")).as(err()).isZero();
         }
     }
 
