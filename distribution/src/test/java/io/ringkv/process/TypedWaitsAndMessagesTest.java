@@ -135,7 +135,12 @@ class TypedWaitsAndMessagesTest extends SharedClusterTestBase {
         awaitWaiters(1);
         kv("", "--database=3", "RPUSH", "kv:jobs", "a", "b");
         assertThat(lines.get().out()).isEqualTo("1) \"kv:jobs\"\n2) \"b\"\n(integer) 1\n");
-        assertThat(kv("MULTI\nBLPOP kv:none 0\nEXEC\n").out()).isEqualTo("OK\nQUEUED\n1) (nil)\n");
+    }
+
+    @Test
+    void a_transaction_publishes_and_never_waits() {
+        assertThat(kv("MULTI\nBLPOP kv:none 0\npublish kv:none two words\nEXEC\n").out())
+                .isEqualTo("OK\nQUEUED\nQUEUED\n1) (nil)\n2) (integer) 0\n");
     }
 
     @Test

@@ -52,12 +52,12 @@ public final class CallCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommonOptions common = Objects.requireNonNull(options);
+        if (!MessageFeed.subscribes(words.get(0))) {
+            return run(common, request(utf8(words)));
+        }
         try (Cluster cluster = Cluster.of(common)) {
-            if (MessageFeed.subscribes(words.get(0))) {
-                feed(common).run(cluster, utf8(words));
-                return ExitCode.OK;
-            }
-            return run(cluster, common, request(utf8(words)));
+            feed(common).run(cluster, utf8(words));
+            return ExitCode.OK;
         }
     }
 
@@ -74,11 +74,13 @@ public final class CallCommand implements Callable<Integer> {
     }
 
     /** Sends a command, prints the reply, and returns the exit code. */
-    static int run(Cluster cluster, CommonOptions options, Request request) {
+    static int run(CommonOptions options, Request request) {
+try (Cluster cluster = Cluster.of(options)) {
         Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
         new ReplyWriter(options.streams().out(), options.context().stdoutIsTerminal())
                 .write(request, reply, options.output(OutputFormat.table));
         return ExitCode.of(reply);
+}
     }
 
     /** Returns the request for a command. Throws a {@link CommandException} if the command needs a connection of its own. */

@@ -6,13 +6,13 @@ import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.keys.DataCommand;
+import io.ringkv.client.command.keys.PublishCommand;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.TypedWords;
 import io.ringkv.protocol.codec.TypedWords.TypedWord;
 
 import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -69,10 +69,11 @@ final class LineCommands {
         this.sharedSender = sharedSender;
     }
 
-    /** Whether the command operates on a key, so that its request can use the shared connection. */
+    /** Whether the command is one request for a key or channel, which can use the shared connection. */
     private boolean isDataCommand(String name) {
         Class<?> command = commands.byName().get(name);
-        return command != null && DataCommand.class.isAssignableFrom(command);
+        return command == PublishCommand.class
+ || command != null && DataCommand.class.isAssignableFrom(command);
     }
 
     /**

@@ -87,6 +87,7 @@ final class RedisLines {
                     && command != null
                     && command.handler() instanceof SessionHandler
                     && command.keySpecs().isEmpty()
+                    && !command.name().endsWith("publish")
                     && command.group() != CommandGroup.TRANSACTIONS) {
                 throw rejected(command + " names no key, so kv cannot queue it in a transaction");
             }
