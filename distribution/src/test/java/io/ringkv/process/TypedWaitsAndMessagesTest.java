@@ -151,8 +151,8 @@ class TypedWaitsAndMessagesTest extends SharedClusterTestBase {
                 startKv("", "subscribe", "kv:news", "--count=1", "--output=csv"),
                 startKv("", "subscribe", "kv:news", "--count=1", "--output=raw"));
         Await.until("each has got a message", Tool.TIMEOUT, () -> {
-            assertThat(kv("a,\nb", "publish", "kv:news", "-").out()).startsWith("(integer) ");
-            return subscribers.stream().allMatch(FutureTask::isDone);
+            Tool.Result published = kv("a,\nb", "publish", "kv:news", "-");
+            return published.out().startsWith("(integer) ") && subscribers.stream().allMatch(FutureTask::isDone);
         });
         assertThat(subscribers)
                 .map(subscriber -> subscriber.get().out())

@@ -124,7 +124,7 @@ public final class BlockingCall {
         } else {
             callback.replied(Reply.error(
                     ErrorCode.UNAVAILABLE,
-                    request.name() + " got no reply: " + why
+                    request.name() + " did not finish: " + why
                             + "; read again from the last id that you have"));
         }
     }

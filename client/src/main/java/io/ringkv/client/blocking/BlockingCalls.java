@@ -250,7 +250,7 @@ public final class BlockingCalls implements ClientActor {
     private void broken(long now, BlockingCall call, String why) {
         String problem = call.address + " (" + why + ")";
         if (call.state == State.SENT && !call.isRepeatable()) {
-            fail(call, "its node was " + problem);
+            fail(call, "no reply came from " + problem);
             return;
         }
         if (call.state == State.SENT) {
