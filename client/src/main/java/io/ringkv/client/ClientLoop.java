@@ -1,30 +1,30 @@
 package io.ringkv.client;
 
-import io.ringkv.client.core.Route;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.function.Consumer;
-import io.ringkv.protocol.actor.Actor;
-import io.ringkv.client.core.ChangeSubscriber;
-import io.ringkv.client.blocking.BlockingCalls;
 import io.ringkv.client.blocking.BlockingCall;
+import io.ringkv.client.blocking.BlockingCalls;
+import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientCallback;
 import io.ringkv.client.core.ClientCore;
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
+import io.ringkv.client.core.Route;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.Actor;
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.tls.Outgoing;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Runs a {@link ClientCore} on its own event loop thread, and tracks the pending requests. */
 final class ClientLoop implements AutoCloseable {
@@ -75,7 +75,8 @@ final class ClientLoop implements AutoCloseable {
     }
 
     /** Runs a blocking command. If the caller completes the future, as by cancelling it, the wait ends. */
-    <T> CompletableFuture<T> submitBlocking(Request command, Duration timeout, Function<Reply, T> convert) {
+    <T> CompletableFuture<T> submitBlocking(
+            Request command, Duration timeout, Function<Reply, T> convert) {
         ClientRequest request = ClientRequest.of(command, Route.NODE, timeout.toNanos());
         Completion completion = new Completion();
         CompletableFuture<T> result = new InterruptibleFuture<>();

@@ -1,6 +1,5 @@
 package io.ringkv.client;
 
-import java.util.Objects;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.keys.ListedKeys;
@@ -9,6 +8,7 @@ import io.ringkv.redis.TextReplies;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Converts replies to data requests into results and exceptions for the application. */

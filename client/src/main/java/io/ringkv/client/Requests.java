@@ -1,14 +1,14 @@
 package io.ringkv.client;
 
-import io.ringkv.protocol.codec.RespArray;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.List;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.RespArray;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds data requests from the application's options. */
 final class Requests {

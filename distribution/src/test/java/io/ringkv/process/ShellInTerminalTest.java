@@ -149,16 +149,20 @@ class ShellInTerminalTest implements ShellScreenCases {
         try (Terminal terminal = shell("PAGER=less");
                 Wire wire = cluster.nodes().get(0).wire()) {
             terminal.expect("kv> ").type("BLPOP jobs 0\r");
-            Await.until("the shell waits", Tool.TIMEOUT, () -> Tool.kv(home(), server, "", "INFO")
-                    .out()
-                    .contains("blocked_clients:1"));
+            Await.until(
+                    "the shell waits",
+                    Tool.TIMEOUT,
+                    () -> Tool.kv(home(), server, "", "INFO").out().contains("blocked_clients:1"));
             terminal.type("\u0003").expect("kv: interrupted\r\n").expect("> ");
             assertThat(wire.call("RPUSH jobs kept").isOk()).isTrue();
             terminal.type("BLPOP jobs 0\r").expect("\"kept\"");
 
             terminal.type("PSUBSCRIBE n*\r").expect("subscribed at n1");
             assertThat(wire.call("PUBLISH news hello").field("value")).isEqualTo("1");
-            terminal.expect("news hello\r\n").type("\u0003").expect("kv: interrupted").expect("> ");
+            terminal.expect("news hello\r\n")
+                    .type("\u0003")
+                    .expect("kv: interrupted")
+                    .expect("> ");
             terminal.type("publish other two words\r").expect("(integer) 0").type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }

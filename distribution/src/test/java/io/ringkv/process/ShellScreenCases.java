@@ -134,8 +134,7 @@ interface ShellScreenCases {
 
     @Test
     default void escapeSequencesInAValueAreNotSentToTheTerminal() throws Exception {
-        assertThat(Tool.kv(home(), server(), "a\u001b[2Jx", "put", "loud", "-")
-                        .exitCode())
+        assertThat(Tool.kv(home(), server(), "a\u001b[2Jx", "put", "loud", "-").exitCode())
                 .isZero();
         try (Terminal terminal = shell()) {
             terminal.expect("kv> ")
@@ -146,8 +145,7 @@ interface ShellScreenCases {
             assertThat(terminal.exitCode()).isZero();
             assertThat(terminal.raw()).doesNotContain("a\u001b[2J");
         }
-        assertThat(Tool.kv(home(), server(), "", "get", "loud").out())
-                .isEqualTo("a\u001b[2Jx");
+        assertThat(Tool.kv(home(), server(), "", "get", "loud").out()).isEqualTo("a\u001b[2Jx");
     }
 
     @Test

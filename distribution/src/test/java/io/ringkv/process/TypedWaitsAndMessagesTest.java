@@ -139,7 +139,8 @@ class TypedWaitsAndMessagesTest extends SharedClusterTestBase {
 
     @Test
     void a_transaction_publishes_and_never_waits() {
-        assertThat(kv("MULTI\nBLPOP kv:none 0\npublish kv:none two words\nEXEC\n").out())
+        assertThat(kv("MULTI\nBLPOP kv:none 0\npublish kv:none two words\nEXEC\n")
+                        .out())
                 .isEqualTo("OK\nQUEUED\nQUEUED\n1) (nil)\n2) (integer) 0\n");
     }
 
@@ -152,7 +153,8 @@ class TypedWaitsAndMessagesTest extends SharedClusterTestBase {
                 startKv("", "subscribe", "kv:news", "--count=1", "--output=raw"));
         Await.until("each has got a message", Tool.TIMEOUT, () -> {
             Tool.Result published = kv("a,\nb", "publish", "kv:news", "-");
-            return published.out().startsWith("(integer) ") && subscribers.stream().allMatch(FutureTask::isDone);
+            return published.out().startsWith("(integer) ")
+                    && subscribers.stream().allMatch(FutureTask::isDone);
         });
         assertThat(subscribers)
                 .map(subscriber -> subscriber.get().out())

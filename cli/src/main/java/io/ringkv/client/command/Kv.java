@@ -1,7 +1,5 @@
 package io.ringkv.client.command;
 
-import io.ringkv.client.command.keys.SubscribeCommand;
-import io.ringkv.client.command.keys.PublishCommand;
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
@@ -45,7 +43,9 @@ import io.ringkv.client.command.keys.ExpireCommand;
 import io.ringkv.client.command.keys.GetCommand;
 import io.ringkv.client.command.keys.IncrCommand;
 import io.ringkv.client.command.keys.PersistCommand;
+import io.ringkv.client.command.keys.PublishCommand;
 import io.ringkv.client.command.keys.PutCommand;
+import io.ringkv.client.command.keys.SubscribeCommand;
 import io.ringkv.client.command.line.Commands;
 import io.ringkv.client.command.line.LineOptions;
 import io.ringkv.transport.process.DnsCache;

@@ -1,8 +1,9 @@
 package io.ringkv.client.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
@@ -112,9 +113,12 @@ class KvTlsTest extends InProcessKv {
                         new Credentials("app", "any"),
                         Tls.trusting(caFile))) {
             reply = "$3\r\njob\r\n";
-            assertThat(client.call("BRPOPLPUSH", "{q}a", "{q}b", "0").join().text()).isEqualTo("job");
+            assertThat(client.call("BRPOPLPUSH", "{q}a", "{q}b", "0").join().text())
+                    .isEqualTo("job");
             environment.putAll(Map.of("RINGKV_USER", "app", "RINGKV_PASSWORD", "any"));
-            assertThat(kv("--tls-ca=" + caFile, "BRPOPLPUSH", "{q}a", "{q}b", "0")).as(err()).isZero();
+            assertThat(kv("--tls-ca=" + caFile, "BRPOPLPUSH", "{q}a", "{q}b", "0"))
+                    .as(err())
+                    .isZero();
         }
     }
 

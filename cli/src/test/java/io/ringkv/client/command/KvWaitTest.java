@@ -1,12 +1,12 @@
 package io.ringkv.client.command;
 
-import io.ringkv.protocol.Verb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Verb;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -84,10 +84,12 @@ public final class BlockingCalls implements ClientActor {
         BlockingCall call =
                 new BlockingCall(now, request.request(), request.timeoutNanos(), callback);
         if (calls.size() >= CALLS_MAX) {
-            callback.replied(Reply.error(
-                    ErrorCode.OVERLOADED,
-                    "this client already waits in " + CALLS_MAX + " blocking commands; nothing was"
-                            + " applied. Wait for several keys in one command, or use another client"));
+            callback.replied(
+                    Reply.error(
+                            ErrorCode.OVERLOADED,
+                            "this client already waits in " + CALLS_MAX
+                                    + " blocking commands; nothing was"
+                                    + " applied. Wait for several keys in one command, or use another client"));
             return call;
         }
         calls.add(call);
@@ -307,7 +309,8 @@ public final class BlockingCalls implements ClientActor {
                             Request.of(Verb.PING),
                             Route.to(node),
                             UNANSWERED_PROBES_MAX * PROBE_NANOS),
-                    new Outcome(reply -> probed(node, !reply.isError()), why -> probed(node, false)));
+                    new Outcome(
+                            reply -> probed(node, !reply.isError()), why -> probed(node, false)));
         }
     }
 

@@ -22,7 +22,12 @@ class ChangeSubscriberTest implements ChangeSubscriber.Listener {
         ClientSettings settings = ClientSettings.of("test", List.of(HostAndPort.parse("n1:7")));
         servers.serve(
                 new ChangeSubscriber(
-                        settings, servers, new SplittableRandom(1), Request.of(Verb.FOLLOW), null, this),
+                        settings,
+                        servers,
+                        new SplittableRandom(1),
+                        Request.of(Verb.FOLLOW),
+                        null,
+                        this),
                 FakeServers.viewOf(5, "n1"));
         servers.advance(200);
         servers.answer(Reply.ok());

@@ -40,23 +40,23 @@ abstract class ClientCoreTestBase {
 
     ClientCallback callback() {
         return new ClientCallback() {
-                    @Override
-                    public void replied(Reply reply) {
-                        outcomes.add(reply.line().words().get(0)
-                                + (reply.isError() ? " " + reply.errorCode() : ""));
-                    }
+            @Override
+            public void replied(Reply reply) {
+                outcomes.add(reply.line().words().get(0)
+                        + (reply.isError() ? " " + reply.errorCode() : ""));
+            }
 
-                    @Override
-                    public void unknown(String text) {
-                        outcomes.add("unknown");
-                        whyUnknown = text;
-                    }
+            @Override
+            public void unknown(String text) {
+                outcomes.add("unknown");
+                whyUnknown = text;
+            }
 
-                    @Override
-                    public void unreachable(String text) {
-                        outcomes.add(text);
-                    }
-                };
+            @Override
+            public void unreachable(String text) {
+                outcomes.add(text);
+            }
+        };
     }
 
     void get() {

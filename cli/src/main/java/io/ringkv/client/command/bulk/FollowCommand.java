@@ -10,6 +10,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
 import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -316,7 +316,8 @@ public final class Cluster implements AutoCloseable {
         } catch (InterruptedException e) {
             restart();
             boolean write = request.request().verb().supports(Option.REQUEST_ID);
-            throw interrupted(write ? "interrupted; the write may have been applied" : "interrupted");
+            throw interrupted(
+                    write ? "interrupted; the write may have been applied" : "interrupted");
         }
         lastRequestAt = System.nanoTime();
         return outcome.get();

@@ -75,12 +75,12 @@ public final class CallCommand implements Callable<Integer> {
 
     /** Sends a command, prints the reply, and returns the exit code. */
     static int run(CommonOptions options, Request request) {
-try (Cluster cluster = Cluster.of(options)) {
-        Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
-        new ReplyWriter(options.streams().out(), options.context().stdoutIsTerminal())
-                .write(request, reply, options.output(OutputFormat.table));
-        return ExitCode.of(reply);
-}
+        try (Cluster cluster = Cluster.of(options)) {
+            Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
+            new ReplyWriter(options.streams().out(), options.context().stdoutIsTerminal())
+                    .write(request, reply, options.output(OutputFormat.table));
+            return ExitCode.of(reply);
+        }
     }
 
     /** Returns the request for a command. Throws a {@link CommandException} if the command needs a connection of its own. */

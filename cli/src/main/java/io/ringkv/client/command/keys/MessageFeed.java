@@ -80,7 +80,9 @@ public final class MessageFeed extends Feed {
         boolean hasChannel = push.event().equals("MESSAGE");
         byte[] message = push.block();
         // A later version may have more events.
-        if (message == null || !hasChannel && !push.event().equals("MONITOR") || count >= countMax) {
+        if (message == null
+                || !hasChannel && !push.event().equals("MONITOR")
+                || count >= countMax) {
             return;
         }
         switch (format) {

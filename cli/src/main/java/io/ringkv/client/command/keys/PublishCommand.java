@@ -5,6 +5,7 @@ import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -13,6 +13,7 @@ import io.ringkv.protocol.codec.TypedWords;
 import io.ringkv.protocol.codec.TypedWords.TypedWord;
 
 import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -73,7 +74,7 @@ final class LineCommands {
     private boolean isDataCommand(String name) {
         Class<?> command = commands.byName().get(name);
         return command == PublishCommand.class
- || command != null && DataCommand.class.isAssignableFrom(command);
+                || command != null && DataCommand.class.isAssignableFrom(command);
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.ringkv.client.command.line;
 
-import io.ringkv.client.command.keys.MessageFeed;
-import java.util.List;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.admin.RemoveCommand;
 import io.ringkv.client.command.cluster.Cluster;
@@ -12,6 +10,7 @@ import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.Streams;
+import io.ringkv.client.command.keys.MessageFeed;
 import io.ringkv.client.command.output.Output;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.ReplyWriter;
@@ -26,6 +25,7 @@ import io.ringkv.protocol.Verb;
 import org.jspecify.annotations.Nullable;
 
 import java.io.PrintStream;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**

@@ -1,7 +1,5 @@
 package io.ringkv.client.command.line;
 
-import io.ringkv.client.command.keys.MessageFeed;
-import java.nio.charset.StandardCharsets;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -9,6 +7,7 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.keys.CallCommand;
+import io.ringkv.client.command.keys.MessageFeed;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -28,6 +27,7 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
