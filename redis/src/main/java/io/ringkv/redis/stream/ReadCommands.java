@@ -45,7 +45,8 @@ public final class ReadCommands {
                     .streamKeys(4, READ_WRITE)
                     .parsedBy(ReadCommands::new)
                     .blocking(new BlockingRead())
-                    .event("").summary(
+                    .event("")
+                    .summary(
                             "Delivers new entries to a consumer for the id >, and otherwise its pending ones."));
 
     /** @param after null for the entries that the group has not delivered yet */
@@ -135,7 +136,7 @@ public final class ReadCommands {
         Set<ByteBuffer> delivering = new LinkedHashSet<>();
         for (Source source : sources) {
             if (source.group != null) {
-                source.group.touch(Streams.name(args, groupIndex + 1), keys.nowMs(), false);
+                Streams.touch(source.key, source.group, Streams.name(args, groupIndex + 1), keys);
             }
             boolean isRepeated =
                     source.after == null && !delivering.add(ByteBuffer.wrap(source.key));

@@ -82,7 +82,8 @@ public final class SetCommands {
                     .key(1, READ_WRITE)
                     .key(2, WRITE)
                     .flags(FAST)
-                    .event("").summary("Moves a member from one set to another."),
+                    .event("")
+                    .summary("Moves a member from one set to another."),
             write("SPOP key [count]", -2, SetCommands::spop)
                     .key(1, READ_WRITE)
                     .flags(FAST)
@@ -180,6 +181,7 @@ public final class SetCommands {
         HashValue set = keys.openSet(args.bytes(1));
         if (args.count() == 3 && count >= set.size()) {
             writeMembers(set, out);
+            keys.addEvent(ValueType.SET, set.size() > 0 ? "spop" : "", args.bytes(1));
             keys.replace(args.bytes(1), ValueType.SET);
             return;
         }
