@@ -1,6 +1,5 @@
 package io.ringkv.client;
 
-import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.keys.ListedKeys;
@@ -9,6 +8,7 @@ import io.ringkv.redis.TextReplies;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Converts replies to data requests into results and exceptions for the application. */
@@ -100,12 +100,17 @@ final class Replies {
     }
 
     private static Reply successful(Reply reply) {
-        ErrorClass errorClass = reply.errorClass();
-        if (errorClass != null) {
-            String code = reply.errorCode();
-            throw new KvException(errorClass, code == null ? "" : code, reply.text());
+        if (reply.isError()) {
+            throw failure(reply);
         }
         return reply;
+    }
+
+    static KvException failure(Reply error) {
+        return new KvException(
+                Objects.requireNonNull(error.errorClass()),
+                Objects.requireNonNullElse(error.errorCode(), ""),
+                error.text());
     }
 
     private static Version version(Reply reply) {

@@ -43,7 +43,9 @@ import io.ringkv.client.command.keys.ExpireCommand;
 import io.ringkv.client.command.keys.GetCommand;
 import io.ringkv.client.command.keys.IncrCommand;
 import io.ringkv.client.command.keys.PersistCommand;
+import io.ringkv.client.command.keys.PublishCommand;
 import io.ringkv.client.command.keys.PutCommand;
+import io.ringkv.client.command.keys.SubscribeCommand;
 import io.ringkv.client.command.line.Commands;
 import io.ringkv.client.command.line.LineOptions;
 import io.ringkv.transport.process.DnsCache;
@@ -94,6 +96,8 @@ public final class Kv extends CommonOptions implements Callable<Integer> {
             PersistCommand.class,
             BatchCommand.class,
             CallCommand.class,
+            PublishCommand.class,
+            SubscribeCommand.class,
             ScanCommand.class,
             CountCommand.class,
             ExportCommand.class,

@@ -125,8 +125,12 @@ final class FakeServers implements Network {
         settle();
     }
 
+    boolean isOpen(long connection) {
+        return open.containsKey(connection);
+    }
+
     void disconnect(String address) {
-        for (Map.Entry<Long, String> entry : new ArrayList<>(open.entrySet())) {
+        for (Map.Entry<Long, String> entry : new TreeMap<>(open).entrySet()) {
             if (entry.getValue().equals(address)) {
                 open.remove(entry.getKey());
                 sent.removeIf(s -> s.connection == entry.getKey());

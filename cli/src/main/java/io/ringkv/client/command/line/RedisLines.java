@@ -7,6 +7,7 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.keys.CallCommand;
+import io.ringkv.client.command.keys.MessageFeed;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -26,6 +27,7 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -56,6 +58,18 @@ final class RedisLines {
         }
     }
 
+    /** Returns the command of a {@code CALL} line if it starts a subscription; otherwise null. */
+    @Nullable
+    List<byte[]> subscription(Request line) {
+        try {
+            List<byte[]> words = CallRequests.words(line);
+            String name = new String(words.get(0), StandardCharsets.UTF_8);
+            return MessageFeed.subscribes(name) && !isInTransaction() ? words : null;
+        } catch (RespException e) {
+            throw rejected(e.error());
+        }
+    }
+
     /** Returns the reply to a {@code CALL} line, with the reply in RESP as its block. */
     Reply run(Request line) {
         try {
@@ -73,6 +87,7 @@ final class RedisLines {
                     && command != null
                     && command.handler() instanceof SessionHandler
                     && command.keySpecs().isEmpty()
+                    && !command.name().endsWith("publish")
                     && command.group() != CommandGroup.TRANSACTIONS) {
                 throw rejected(command + " names no key, so kv cannot queue it in a transaction");
             }
