@@ -15,7 +15,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,36 +25,10 @@ import java.util.stream.Collectors;
 @Tag("machine")
 class JavaScriptClientsTest extends SharedClusterTestBase {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Path HOME = Tool.ROOT.resolve("distribution/target/resp-js");
 
-    /** The installed packages are kept for the next run. */
     @BeforeAll
     static void install() throws IOException {
-        Files.createDirectories(HOME);
-        Path lock = ScriptRounds.SCRIPTS.resolve("js/package-lock.json");
-        Path installed = HOME.resolve("installed.json");
-        try (var scripts = Files.list(lock.getParent())) {
-            for (Path script : scripts.toList()) {
-                Files.copy(
-                        script,
-                        HOME.resolve(script.getFileName()),
-                        StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
-        if (!Files.exists(installed) || Files.mismatch(lock, installed) >= 0) {
-            Tool.Result result = Tool.run(
-                    HOME,
-                    "",
-                    Duration.ofMinutes(5),
-                    List.of(
-                            "env",
-                            "HOME=" + System.getProperty("user.home"),
-                            "npm",
-                            "ci",
-                            "--ignore-scripts"));
-            assertThat(result.exitCode()).as("%s", result).isZero();
-            Files.copy(lock, installed, StandardCopyOption.REPLACE_EXISTING);
-        }
+        NodeScripts.install();
     }
 
     @BeforeEach
@@ -108,7 +81,7 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     private static ScriptRounds rounds(String client, List<Integer> ports) throws IOException {
         return new ScriptRounds(
                 cluster.dir(),
-                List.of("node", HOME.resolve("rounds.js").toString(), client),
+                NodeScripts.command("rounds.js", client),
                 ports);
     }
 
@@ -116,7 +89,7 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     void aSessionSurvivesTheLossOfItsPrimary() throws Exception {
         Path out = cluster.dir().resolve("sessions.out");
         List<String> command =
-                new ArrayList<>(List.of("node", HOME.resolve("sessions.js").toString()));
+                new ArrayList<>(NodeScripts.command("sessions.js"));
         cluster.nodes()
                 .forEach(each -> command.add(Integer.toString(each.port() + CLUSTER_PORT_OFFSET)));
         Process application = Tool.builder(cluster.dir(), command)

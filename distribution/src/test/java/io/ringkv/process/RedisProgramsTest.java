@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Java libraries built on Redis, such as caches, locks and sessions, keep working while a node is killed. */
+/** Java libraries built on Redis, such as caches and locks, keep working while a node is killed. */
 @Tag("process")
 @Tag("machine")
 class RedisProgramsTest extends SharedClusterTestBase {
@@ -125,28 +125,6 @@ class RedisProgramsTest extends SharedClusterTestBase {
             two.close();
             one.check(others.get(1).port());
             two.check(others.get(0).port());
-        }
-    }
-
-    @Test
-    void sessionsMapsPermitsAndJobsOfOneDatabaseSurviveItsPrimary() throws Exception {
-        int database = 1;
-        RealServer primary = cluster.primaryOf("--db=" + database + " key");
-        List<Integer> survivors =
-                cluster.others(primary).stream().map(RealServer::port).toList();
-        try (RedissonRounds maps = new RedissonRounds(survivors.get(0), database);
-                RespRounds redisson = new RespRounds("order", survivors, maps);
-                RespRounds sessions =
-                        new RespRounds("user", survivors, new SessionRounds(database));
-                RespRounds queue = new RespRounds("job", survivors, new QueueRounds(database))) {
-            List<RespRounds> all = List.of(redisson, sessions, queue);
-            all.forEach(rounds -> rounds.awaitMore(5));
-            primary.kill9();
-            all.forEach(rounds -> rounds.awaitMore(5));
-            for (RespRounds rounds : all) {
-                rounds.close();
-                rounds.check(survivors.get(1));
-            }
         }
     }
 

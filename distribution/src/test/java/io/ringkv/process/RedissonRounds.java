@@ -28,6 +28,14 @@ final class RedissonRounds implements RespRounds.Program, AutoCloseable {
     private int started;
 
     RedissonRounds(int port, int database) {
+        redisson = client(port, database);
+        map = redisson.getMap("orders");
+        limiter = redisson.getRateLimiter("requests");
+        assertThat(limiter.trySetRate(RateType.OVERALL, PERMITS, Duration.ofHours(1)))
+                .isTrue();
+    }
+
+    static RedissonClient client(int port, int database) {
         Config config =
                 new Config().setCodec(StringCodec.INSTANCE).setThreads(1).setNettyThreads(2);
         config.useSingleServer()
@@ -38,11 +46,14 @@ final class RedissonRounds implements RespRounds.Program, AutoCloseable {
                 .setTimeout(10_000)
                 // A retry could take a second permit.
                 .setRetryAttempts(0);
-        redisson = Redisson.create(config);
-        map = redisson.getMap("orders");
-        limiter = redisson.getRateLimiter("requests");
-        assertThat(limiter.trySetRate(RateType.OVERALL, PERMITS, Duration.ofHours(1)))
-                .isTrue();
+        return Redisson.create(config);
+    }
+
+    static RespRounds.Interrupted interrupted(RedisException e) {
+        // Its subclasses are for broken connections and for the errors that Redisson knows.
+        return e.getClass() == RedisException.class
+                ? RespRounds.Interrupted.ifTransient(e)
+                : new RespRounds.Interrupted(e);
     }
 
     @Override
@@ -57,11 +68,7 @@ final class RedissonRounds implements RespRounds.Program, AutoCloseable {
                     assertThat(limiter.tryAcquire()).isTrue();
                     acknowledged.add(id);
                 } catch (RedisException e) {
-                    // Its subclasses are for broken connections and for the errors that Redisson
-                    // knows.
-                    throw e.getClass() == RedisException.class
-                            ? RespRounds.Interrupted.ifTransient(e)
-                            : new RespRounds.Interrupted(e);
+                    throw interrupted(e);
                 }
             }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * and the client starts a new one through the next node.
  */
 final class RespRounds implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
     private static final long PAUSE_MILLIS = 50;
     /** Leaves CPU for the failover that the test waits for. */
     private static final long ROUND_PAUSE_MILLIS = 10;

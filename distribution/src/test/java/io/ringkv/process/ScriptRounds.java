@@ -16,28 +16,33 @@ import java.util.concurrent.TimeUnit;
  */
 final class ScriptRounds implements AutoCloseable {
     static final Path SCRIPTS = Tool.ROOT.resolve("distribution/src/test/resources/resp");
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     private final List<String> command;
     private final Path out;
+    private final Path err;
     private final Path stop;
     private final Process process;
 
     /** @param program the command, to which the stop file and the ports are appended */
     ScriptRounds(Path dir, List<String> program, List<Integer> ports) throws IOException {
         out = Files.createTempFile(dir, "rounds", ".out");
+        err = Path.of(out + ".err");
         stop = Path.of(out + ".stop");
         command = new ArrayList<>(program);
         command.add(stop.toString());
         ports.forEach(port -> command.add(Integer.toString(port)));
         process = Tool.builder(dir, command)
-                .redirectErrorStream(true)
+                .redirectError(err.toFile())
                 .redirectOutput(out.toFile())
                 .start();
     }
 
-    static List<String> python(String script) {
-        return List.of("/usr/bin/python3", "-B", SCRIPTS.resolve(script).toString());
+    static List<String> python(String script, String... arguments) {
+        List<String> command = new ArrayList<>(
+                List.of("/usr/bin/python3", "-B", SCRIPTS.resolve(script).toString()));
+        command.addAll(List.of(arguments));
+        return command;
     }
 
     /** Kills the node while all clients are working, and then lets them finish. */
@@ -76,11 +81,13 @@ final class ScriptRounds implements AutoCloseable {
     }
 
     private String output() throws IOException {
-        return command + " printed:\n" + Files.readString(out);
+        return command + " printed:\n" + Files.readString(out) + Files.readString(err);
     }
 
     @Override
     public void close() {
+        List<ProcessHandle> workers = process.descendants().toList();
         process.destroyForcibly();
+        workers.forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -10,14 +10,15 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.RedisTemplate;
 import org.springframework.data.redis.serializer.RedisSerializer;
+import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
-import org.springframework.session.data.redis.RedisSessionRepository;
+import org.springframework.session.data.redis.RedisIndexedSessionRepository;
 
 import java.util.HashMap;
 import java.util.Map;
 
-/** Logs users in with Spring Session: each round saves a session, changes it, and gives it a new id. */
+/** Logs users in with Spring Session: each round saves a session, indexes it by its user, and gives it a new id. */
 final class SessionRounds implements RespRounds.Program {
     private record Login(String formerId, String id) {}
 
@@ -28,24 +29,26 @@ final class SessionRounds implements RespRounds.Program {
         this.database = database;
     }
 
-    private LettuceConnectionFactory factory(int port) {
+    static LettuceConnectionFactory factory(int port, int database) {
         RedisStandaloneConfiguration where = new RedisStandaloneConfiguration("127.0.0.1", port);
         where.setDatabase(database);
         return RedisProgramsTest.connect(where);
     }
 
-    private static SessionRepository<?> repository(LettuceConnectionFactory factory) {
+    static RedisIndexedSessionRepository repository(LettuceConnectionFactory factory) {
         RedisTemplate<String, Object> template = new RedisTemplate<>();
         template.setConnectionFactory(factory);
         template.setKeySerializer(RedisSerializer.string());
         template.setHashKeySerializer(RedisSerializer.string());
         template.afterPropertiesSet();
-        return new RedisSessionRepository(template);
+        RedisIndexedSessionRepository sessions = new RedisIndexedSessionRepository(template);
+        sessions.setDatabase(factory.getDatabase());
+        return sessions;
     }
 
     @Override
     public RespRounds.Client connect(int port) {
-        LettuceConnectionFactory factory = factory(port);
+        LettuceConnectionFactory factory = factory(port, database);
         SessionRepository<?> sessions = repository(factory);
         return new RespRounds.Client() {
             @Override
@@ -72,7 +75,7 @@ final class SessionRounds implements RespRounds.Program {
         created.setAttribute("cart", "cart of " + user);
         sessions.save(created);
         S found = sessions.findById(created.getId());
-        found.setAttribute("user", user);
+        found.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, user);
         found.changeSessionId();
         sessions.save(found);
         return new Login(created.getId(), found.getId());
@@ -80,13 +83,13 @@ final class SessionRounds implements RespRounds.Program {
 
     @Override
     public void check(int port) {
-        LettuceConnectionFactory factory = factory(port);
+        LettuceConnectionFactory factory = factory(port, database);
         try {
-            SessionRepository<?> sessions = repository(factory);
+            RedisIndexedSessionRepository sessions = repository(factory);
             logins.forEach((user, login) -> {
                 Session session = sessions.findById(login.id);
                 assertThat(session).as("the session of %s", user).isNotNull();
-                assertThat(session.<String>getAttribute("user")).isEqualTo(user);
+                assertThat(sessions.findByPrincipalName(user)).containsOnlyKeys(login.id);
                 assertThat(session.<String>getAttribute("cart")).isEqualTo("cart of " + user);
                 assertThat(sessions.findById(login.formerId)).isNull();
             });

@@ -1,0 +1,115 @@
+// Starts and stops the servers of job-queue.mjs and messages.mjs. Their data and logs go to the directory $WORK.
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, openSync, readFileSync } from "node:fs";
+import { setTimeout as pause } from "node:timers/promises";
+import { promisify } from "node:util";
+
+export const WORK = process.env.WORK;
+export const HOST = "127.0.0.1";
+const RINGKV_PORT = Number(process.env.BASE_PORT ?? 5700);
+const VALKEY_PORT = Number(process.env.REDIS_PORT ?? 6390);
+const WAIT_MS = 300_000;
+
+const running = new Set();
+process.on("exit", () => running.forEach((child) => child.kill("SIGKILL")));
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
+
+export async function run(program, ...words) {
+  return (await promisify(execFile)(program, words.map(String))).stdout.trim();
+}
+export const cli = (port, ...words) => run("valkey-cli", "-h", HOST, "-p", port, ...words);
+
+/** Polls until the condition holds. An exception counts as false. */
+export async function until(what, condition) {
+  let last;
+  for (const deadline = Date.now() + WAIT_MS; Date.now() < deadline; await pause(100)) {
+    if (await condition().catch((error) => void (last = error))) return;
+  }
+  throw new Error(`not within ${WAIT_MS / 1000} s: ${what}`, { cause: last });
+}
+
+export class Server {
+  constructor(name, port, command) {
+    Object.assign(this, { name, port, command, log: `${WORK}/${name}.log` });
+    this.start();
+  }
+
+  start(...more) {
+    const log = openSync(this.log, "a");
+    const [program, ...words] = [...this.command, ...more].map(String);
+    const child = spawn(program, words, { stdio: ["ignore", log, log] }).on("exit", (code) => {
+      if (running.delete(child)) throw new Error(`${this.name} exited with ${code}:\n${readFileSync(this.log)}`);
+    });
+    running.add((this.child = child));
+  }
+
+  async kill9() {
+    running.delete(this.child);
+    this.child.kill("SIGKILL");
+    await once(this.child, "exit");
+  }
+
+  /** The time that its threads have run, in microseconds, with a resolution of 10 ms. */
+  cpu() {
+    const fields = readFileSync(`/proc/${this.child.pid}/stat`, "utf8").split(") ").pop().split(" ");
+    return (Number(fields[11]) + Number(fields[12])) * 10_000;
+  }
+}
+
+function kv(role, name, port, ...more) {
+  return new Server(name, port, ["bin/kv", role, "--port", port, "--data-dir", `${WORK}/${name}`, ...more]);
+}
+
+const serves = (server) => cli(server.port, "-n", 1, "SET", "ready", "yes").then((reply) => reply === "OK");
+
+export async function ringkvStandalone(...options) {
+  const server = kv("server", "s1", RINGKV_PORT, ...options);
+  await until("RingKV serves", () => serves(server));
+  return server;
+}
+
+export async function ringkvCluster(...options) {
+  const coordinator = kv("coordinator", "c1", RINGKV_PORT);
+  const address = `${HOST}:${RINGKV_PORT}`;
+  const nodes = [1, 2, 3].map((i) =>
+    kv("node", `n${i}`, RINGKV_PORT + i, "--id", `n${i}`, "--coordinator", address, ...options),
+  );
+  const ask = (line) => run("bash", "-c", 'exec 9<>"/dev/tcp/$0/$1"; printf "$2\\nQUIT\\n" >&9; cat <&9', HOST, RINGKV_PORT, line);
+  const cluster = {
+    servers: [coordinator, ...nodes],
+    nodes,
+    async primaryOfDatabase1() {
+      const [name] = (await ask("GET_NODES_FOR_KEY --db=1 key")).match(/\bn\d\b/);
+      return nodes.find((node) => node.name === name);
+    },
+    async awaitHealthy() {
+      for (const node of nodes) await until(`${node.name} serves`, () => serves(node));
+      await until("RingKV is healthy", async () => /health=HEALTHY/.test(await ask("STATUS")));
+    },
+  };
+  await cluster.awaitHealthy();
+  return cluster;
+}
+
+/** A primary and its replicas, which sync their append-only files every second. */
+export async function valkeyServers(count, ...options) {
+  const servers = Array.from({ length: count }, (_, i) => {
+    const dir = `${WORK}/valkey${i}`;
+    mkdirSync(dir);
+    return new Server(`valkey${i}`, VALKEY_PORT + i, [
+      ...["valkey-server", "--bind", HOST, "--port", VALKEY_PORT + i, "--dir", dir, "--save", ""],
+      ...["--appendonly", "yes", "--appendfsync", "everysec", "--repl-diskless-sync-delay", 0, ...options],
+    ]);
+  });
+  for (const server of servers) await until(`${server.name} serves`, () => serves(server));
+  for (const replica of servers.slice(1)) await cli(replica.port, "REPLICAOF", HOST, VALKEY_PORT);
+  await awaitReplicas(servers.slice(1));
+  return servers;
+}
+
+export async function awaitReplicas(replicas) {
+  for (const { name, port } of replicas) {
+    await until(`${name} replicates`, async () => /master_link_status:up/.test(await cli(port, "INFO", "replication")));
+  }
+}
