@@ -49,7 +49,7 @@ def rq_worker(port):
 
 
 class Worker:
-    """Workers of both programs exit at an error reply, and can drop the job that they hold. This restarts them."""
+    """Workers of both programs exit at an error reply, and can drop the jobs that they hold. This restarts them."""
 
     def __init__(self, module):
         self.command = [sys.executable, "-B", "-m", *module]
@@ -102,11 +102,11 @@ def run(enqueue, worker, stop):
                 if not TRANSIENT.search(str(error)):
                     raise
                 time.sleep(0.05)
-        while len(acknowledged - worker.ran) > (worker.errors > errors):
+        while not acknowledged <= worker.ran and worker.errors == errors:
             if not worker.supervisor.is_alive():
                 sys.exit("the worker exited")
             time.sleep(0.02)
-        print(*acknowledged, flush=True)
+        print(*acknowledged, file=sys.stdout if acknowledged <= worker.ran else sys.stderr, flush=True)
 
 
 if __name__ == "__main__":
