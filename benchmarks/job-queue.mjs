@@ -92,7 +92,10 @@ async function valkey() {
 async function measure(system) {
   const connection = { ...system.connection, db: 1, maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS };
   const errors = new Map();
-  const note = ({ message }) => errors.set(message, (errors.get(message) ?? 0) + 1);
+  function note({ message }) {
+    const kind = message.replace(/\d+/g, "N");
+    errors.set(kind, (errors.get(kind) ?? 0) + 1);
+  }
   const runs = new Uint8Array(jobs);
   const queue = new Queue("jobs", { connection, defaultJobOptions: { removeOnComplete: true } }).on("error", note);
   const worker = new Worker("jobs", async (job) => void runs[job.data.number]++, {
@@ -109,17 +112,20 @@ async function measure(system) {
   for (let batch = 1; batch <= Math.max(kills, 1); batch++) {
     const end = Math.round((jobs * batch) / Math.max(kills, 1));
     const killAt = kills > 0 ? Math.ceil((next + end) / 2) : -1;
-    const primary = await system.primary();
+    let killed;
     const began = performance.now();
     let lastAcknowledged = began;
     async function add(number) {
-      while (!(await queue.add("job", { number }).catch(note).then((job) => job?.id))) {
+      while (!(await queue.add("job", { number }).catch(note))) {
         failedAdds++;
         await pause(RETRY_MS);
       }
       longestGap = Math.max(longestGap, performance.now() - lastAcknowledged);
       lastAcknowledged = performance.now();
-      if (++acknowledged === killAt) await primary.kill9();
+      if (++acknowledged === killAt) {
+        killed = await system.primary();
+        await killed.kill9();
+      }
     }
     await Promise.all(
       Array.from({ length: CONCURRENCY }, async () => {
@@ -128,7 +134,8 @@ async function measure(system) {
     );
     await until("the batch has left the queue", async () => (await queue.getWaitingCount()) === 0);
     elapsed += performance.now() - began;
-    if (kills > 0) await system.restart(primary);
+    if (kills > 0) await system.restart(killed);
+    console.error(`${system.title}: ${end} jobs in ${(elapsed / 1000).toFixed(1)} s`);
     // A job that was being fetched or finished at the kill runs once its lock has expired.
     await until("no job is left", async () => (await queue.getJobCountByTypes("waiting", "active")) === 0);
   }

@@ -9,5 +9,5 @@ WORK=$(mktemp -d)
 export WORK
 trap 'rm -rf "$WORK"' EXIT
 cp benchmarks/{job-queue,servers}.mjs distribution/src/test/resources/resp/js/package{,-lock}.json "$WORK"
-npm ci --prefix "$WORK" --ignore-scripts --silent
+npm ci --prefix "$WORK" --ignore-scripts --prefer-offline >/dev/null
 node "$WORK/job-queue.mjs" "$@"

@@ -2,6 +2,8 @@
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, openSync, readFileSync } from "node:fs";
+import { connect } from "node:net";
+import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 
@@ -63,19 +65,17 @@ function kv(role, name, port, ...more) {
 
 const serves = (server) => cli(server.port, "-n", 1, "SET", "ready", "yes").then((reply) => reply === "OK");
 
-export async function ringkvStandalone(...options) {
-  const server = kv("server", "s1", RINGKV_PORT, ...options);
+export async function ringkvStandalone() {
+  const server = kv("server", "s1", RINGKV_PORT);
   await until("RingKV serves", () => serves(server));
   return server;
 }
 
-export async function ringkvCluster(...options) {
+export async function ringkvCluster() {
   const coordinator = kv("coordinator", "c1", RINGKV_PORT);
   const address = `${HOST}:${RINGKV_PORT}`;
-  const nodes = [1, 2, 3].map((i) =>
-    kv("node", `n${i}`, RINGKV_PORT + i, "--id", `n${i}`, "--coordinator", address, ...options),
-  );
-  const ask = (line) => run("bash", "-c", 'exec 9<>"/dev/tcp/$0/$1"; printf "$2\\nQUIT\\n" >&9; cat <&9', HOST, RINGKV_PORT, line);
+  const nodes = [1, 2, 3].map((i) => kv("node", `n${i}`, RINGKV_PORT + i, "--id", `n${i}`, "--coordinator", address));
+  const ask = (line) => text(connect(RINGKV_PORT, HOST).end(`${line}\n`));
   const cluster = {
     servers: [coordinator, ...nodes],
     nodes,
@@ -85,7 +85,11 @@ export async function ringkvCluster(...options) {
     },
     async awaitHealthy() {
       for (const node of nodes) await until(`${node.name} serves`, () => serves(node));
-      await until("RingKV is healthy", async () => /health=HEALTHY/.test(await ask("STATUS")));
+      // A node that has returned gets its slots back after some seconds, which changes the epoch in the status.
+      await until("RingKV is healthy and at rest", async () => {
+        const status = await ask("STATUS");
+        return status.includes("health=HEALTHY") && status === (await pause(5000).then(() => ask("STATUS")));
+      });
     },
   };
   await cluster.awaitHealthy();

@@ -15,53 +15,47 @@ const TIMEOUT_MS = 600_000;
 const [stop, ...ports] = process.argv.slice(2);
 
 // The death of another node disturbs neither server. On an overloaded machine their own nodes can lose contact, and
-// then they say so: a PUBLISH fails, or subscribers are disconnected.
-let disturbed = false;
+// then they say so: a command fails, or subscribers are disconnected. The rounds then go on with new servers.
+let disturbances = 0;
 function disturb(reason) {
   console.error(reason);
-  disturbed = true;
+  disturbances++;
 }
 process.on("unhandledRejection", (error) => {
   if (!/^(TRYAGAIN|CLUSTERDOWN|UNKNOWN) /.test(error.message)) throw error;
   disturb(error);
 });
 
-async function serve(port) {
+async function serve(port, key) {
   const publisher = new Redis({ host: "127.0.0.1", port: Number(port), db: 1 });
   const subscriber = publisher.duplicate().on("close", () => disturb("a subscriber was disconnected"));
   const http = createServer().listen(0, "127.0.0.1");
-  const io = new Server(http, { adapter: createAdapter(publisher, subscriber), pingTimeout: TIMEOUT_MS });
+  const io = new Server(http, { adapter: createAdapter(publisher, subscriber, { key }), pingTimeout: TIMEOUT_MS });
+  io.on("connection", (socket) => socket.join("news"));
   await once(http, "listening");
   // Its reply follows those of the subscriptions.
-  const subscribed = () => subscriber.ping();
-  await subscribed();
-  return { io, subscribed, url: `http://127.0.0.1:${http.address().port}` };
+  await subscriber.ping();
+  return { io, url: `http://127.0.0.1:${http.address().port}` };
 }
 
-const [sender, receiver] = await Promise.all(ports.map(serve));
-receiver.io.on("connection", (socket) => socket.join("news"));
-const client = connect(receiver.url, { transports: ["websocket"], timeout: TIMEOUT_MS });
-await once(client, "connect");
-
-let sent = 0;
-let received = 0;
-let mayBeLost = 0;
-client.on("number", (number) => {
-  const mayFollowGap = disturbed || number - 1 <= mayBeLost;
-  assert(mayFollowGap ? number > received : number === received + 1, `${number} after ${received}`);
-  received = number;
-});
-
 while (!existsSync(stop)) {
-  for (let i = 0; i < BROADCASTS_PER_ROUND; i++) sender.io.to("news").emit("number", ++sent);
-  do await pause(20);
-  while (received < sent && !disturbed);
-  if (disturbed) {
-    mayBeLost = sent;
-    disturbed = false;
-    await receiver.subscribed();
-  } else {
-    console.log(sent);
+  const before = disturbances;
+  const isUndisturbed = () => disturbances === before;
+  const [sender, receiver] = await Promise.all(ports.map((port) => serve(port, `servers${before}`)));
+  const client = connect(receiver.url, { transports: ["websocket"], timeout: TIMEOUT_MS });
+  await once(client, "connect");
+  const received = [];
+  client.on("number", (number) => received.push(number));
+
+  for (let next = 0; isUndisturbed() && !existsSync(stop); ) {
+    const sent = Array.from({ length: BROADCASTS_PER_ROUND }, () => next++);
+    sent.forEach((number) => sender.io.to("news").emit("number", number));
+    do await pause(20);
+    while (received.length < sent.length && isUndisturbed());
+    if (isUndisturbed()) {
+      assert.deepEqual(received.splice(0), sent);
+      console.log(next);
+    }
   }
 }
 process.exit();

@@ -51,7 +51,11 @@ final class SessionEvents implements AutoCloseable {
                         new ChannelTopic(sessions.getSessionDeletedChannel()),
                         new ChannelTopic(sessions.getSessionExpiredChannel())));
         listeners.afterPropertiesSet();
-        listeners.start();
+        Await.until("the application has subscribed", Tool.TIMEOUT, () -> {
+            listeners.stop();
+            listeners.start();
+            return listeners.isListening();
+        });
     }
 
     /**
