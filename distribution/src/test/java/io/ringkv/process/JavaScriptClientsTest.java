@@ -79,17 +79,13 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     }
 
     private static ScriptRounds rounds(String client, List<Integer> ports) throws IOException {
-        return new ScriptRounds(
-                cluster.dir(),
-                NodeScripts.command("rounds.js", client),
-                ports);
+        return new ScriptRounds(cluster.dir(), NodeScripts.command("rounds.js", client), ports);
     }
 
     @Test
     void aSessionSurvivesTheLossOfItsPrimary() throws Exception {
         Path out = cluster.dir().resolve("sessions.out");
-        List<String> command =
-                new ArrayList<>(NodeScripts.command("sessions.js"));
+        List<String> command = new ArrayList<>(NodeScripts.command("sessions.js"));
         cluster.nodes()
                 .forEach(each -> command.add(Integer.toString(each.port() + CLUSTER_PORT_OFFSET)));
         Process application = Tool.builder(cluster.dir(), command)

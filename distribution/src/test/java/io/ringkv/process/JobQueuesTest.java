@@ -83,7 +83,9 @@ class JobQueuesTest extends SharedClusterTestBase {
 
     private void startScripts(List<Integer> ports) throws IOException {
         for (List<String> program : List.of(
-                List.of("/usr/bin/ruby", ScriptRounds.SCRIPTS.resolve("sidekiq_rounds.rb").toString()),
+                List.of(
+                        "/usr/bin/ruby",
+                        ScriptRounds.SCRIPTS.resolve("sidekiq_rounds.rb").toString()),
                 ScriptRounds.python("job_rounds.py", "celery"),
                 ScriptRounds.python("job_rounds.py", "rq"),
                 NodeScripts.command("bullmq.js"),

@@ -46,7 +46,8 @@ final class NodeScripts {
     }
 
     static List<String> command(String script, String... arguments) {
-        List<String> command = new ArrayList<>(List.of("node", HOME.resolve(script).toString()));
+        List<String> command =
+                new ArrayList<>(List.of("node", HOME.resolve(script).toString()));
         command.addAll(List.of(arguments));
         return command;
     }
