@@ -61,9 +61,10 @@ class BackupTest {
         });
     }
 
-    private static void assertFunctionRuns(RealServer node) throws IOException {
+    private static void assertFunctionAndSetting(RealServer node) throws IOException {
         try (RespWire wire = new RespWire(node.port())) {
             assertThat(wire.call("FCALL", "greet", "0")).isEqualTo(":7\r\n");
+            assertThat(wire.call("CONFIG", "GET", "notify-keyspace-events")).endsWith("xE\r\n");
         }
     }
 
@@ -92,8 +93,19 @@ class BackupTest {
             assertThat(Tool.kv(dir, address(cluster), "", "function", "load", LIBRARY)
                             .out())
                     .contains("greetings");
+            assertThat(Tool.kv(
+                                    dir,
+                                    address(cluster),
+                                    "",
+                                    "call",
+                                    "config",
+                                    "set",
+                                    "notify-keyspace-events",
+                                    "Ex")
+                            .exitCode())
+                    .isZero();
             for (RealServer node : cluster.nodes()) {
-                assertFunctionRuns(node);
+                assertFunctionAndSetting(node);
             }
             AtomicBoolean stop = new AtomicBoolean();
             CompletableFuture<Void> counting = writeSequence(client, stop);
@@ -129,7 +141,7 @@ class BackupTest {
             assertThat(client.get("key0").join().orElseThrow().version().term())
                     .isGreaterThan(afterBackup.term() + 1_000_000_000);
             assertThat(client.count().join()).isEqualTo(KEYS + 4);
-            assertFunctionRuns(cluster.nodes().get(0));
+            assertFunctionAndSetting(cluster.nodes().get(0));
             try (SeededCollections keys =
                     new SeededCollections(cluster.nodes().get(0).port(), 2)) {
                 assertThat(keys.content()).isEqualTo(collections);

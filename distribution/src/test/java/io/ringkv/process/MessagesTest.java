@@ -40,8 +40,17 @@ class MessagesTest extends SharedClusterTestBase {
                     List<String> steps = dialogue.lines()
                             .filter(line -> line.matches("[abc][<>].*"))
                             .toList();
-                    assertThat(play(steps, ports(), version))
-                            .isEqualTo(play(steps, Collections.nCopies(3, redis.port()), version));
+                    List<String> expected =
+                            play(steps, Collections.nCopies(3, redis.port()), version);
+                    // A primary that changes meanwhile causes further invalidations, as it should.
+                    if (dialogue.contains("TRACKING ON\n")) {
+                        Await.until(
+                                "the same bytes as " + expected,
+                                Tool.TIMEOUT,
+                                () -> play(steps, ports(), version).equals(expected));
+                    } else {
+                        assertThat(play(steps, ports(), version)).isEqualTo(expected);
+                    }
                 }
             }
         }
@@ -153,6 +162,42 @@ class MessagesTest extends SharedClusterTestBase {
                 assertThat(reading.readReply().length()).isGreaterThan(megabyte.length());
             }
             assertThat(published).isLessThan(200);
+        }
+    }
+
+    @Test
+    void a_message_does_not_hold_up_a_command_that_waits_for_earlier_ones() throws IOException {
+        try (RespWire client = connect(0)) {
+            client.call("HELLO", "3");
+            client.call("CLIENT", "TRACKING", "ON");
+            client.call("GET", "cached");
+            client.send("SET cached v\r\nPUBLISH nobody m\r\n");
+            assertThat(List.of(client.readReply(), client.readReply(), client.readReply()))
+                    .contains("+OK\r\n", ":0\r\n")
+                    .anyMatch(reply -> reply.contains("invalidate"));
+        }
+    }
+
+    @Test
+    void a_burst_for_many_subscribers_disconnects_none() throws IOException {
+        List<RespWire> subscribers = new ArrayList<>();
+        try (RespWire publisher = connect(0)) {
+            for (int i = 0; i < 150; i++) {
+                subscribers.add(connect(0));
+                subscribers.get(i).call("SUBSCRIBE", "burst");
+            }
+            publisher.call(
+                    "EVAL",
+                    "for i = 1, 6000 do redis.call('PUBLISH', 'burst', i) end redis.call('PUBLISH', 'burst', 'last')",
+                    "0");
+            for (RespWire subscriber : subscribers) {
+                subscriber.skipThrough("last");
+            }
+            assertThat(publisher.call("PUBLISH", "burst", "more")).isEqualTo(":150\r\n");
+        } finally {
+            for (RespWire subscriber : subscribers) {
+                subscriber.close();
+            }
         }
     }
 

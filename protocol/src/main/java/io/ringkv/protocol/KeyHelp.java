@@ -103,7 +103,7 @@ final class KeyHelp {
             "OK users=2");
 
     static final VerbHelp MESSAGES = new VerbHelp(
-            "MESSAGES --round=stream --pos=frame [--incarnation=n] [--count=1] --length=n",
+            "MESSAGES --round=stream --pos=frame [--gap] [--resend] --length=n",
             "Carries a node's subscriptions and published messages to another node.",
             "MESSAGES --round=1 --pos=1 --length=1\nC",
             "OK");

@@ -120,7 +120,11 @@ public enum Option {
     /** The id of the blocked client for which a node tries a blocking command; 0 to run it without waiting in line. */
     WAITER(OptionKind.NUMBER),
     /** The position in the wait queue that a primary gave to the blocked client. */
-    TICKET(OptionKind.NUMBER);
+    TICKET(OptionKind.NUMBER),
+    /** The receiver may have missed messages before this stream. */
+    GAP(OptionKind.FLAG),
+    /** The sender lacks the receiver's stream of messages, and needs a new one. */
+    RESEND(OptionKind.FLAG);
 
     private static final NameTable<Option> NAMES = new NameTable<>();
 

@@ -110,7 +110,7 @@ public enum Verb {
             OptionSet.NONE,
             NOW),
     SET_CONFIG(CLIENT, COORDINATOR, CHANGES, Shape.words(1, 2), OptionSet.NONE, NOW),
-    MESSAGES(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
+    MESSAGES(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.MESSAGES, NOW),
     CANCEL_WAIT(NODE, STORAGE, OTHER, Shape.words(0, 0), OptionSet.PEER, NOW),
     TRACK(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.KEY_LOCATION, NOW),
     CLIENTS(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW);

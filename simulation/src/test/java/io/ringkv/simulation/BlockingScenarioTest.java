@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 class BlockingScenarioTest extends Scenario {
@@ -64,8 +66,7 @@ class BlockingScenarioTest extends Scenario {
                 block(1, "XREAD " + streams),
                 block(2, "XREAD " + streams),
                 block(1, "XREADGROUP GROUP workers a BLOCK 0 STREAMS " + KEY + " >"));
-        RedisClient second =
-                block(0, "XREADGROUP GROUP workers b BLOCK 0 STREAMS " + KEY + " >");
+        RedisClient second = block(0, "XREADGROUP GROUP workers b BLOCK 0 STREAMS " + KEY + " >");
         run("EVAL", "return redis.call('XADD', KEYS[1], '1-1', 'f', 'v')", "1", KEY);
         assertThat(served)
                 .allSatisfy(client -> assertThat(client.received())
@@ -131,5 +132,14 @@ class BlockingScenarioTest extends Scenario {
         worker.send("GET done");
         script.seconds(0.2);
         assertThat(worker.received()).containsExactly("OK", "OK", "QUEUED", "[1]", "1");
+    }
+
+    @Test
+    void a_wait_that_would_take_too_much_memory_is_refused() {
+        String keys =
+                IntStream.range(0, 500).mapToObj(i -> "k" + i + " ").collect(Collectors.joining());
+        assertThat(run("XREAD " + "COUNT 1 ".repeat(2_000) + "BLOCK 0 STREAMS " + keys
+                        + "$ ".repeat(500)))
+                .startsWith("TRYAGAIN");
     }
 }

@@ -174,4 +174,14 @@ class LongScriptScenarioTest extends Scenario {
                 .extracting(Supplier::get)
                 .allMatch(reply -> reply != null && reply.text().contains("nothing was"));
     }
+
+    @Test
+    void a_script_that_is_long_only_to_compile_runs_on_the_event_loop_from_the_second_call_on() {
+        Request large = eval(
+                "if #KEYS == 0 then " + "redis.call('get', 'k') ".repeat(3_000) + "end return 1");
+        assertThat(script.call(replicas.get(0), large).isOk()).isTrue();
+        Supplier<@Nullable Reply> second = script.begin(replicas.get(0), large);
+        script.seconds(0.02);
+        assertThat(second.get()).isNotNull();
+    }
 }

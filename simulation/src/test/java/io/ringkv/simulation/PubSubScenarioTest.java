@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 class PubSubScenarioTest extends Scenario {
@@ -93,5 +95,17 @@ class PubSubScenarioTest extends Scenario {
         assertThat(publisher.received()).endsWith("[OK, 1]", "1");
         assertThat(subscriber.received())
                 .containsExactly("[message, news, one]", "[message, news, two]");
+    }
+
+    @Test
+    void patterns_that_are_slow_to_match_are_limited_and_their_messages_are_spread_over_turns() {
+        String slow = "*" + "a".repeat(1_000);
+        String patterns =
+                IntStream.range(0, 16).mapToObj(i -> slow + i).collect(Collectors.joining(" "));
+        RedisClient subscriber = client(0, "PSUBSCRIBE * " + patterns);
+        assertThat(script.redis(replicas.get(1), "PSUBSCRIBE " + slow + "more")).startsWith("OOM");
+        String source = "for i = 1, 3 do redis.call('PUBLISH', ARGV[1], i) end";
+        script.redis(replicas.get(0)).send("EVAL", source, "1", KEY, "b".repeat(1_000));
+        script.waitFor("the messages", () -> subscriber.received().size() == 3);
     }
 }

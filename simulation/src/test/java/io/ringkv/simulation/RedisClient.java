@@ -15,14 +15,20 @@ final class RedisClient {
     private final SimRedisConnection connection;
 
     RedisClient(World world, SimNetwork network, String name, SimHost node) {
-        connection = new SimRedisConnection(world, network, name, value -> received.add(text(value)), () -> received.add("closed"));
+        connection = new SimRedisConnection(
+                world,
+                network,
+                name,
+                value -> received.add(text(value)),
+                () -> received.add("closed"));
         connection.open(node);
     }
 
     private static String text(RespValue value) {
         return switch (value.type()) {
             case NIL -> "nil";
-            case ARRAY -> value.elements().stream().map(RedisClient::text).toList().toString();
+            case ARRAY ->
+                value.elements().stream().map(RedisClient::text).toList().toString();
             default -> value.text();
         };
     }

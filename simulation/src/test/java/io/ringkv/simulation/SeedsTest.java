@@ -93,10 +93,11 @@ class SeedsTest {
     /**
      * Regression seeds that need the small slot count that they draw. 97112383: a slot transfer sent rows first and
      * request ids last, so a retried write was applied again after a partial transfer. 145970521: a write replaced an
-     * evicted key's tombstone before any disk had it, so the checker did not know of the eviction.
+     * evicted key's tombstone before any disk had it, so the checker did not know of the eviction. 29: a node that restarted
+     * unseen was not told that it had missed messages.
      */
     @ParameterizedTest
-    @ValueSource(longs = {97112383, 145970521})
+    @ValueSource(longs = {97112383, 145970521, 29})
     @Tag("slow")
     void a_seed_that_once_failed_with_few_slots_passes(long seed) {
         SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);

@@ -99,8 +99,7 @@ final class AcceptedConnection extends PausableConnection {
     void updateUsers(Users users) {
         Request blocked = responder.blocked();
         boolean isAllowed = admission.updateUsers(users)
-                && (blocked == null
-                        || VerbPermissions.refusal(admission.login(), blocked) == null);
+                && (blocked == null || VerbPermissions.refusal(admission.login(), blocked) == null);
         if (!isAllowed && !isServer) {
             closeGracefully();
         }
@@ -171,8 +170,10 @@ final class AcceptedConnection extends PausableConnection {
      * would use up the budget, and any request that arrives in two fragments would be refused. Those behind a blocking command may stay for ever, so they count.
      */
     private long heldBytes(ByteBuf bytes) {
-        boolean onlyDeferred =
-                paused() && responder.blocked() == null && pendingBytes() == 0 && bytes.capacity() <= READ_BYTES_MAX;
+        boolean onlyDeferred = paused()
+                && responder.blocked() == null
+                && pendingBytes() == 0
+                && bytes.capacity() <= READ_BYTES_MAX;
         return negotiator.codec().heldBytes()
                 + barrier.heldBytes()
                 + (bytes.isReadable() && !onlyDeferred ? bytes.capacity() : 0);
@@ -219,8 +220,11 @@ final class AcceptedConnection extends PausableConnection {
         boolean waits = barrier.hasWaitingRequest()
                 ? !pipeline.isEmpty()
                 : negotiator.codec().isPaused();
-        // Queued messages go before the replies to later commands.
-        boolean sendsMessages = responder.hasMessages() && negotiator.codec().isBetweenCommands();
+        // Queued messages go before the replies to later commands, but after those to the commands
+        // that have been read.
+        boolean sendsMessages = responder.hasMessages()
+                && negotiator.codec().isBetweenCommands()
+                && !barrier.hasWaitingRequest();
         if (isReadBlocked() || waits || sendsMessages) {
             return true;
         }
@@ -368,7 +372,8 @@ final class AcceptedConnection extends PausableConnection {
      * Whether the client has read all replies so far, and so may be waiting for the replies to its pending requests.
      */
     boolean waitsForReplies() {
-        return (paused() || !pipeline.isEmpty() && !admission.follows()) && responder.unsentBytes() == 0;
+        return (paused() || !pipeline.isEmpty() && !admission.follows())
+                && responder.unsentBytes() == 0;
     }
 
     /** Closes the connection, because other connections need the memory of its incomplete request. */

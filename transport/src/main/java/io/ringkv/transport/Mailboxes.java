@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,13 +20,22 @@ final class Mailboxes {
     /** The hard limit of Redis for the output of a subscriber. */
     private static final long BACKLOG_BYTES_MAX = 32L << 20;
 
-    /** Smaller payloads are counted once for each subscriber, which is cheaper than counting their references. */
-    private static final int SHARED_BYTES_MIN = 256;
+    /** The memory of a message in a further mailbox. */
+    private static final int REFERENCE_BYTES = 8;
+
+    private static final class Shared {
+        final long bytes;
+        int holders;
+
+        Shared(long bytes) {
+            this.bytes = bytes;
+        }
+    }
 
     private final long bytesMax;
     private final long backlogBytesMax;
     private final Set<Mailbox> nonEmpty = new LinkedHashSet<>();
-    private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
+    private final IdentityHashMap<byte[], Shared> references = new IdentityHashMap<>();
     private long bytes;
 
     /** @param bytesMax the limit for all subscribers together */
@@ -45,14 +53,23 @@ final class Mailboxes {
         nonEmpty.forEach(mailbox -> mailbox.connection.scheduleFlush());
     }
 
+    /** Counts the content of a message once, however many mailboxes have it. */
     private void count(Message message, int change) {
-        byte[] payload = message.payload();
-        bytes += change * message.bytes();
-        if (payload.length >= SHARED_BYTES_MIN) {
-            Integer after = references.merge(
-                    payload, change, (before, more) -> before + more == 0 ? null : before + more);
-            boolean isOnlyReference = change > 0 ? Objects.equals(after, 1) : after == null;
-            bytes -= isOnlyReference ? 0 : (long) change * payload.length;
+        // The longer array, because messages on different channels may share the other.
+        byte[] content = message.payload().length > message.channel().length
+                ? message.payload()
+                : message.channel();
+        Shared shared = references.get(content);
+        if (shared == null) {
+            shared = new Shared(message.bytes());
+            references.put(content, shared);
+            bytes += shared.bytes;
+        }
+        shared.holders += change;
+        bytes += (long) change * REFERENCE_BYTES;
+        if (shared.holders == 0) {
+            bytes -= shared.bytes;
+            references.remove(content);
         }
     }
 

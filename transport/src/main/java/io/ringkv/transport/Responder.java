@@ -31,7 +31,12 @@ final class Responder {
 
     private long blockedSequence;
 
-    Responder(PausableConnection connection, Connections owner, ProtocolNegotiator negotiator, Limits limits, String clientAddress) {
+    Responder(
+            PausableConnection connection,
+            Connections owner,
+            ProtocolNegotiator negotiator,
+            Limits limits,
+            String clientAddress) {
         this.connection = connection;
         this.negotiator = negotiator;
         this.clock = owner.turns().clock();
@@ -47,7 +52,9 @@ final class Responder {
 
     /** Records that the actor gets a client's request. */
     void started(long sequence, long now, Request request) {
-        if (request.invocation() instanceof Args args && args.blocks() && !request.has(Option.WAITER)) {
+        if (request.invocation() instanceof Args args
+                && args.blocks()
+                && !request.has(Option.WAITER)) {
             blocked = request;
             blockedSequence = sequence;
             pipeline.waitsForData(true);
@@ -84,7 +91,8 @@ final class Responder {
         if (to != null && !negotiator.tryWrite(reply, connection.out(to))) {
             connection.closeNow("its reply could not be encoded");
         } else if (negotiator.codec().isInReply()) {
-            // Resuming asks the codec for the next chunk's request, once the client has read enough.
+            // Resuming asks the codec for the next chunk's request, once the client has read
+            // enough.
             connection.pause(true);
         }
     }
@@ -133,7 +141,10 @@ final class Responder {
     private boolean tryWrite(Message message) {
         Channel to = connection.channel();
         int before = connection.outBytes();
-        if (to == null || !connection.writable() || before >= Connection.WATER_MARK.high() || !share.fits(message.bytes())) {
+        if (to == null
+                || !connection.writable()
+                || before >= Connection.WATER_MARK.high()
+                || !share.fits(message.bytes())) {
             return false;
         }
         negotiator.codec().write(message, connection.out(to));
@@ -146,7 +157,8 @@ final class Responder {
         if (connection.closing() || to == null) {
             return;
         }
-        if (!push.event().equals(Push.FORWARDED_REPLIES) && connection.backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
+        if (!push.event().equals(Push.FORWARDED_REPLIES)
+                && connection.backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
             connection.closeNow("it does not read the pushes that it subscribed to");
         } else {
             PushEncoder.encode(push, connection.out(to));

@@ -30,7 +30,7 @@ public final class Users {
 
     private static final String HEADER = "users ";
     /** Starts the line of the libraries. No user's name starts with a space. */
-    public static final String LIBRARIES_LINE = " libraries ";
+    private static final String LIBRARIES_LINE = " libraries ";
 
     private static final String KEY_EVENTS_LINE = " " + KeyEvents.NAME + " ";
     private static final int NAME_CHARACTERS_MAX = 128;
@@ -72,6 +72,11 @@ public final class Users {
 
     public Users with(Libraries next) {
         return new Users(version + 1, byName, next, keyEvents);
+    }
+
+    /** Whether there is more than users, which needs format 3. */
+    public boolean hasLibrariesOrSettings() {
+        return !libraries.isEmpty() || !keyEvents.isEmpty();
     }
 
     public KeyEvents keyEvents() {

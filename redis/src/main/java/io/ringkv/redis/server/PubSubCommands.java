@@ -77,7 +77,7 @@ public final class PubSubCommands {
 
     private static Declaration subscription(String syntax, int arity) {
         return session(syntax, arity, PubSubCommands::changeSubscriptions)
-                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, STATEFUL, NO_MULTI);
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, STATEFUL);
     }
 
     /** RESP confirms each channel separately. The text protocol has one reply, the number of subscriptions. */

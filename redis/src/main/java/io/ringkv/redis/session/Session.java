@@ -254,8 +254,10 @@ public final class Session {
 
     /** Like {@link #send(List, ReplyHandler)}, but no further command is read until the reply is written. */
     void sendAndPause(List<Request> requests, ReplyHandler handler) throws RespException {
-        send(requests, ReplyHandlers.andThen(handler, () -> pausingCommands--));
-        pausingCommands++;
+        // In a transaction, EXEC pauses instead.
+        int pauses = isPreparingExec() ? 0 : 1;
+        send(requests, ReplyHandlers.andThen(handler, () -> pausingCommands -= pauses));
+        pausingCommands += pauses;
     }
 
     /** Sends a request for the newest command. */

@@ -145,7 +145,8 @@ public final class Tracking {
         boolean reads = args.command().has(Flag.READONLY)
                 || args.command().group() == CommandGroup.SCRIPTING;
         boolean isWanted = optIn ? cachingCommands > 0 : !broadcast && cachingCommands == 0;
-        return reads && isWanted && !args.keys().isEmpty()
+        // The invalidation for the awaited entry would overtake the reply.
+        return reads && isWanted && !args.blocks() && !args.keys().isEmpty()
                 ? Request.builder(Verb.TRACK)
                         .value(RespArray.encode(args.keys()))
                         .build()

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.wire.RespException;
 
 import java.util.ArrayList;
@@ -140,7 +141,8 @@ public final class Transaction {
         List<Request> requests = exec.firstRequests(call.client().database());
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));
-        } else if (exec.sendsMoreLater()) {
+        } else if (exec.sendsMoreLater()
+                || commands.stream().anyMatch(args -> args.command().has(Flag.STATEFUL))) {
             call.sendAndPause(requests, exec);
         } else {
             call.send(requests, exec);

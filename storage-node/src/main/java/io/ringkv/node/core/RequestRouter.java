@@ -73,7 +73,7 @@ final class RequestRouter {
             case SET_CONFIG -> setConfig(now, connection, sequence, request);
             case MESSAGES, CANCEL_WAIT, TRACK, CLIENTS ->
                 parts.network.sendReply(
-                        connection, sequence, parts.clients.request(now, connection, request));
+                        connection, sequence, parts.clients.request(connection, request));
             case GET_USERS ->
                 parts.network.sendReply(
                         connection,

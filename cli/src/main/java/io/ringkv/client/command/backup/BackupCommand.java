@@ -175,7 +175,7 @@ public final class BackupCommand extends InspectCommand {
         if (!manifest.cluster().equals(cluster.view().clusterId())) {
             EpochBump.raiseEpoch(cluster, manifest.epoch(), options().requestTimeout());
         }
-        restorer.setLibraries(cluster, manifest, replace);
+        restorer.setLibrariesAndSettings(cluster, manifest, replace);
         restorer.write();
         boolean isEqual = restorer.matches(this::write);
         // Restore the users last, because that may revoke this command's own permissions.

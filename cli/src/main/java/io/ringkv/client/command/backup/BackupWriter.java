@@ -137,9 +137,7 @@ final class BackupWriter implements AutoCloseable {
             digests.forEach((number, digest) ->
                     databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
             Manifest manifest = new Manifest(
-                    hasCollections
-                                    || users != null
-                                            && !Users.decode(users).libraries().isEmpty()
+                    hasCollections || users != null && Users.decode(users).hasLibrariesOrSettings()
                             ? Manifest.FORMAT_OF_COLLECTIONS
                             : Manifest.FORMAT_OF_STRINGS,
                     Version.number(),

@@ -20,6 +20,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.transport.process.FileProblem;
 
 import java.io.IOException;
@@ -164,19 +165,25 @@ final class Restorer {
         return allMatch;
     }
 
-    /** Restores the backup's function libraries, which are in the file of its users. */
-    void setLibraries(Cluster cluster, Manifest manifest, boolean replace) {
+    /** Restores the backup's function libraries and settings, which are in the file of its users. */
+    void setLibrariesAndSettings(Cluster cluster, Manifest manifest, boolean replace) {
         if (manifest.files().stream()
                 .noneMatch(file -> file.database() == Manifest.DataFile.USERS)) {
             return;
         }
-        Libraries libraries;
+        Users saved;
         try {
-            libraries =
-                    Users.decode(Files.readAllBytes(folder.resolve("users"))).libraries();
+            saved = Users.decode(Files.readAllBytes(folder.resolve("users")));
         } catch (IOException e) {
             throw unreadable(e);
         }
+        if (!saved.keyEvents().isEmpty()) {
+            Reply unused = cluster.sendChecked(Request.builder(Verb.SET_CONFIG)
+                    .argument(KeyEvents.NAME)
+                    .argument(saved.keyEvents().toString())
+                    .build());
+        }
+        Libraries libraries = saved.libraries();
         if (!libraries.isEmpty()) {
             Reply unused = cluster.sendChecked(LibraryChange.restore(
                     libraries.encode(),
@@ -197,10 +204,8 @@ final class Restorer {
                     "the keys are restored, but no users: " + file + " cannot be read: "
                             + FileProblem.why(e) + "; leave --users out if there were none");
         }
-        List<String> users = lines.stream()
-                .skip(1)
-                .filter(line -> !line.startsWith(Users.LIBRARIES_LINE))
-                .toList();
+        List<String> users =
+                lines.stream().skip(1).filter(line -> !line.startsWith(" ")).toList();
         users.stream().filter(user -> !isDefault(user)).forEach(user -> set(cluster, user));
         users.stream().filter(Restorer::isDefault).forEach(user -> set(cluster, user));
         options.printMessage("restored " + users.size() + " users");

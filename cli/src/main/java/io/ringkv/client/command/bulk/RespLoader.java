@@ -13,6 +13,8 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.wire.RespValue;
 
 import java.io.IOException;
@@ -79,6 +81,14 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
         ByteBuf bytes = Unpooled.wrappedBuffer(command);
         for (Inbound next = codec.next(bytes); next != null; next = codec.next(bytes)) {
             if (next instanceof Request request) {
+                if (request.invocation() instanceof Args args
+                        && (args.blocks() || args.command().has(Flag.STATEFUL))) {
+                    inFlight.finish();
+                    throw progress.failure(
+                            number,
+                            ExitCode.REJECTED,
+                            args.command() + " waits or subscribes, so it cannot be loaded");
+                }
                 queued.clear();
                 commandNumbers.add(number);
                 progress.sending(request.longOption(Option.UNTIL, Long.MAX_VALUE));

@@ -46,7 +46,8 @@ final class Waiter {
 
     private static final long ATTEMPT_NANOS_MIN = 1_000_000_000L;
     private static final long YEARS_100_MILLIS = 3_155_760_000_000L;
-    private static final int KEY_BYTES = 400;
+    private static final int KEY_BYTES = 300;
+    private static final int WORD_BYTES = 24;
 
     /** The command for the keys of one slot. */
     static final class Part {
@@ -114,9 +115,13 @@ final class Waiter {
         }
     }
 
-    /** Estimates the memory of a waiting command, on its node or on a primary. */
+    /** Estimates the memory of a waiting command, on its node or on a primary. Each key may get a copy of the options. */
     static long bytesOf(Args args) {
-        return args.size() + (long) KEY_BYTES * args.keys().size();
+        long keys = args.keys().size();
+        long optionWords = Math.max(0, args.count() - 2 * keys);
+        return args.size()
+                + (long) WORD_BYTES * args.count()
+                + keys * (KEY_BYTES + Long.BYTES * optionWords);
     }
 
     private Part part() {

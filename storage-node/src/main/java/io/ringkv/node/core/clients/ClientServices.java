@@ -82,7 +82,7 @@ public final class ClientServices implements StatsSource {
                 new BlockedClients(config, ports, views, peers, data, waitQueues, replies.ownIds());
         this.trackedKeys = new TrackedKeys(network, roles, config.bounds(), this::invalidateLocal);
         this.caches = new ClientCaches(config, network, views, peers, trackedKeys);
-        this.pubSub = new PubSubRequests(broker);
+        this.pubSub = new PubSubRequests(broker, network);
         this.directory = new ClientDirectory(network, views, peers, blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
         data.writes().multiKey().admitWaitersWith(waitQueues);
@@ -110,6 +110,9 @@ public final class ClientServices implements StatsSource {
         waitQueues.keyChanged(key);
         trackedKeys.keyChanged(key);
         expiries.keyChanged(role, key, row);
+        if (!keyEvents.isEmpty()) {
+            broker.mayHavePublished();
+        }
         if (!broker.table().all(Topic.Kind.KEY_PREFIX).isEmpty()) {
             broker.publishOrReportGap(Message.invalidation(key.bytes()), () -> {});
         }
@@ -187,7 +190,7 @@ public final class ClientServices implements StatsSource {
     }
 
     /** Returns the reply to a verb between nodes, or to the {@code TRACK} of a client's session. */
-    public Reply request(long now, long connection, Request request) {
+    public Reply request(long connection, Request request) {
         InboundPeer peer = handshakes.inboundPeer(connection);
         if (request.verb() == Verb.TRACK && caches.isTracking(connection)) {
             caches.track(connection, request.database(), keys(request));
@@ -197,7 +200,7 @@ public final class ClientServices implements StatsSource {
             return NodesOnly.refusal(request.verb());
         }
         return switch (request.verb()) {
-            case MESSAGES -> broker.receive(now, peer, request);
+            case MESSAGES -> broker.receive(peer, request);
             case CLIENTS -> directory.fromPeer(request);
             case TRACK -> {
                 keys(request)
@@ -236,7 +239,7 @@ public final class ClientServices implements StatsSource {
 
     public void clientDisconnected(long connection) {
         blocked.cancel(connection);
-        pubSub.disconnected(connection);
+        broker.subscribers().unsubscribeAll(connection);
         caches.disconnected(connection);
     }
 
@@ -270,7 +273,10 @@ public final class ClientServices implements StatsSource {
     }
 
     public boolean hasPendingWork() {
-        return waitQueues.hasPendingWork() || blocked.hasPendingWork() || caches.hasPendingWork();
+        return broker.hasPendingWork()
+                || waitQueues.hasPendingWork()
+                || blocked.hasPendingWork()
+                || caches.hasPendingWork();
     }
 
     /** Pops for the clients that this turn's writes have woken, so that both are replicated together. */

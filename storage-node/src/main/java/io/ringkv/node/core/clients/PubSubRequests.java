@@ -10,6 +10,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.message.Topic;
 import io.ringkv.redis.command.Args;
@@ -19,9 +20,7 @@ import io.ringkv.redis.wire.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -38,10 +37,10 @@ final class PubSubRequests {
     private final Broker broker;
     private final LocalSubscribers subscribers;
 
-    /** The connections whose subscriptions wait for the broker, so that a closed one is not subscribed afterwards. */
-    private final Set<Long> subscribing = new LinkedHashSet<>();
+    private final Network network;
 
-    PubSubRequests(Broker broker) {
+    PubSubRequests(Broker broker, Network network) {
+        this.network = network;
         this.broker = broker;
         this.subscribers = broker.subscribers();
     }
@@ -109,9 +108,9 @@ final class PubSubRequests {
             List<Topic> topics,
             BiConsumer<Topic, RespWriter> confirmation,
             Consumer<Reply> respond) {
-        subscribing.add(connection);
         Runnable subscribe = () -> {
-            if (!subscribing.remove(connection) || !broker.table().hasSpaceFor(topics)) {
+            // The connection may have closed while this waited for the broker.
+            if (network.client(connection) == null || !broker.table().hasSpaceFor(topics)) {
                 respond.accept(NO_SPACE);
                 return;
             }
@@ -135,10 +134,7 @@ final class PubSubRequests {
                 respond.accept(withCounts(connection, confirmations));
             });
         };
-        broker.whenReady(subscribe, error -> {
-            subscribing.remove(connection);
-            respond.accept(error);
-        });
+        broker.whenReady(subscribe, respond);
     }
 
     /** Takes effect at once. The reply waits only so that receiver counts are exact afterwards. */
@@ -225,10 +221,5 @@ final class PubSubRequests {
             out.array(names.size());
             names.forEach(out::bulk);
         }
-    }
-
-    void disconnected(long connection) {
-        subscribing.remove(connection);
-        subscribers.unsubscribeAll(connection);
     }
 }

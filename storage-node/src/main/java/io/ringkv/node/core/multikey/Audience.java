@@ -9,4 +9,9 @@ public interface Audience {
     KeyEvents keyEvents();
 
     long receivers(Message message);
+
+    /** Returns at most how many bytes {@link #receivers} compares. */
+    default long matchCost(Message message) {
+        return 0;
+    }
 }

@@ -61,6 +61,10 @@ public final class OperationMessages {
         }
     }
 
+    long matchCost(Message message) {
+        return audience.matchCost(message);
+    }
+
     /** Returns the number of receivers. */
     long publish(Message message) throws RespException {
         if (bytes + message.bytes() > Limits.OPERATION_BYTES_MAX) {

@@ -25,6 +25,7 @@ public final class RowKeyStore implements KeyStore {
     private static final int CHECKS_MAX = 100;
 
     private static final int BYTES_PER_STEP = 1_024;
+    private static final int COMPARED_BYTES_PER_STEP = 64;
 
     private final OperationRows rows;
     private final OperationLimits limits;
@@ -114,6 +115,7 @@ public final class RowKeyStore implements KeyStore {
 
     @Override
     public long publish(Message message) throws RespException {
+        spend(rows.messages().matchCost(message) / COMPARED_BYTES_PER_STEP);
         return rows.messages().publish(message);
     }
 

@@ -32,9 +32,13 @@ public final class Broker implements Peers.Listener, StatsSource {
     /** The field of a successful {@link #publish} with the number of receivers. */
     public static final String RECEIVERS = "receivers";
 
+    private static final long MATCH_COST_PER_TURN = 4_000_000;
+
     private static final Reply NOT_READY = Reply.error(
             ErrorCode.UNAVAILABLE,
             "this node cannot exchange messages with all other nodes; nothing was applied. See: kv status");
+    private static final String MISSED =
+            "it may have missed a message, because this node is overloaded or cut off";
     private static final Reply OVERLOADED = Reply.error(
                     ErrorCode.OVERLOADED,
                     "too many messages wait for other nodes; nothing was published. Slow down and try again")
@@ -51,6 +55,8 @@ public final class Broker implements Peers.Listener, StatsSource {
     private final LocalSubscribers subscribers;
     private final Deque<Queued> queue = new ArrayDeque<>();
     private long queuedBytes;
+    private long matchCost;
+    private boolean isOverBudget;
     private long published;
     private long now;
     private boolean isMonitored;
@@ -117,11 +123,16 @@ public final class Broker implements Peers.Listener, StatsSource {
 
     /** Disconnects the subscribers of the nodes that should have got a message that was dropped. */
     public void reportGap(Message dropped) {
+        matchCost += table.matchCost(dropped);
+        if (matchCost > 2 * MATCH_COST_PER_TURN) {
+            // There is no time to find the receivers.
+            links.reportGapToAll();
+            subscribers.gap(MISSED);
+            return;
+        }
         for (SubscriptionTable.Subscribers missed : table.matching(dropped)) {
             missed.countsByNode.keySet().forEach(links::reportGap);
-            subscribers.disconnect(
-                    missed.connections,
-                    "it has missed a message, because this node is overloaded or cut off");
+            subscribers.disconnect(missed.connections, MISSED);
         }
     }
 
@@ -136,8 +147,22 @@ public final class Broker implements Peers.Listener, StatsSource {
         }
     }
 
-    /** Returns false if a node with subscribers is too far behind. */
+    /** Records a write whose keyspace notification a node that counts as dead might have wanted. */
+    public void mayHavePublished() {
+        links.published();
+    }
+
+    /** Whether queued messages wait only for the next turn. */
+    public boolean hasPendingWork() {
+        return isOverBudget;
+    }
+
+    /** Returns false if a node with subscribers is too far behind, or if this turn has matched enough patterns. */
     private boolean trySend(Message message, Consumer<Reply> onDone) {
+        if (matchCost > MATCH_COST_PER_TURN) {
+            return false;
+        }
+        matchCost += table.matchCost(message);
         List<SubscriptionTable.Subscribers> matching = table.matching(message);
         Set<MessageStream> streams = new LinkedHashSet<>(2);
         long receivers = 0;
@@ -167,8 +192,8 @@ public final class Broker implements Peers.Listener, StatsSource {
     }
 
     /** Takes a frame from another node. Throws IllegalArgumentException or IndexOutOfBoundsException if it is malformed. */
-    public Reply receive(long at, InboundPeer from, Request frame) {
-        Reply reply = links.receive(at, from, frame);
+    public Reply receive(InboundPeer from, Request frame) {
+        Reply reply = links.receive(from, frame);
         // A new monitor must see every command that follows its confirmation.
         updateMonitor();
         return reply;
@@ -206,6 +231,8 @@ public final class Broker implements Peers.Listener, StatsSource {
                 first.fail.accept(links.isReady() ? OVERLOADED : NOT_READY);
             }
         }
+        isOverBudget = matchCost > MATCH_COST_PER_TURN && !queue.isEmpty();
+        matchCost = 0;
         updateMonitor();
         links.forEachStream(stream -> stream.flush(at));
     }

@@ -41,7 +41,10 @@ final class MessageLinks {
     }
 
     private static final long ACKNOWLEDGEMENT_NANOS = 5_000_000_000L;
-    private static final long DEAD = -1;
+
+    /** A node that was paused suspects the others until it has connected to them again. */
+    private static final long RECONNECT_NANOS = 500_000_000L;
+
     private static final long MINORITY_NANOS = 3_000_000_000L;
 
     /** Long enough that a node which has died is known as dead before, even on a busy machine. */
@@ -63,15 +66,16 @@ final class MessageLinks {
         /** Whether the next stream must tell the peer that it may have missed messages. */
         boolean hasGap;
 
-        long connectedAt;
+        /** When this node first noticed that it has no connection to the peer. */
+        long disconnectedAt = Long.MAX_VALUE;
+
         long inIncarnation;
         long inStream;
         long inFrame;
         boolean hasSubscriptions;
 
-        Link(Peer peer, long now) {
+        Link(Peer peer) {
             this.peer = peer;
-            this.connectedAt = now;
         }
 
         @Override
@@ -89,7 +93,7 @@ final class MessageLinks {
             receiver.received(message);
         }
 
-        /** Returns whether the peer had subscriptions. */
+        /** Returns whether the peer needed invalidations, which this node will no longer create. */
         boolean forgetInbound() {
             boolean hadAny = inStream != 0 && table.removeNode(peer.id());
             inStream = 0;
@@ -157,8 +161,8 @@ final class MessageLinks {
     }
 
     /** Takes a frame from another node. */
-    Reply receive(long now, InboundPeer from, Request frame) {
-        Link link = link(now, from.node());
+    Reply receive(InboundPeer from, Request frame) {
+        Link link = link(from.node());
         long stream = frame.longOption(Option.ROUND, 0);
         long number = frame.longOption(Option.POS, 0);
         if (from.incarnation() != link.inIncarnation || stream != link.inStream) {
@@ -169,12 +173,12 @@ final class MessageLinks {
             link.inIncarnation = from.incarnation();
             link.inStream = stream;
             link.inFrame = 0;
-            if (frame.longOption(Option.INCARNATION, 0) == config.incarnation()) {
+            if (frame.has(Option.GAP)) {
                 receiver.gap("it may have missed messages from " + from.node());
             }
             // The peer may have accepted this node's stream and dropped it again, which only a
             // further frame would show.
-            if (frame.longOption(Option.COUNT, 0) > 0 && link.out != null && link.out.hasSent()) {
+            if (frame.has(Option.RESEND) && link.out != null && link.out.hasSent()) {
                 link.out.fail();
             }
         }
@@ -185,8 +189,8 @@ final class MessageLinks {
         return Reply.ok();
     }
 
-    private Link link(long now, String node) {
-        return links.computeIfAbsent(node, any -> new Link(peers.of(node), now));
+    private Link link(String node) {
+        return links.computeIfAbsent(node, any -> new Link(peers.of(node)));
     }
 
     /** Starts and ends streams as nodes come and go. */
@@ -204,22 +208,22 @@ final class MessageLinks {
                 .count();
         boolean hasMajority = connected + 1 >= Majority.of((int) up + 1);
         majorityAt = hasMajority ? now : Math.min(now, majorityAt);
-        others.forEach(member -> link(now, member.id()));
+        others.forEach(member -> link(member.id()));
         List<Runnable> completions = new ArrayList<>();
         for (Link link : links.values()) {
             Member member = views.view().member(link.peer.id());
+            link.disconnectedAt =
+                    link.peer.ready() ? Long.MAX_VALUE : Math.min(now, link.disconnectedAt);
+            boolean mayBeDead = hasMajority && link.disconnectedAt < now - RECONNECT_NANOS;
             boolean isLiving = member != null
                     && (link.peer.ready()
-                            || member.isUp() && !(hasMajority && isSuspected.test(member.id())));
-            long incarnation = member == null || !isLiving
-                    ? DEAD
-                    : link.peer.ready() ? link.peer.incarnation() : member.incarnation();
-            updateLink(now, link, incarnation, completions);
+                            || member.isUp() && !(mayBeDead && isSuspected.test(member.id())));
+            updateLink(now, link, isLiving, completions);
         }
         dead = links.values().stream().filter(link -> link.out == null).toList();
         living = links.values().stream().filter(link -> link.out != null).toList();
         isCutOff = now - majorityAt > MINORITY_NANOS
-                || living.stream().anyMatch(link -> now - link.connectedAt > UNREACHABLE_NANOS);
+                || living.stream().anyMatch(link -> link.disconnectedAt < now - UNREACHABLE_NANOS);
         if (isCutOff) {
             receiver.gap("this node is cut off from other nodes");
         }
@@ -227,14 +231,15 @@ final class MessageLinks {
     }
 
     /** @param completions gets the callbacks, which may use the streams and so must wait until all are updated */
-    private void updateLink(
-            long now, Link link, long livingIncarnation, List<Runnable> completions) {
-        boolean isLiving = livingIncarnation != DEAD;
-        boolean hasRestarted =
-                link.peer.ready() && link.incarnation != 0 && link.incarnation != livingIncarnation;
-        link.connectedAt = link.peer.ready() || !isLiving ? now : link.connectedAt;
-        link.incarnation = link.peer.ready() ? livingIncarnation : link.incarnation;
-        if (!isLiving || hasRestarted && link.inIncarnation != livingIncarnation) {
+    private void updateLink(long now, Link link, boolean isLiving, List<Runnable> completions) {
+        boolean hasRestarted = link.peer.ready()
+                && link.incarnation != 0
+                && link.incarnation != link.peer.incarnation();
+        link.disconnectedAt = isLiving
+                ? link.disconnectedAt
+                : Math.max(link.disconnectedAt, now - 2 * RECONNECT_NANOS);
+        link.incarnation = link.peer.ready() ? link.peer.incarnation() : link.incarnation;
+        if (!isLiving || hasRestarted && link.inIncarnation != link.incarnation) {
             link.hasGap |= link.forgetInbound();
         }
         MessageStream old = link.out;
@@ -242,8 +247,10 @@ final class MessageLinks {
         if (old != null && isLiving && !hasRestarted && !isLate && !old.hasFailed()) {
             return;
         }
-        link.hasGap = !hasRestarted && (link.hasGap || old != null && old.mayHaveLostMessages());
-        link.out = isLiving ? start(now, link, livingIncarnation) : null;
+        // Also a peer that has restarted is told. It has subscribers only if it has taken this node
+        // for dead.
+        link.hasGap |= old != null && old.mayHaveLostMessages();
+        link.out = isLiving ? start(now, link) : null;
         for (Delivery delivery : old == null ? List.<Delivery>of() : old.end()) {
             if (link.out != null && !isLate && delivery.isOfSubscription()) {
                 link.out.await(delivery);
@@ -254,9 +261,9 @@ final class MessageLinks {
         }
     }
 
-    private MessageStream start(long now, Link link, long incarnation) {
-        MessageStream stream = new MessageStream(
-                link.peer, ++lastStreamId, link.hasGap ? incarnation : 0, link.inStream == 0);
+    private MessageStream start(long now, Link link) {
+        MessageStream stream =
+                new MessageStream(link.peer, ++lastStreamId, link.hasGap, link.inStream == 0);
         link.hasGap = false;
         for (Topic.Kind kind : Topic.Kind.values()) {
             for (SubscriptionTable.Subscribers subscribers : table.all(kind)) {
@@ -276,6 +283,10 @@ final class MessageLinks {
             link.hasGap = true;
             link.out.fail();
         }
+    }
+
+    void reportGapToAll() {
+        living.forEach(link -> reportGap(link.peer.id()));
     }
 
     /** Records that a message was published without regard to the nodes that count as dead, which may still be alive. */

@@ -48,7 +48,7 @@ final class MessageStream {
 
     private final Peer peer;
     private final long id;
-    private final long gapIncarnation;
+    private final boolean followsGap;
     private final boolean asksForStream;
     private final Deque<Frame> unsent = new ArrayDeque<>();
     private final Deque<Frame> inFlight = new ArrayDeque<>();
@@ -66,15 +66,15 @@ final class MessageStream {
     private boolean hasFailed;
 
     /**
-     * @param gapIncarnation the incarnation of the peer that may have missed messages before this stream; 0 for none
+     * @param followsGap whether the peer may have missed messages before this stream
      * @param asksForStream whether this node lacks the peer's stream
      */
-    MessageStream(Peer peer, long id, long gapIncarnation, boolean asksForStream) {
+    MessageStream(Peer peer, long id, boolean followsGap, boolean asksForStream) {
         this.asksForStream = asksForStream;
-        this.lastFrameOfConcern = gapIncarnation == 0 ? 0 : 1;
+        this.lastFrameOfConcern = followsGap ? 1 : 0;
         this.peer = peer;
         this.id = id;
-        this.gapIncarnation = gapIncarnation;
+        this.followsGap = followsGap;
     }
 
     /** Throws IllegalArgumentException or IndexOutOfBoundsException if the frame is malformed. */
@@ -181,15 +181,17 @@ final class MessageStream {
             hasSent = true;
             inFlight.add(frame);
             inFlightBytes += frame.records.length;
-            peer.sendRequest(
-                    Request.builder(Verb.MESSAGES)
-                            .option(Option.ROUND, id)
-                            .option(Option.POS, frame.number)
-                            .option(Option.INCARNATION, gapIncarnation)
-                            .option(Option.COUNT, asksForStream ? 1 : 0)
-                            .value(frame.records)
-                            .build(),
-                    new Acknowledgement());
+            Request.Builder request = Request.builder(Verb.MESSAGES)
+                    .option(Option.ROUND, id)
+                    .option(Option.POS, frame.number)
+                    .value(frame.records);
+            if (frame.number == 1 && followsGap) {
+                request.option(Option.GAP);
+            }
+            if (frame.number == 1 && asksForStream) {
+                request.option(Option.RESEND);
+            }
+            peer.sendRequest(request.build(), new Acknowledgement());
         }
     }
 

@@ -25,6 +25,10 @@ public final class SubscriptionTable {
     private static final int PATTERNS_MAX = 10_000;
 
     private static final int PATTERN_BYTES_MAX = 256 << 10;
+
+    /** What follows a pattern's first star may be compared at every position of a channel. */
+    private static final int BACKTRACKING_BYTES_MAX = 16 << 10;
+
     private static final int ENTRY_BYTES = 320;
     private static final int SUBSCRIBER_BYTES = 128;
     private static final byte[] EVENT_PREFIX = "__key".getBytes(StandardCharsets.US_ASCII);
@@ -57,6 +61,7 @@ public final class SubscriptionTable {
     private final long bytesMax;
     private long bytes;
     private long patternBytes;
+    private long backtrackingBytes;
     private int eventChannels;
 
     SubscriptionTable(long bytesMax) {
@@ -88,14 +93,35 @@ public final class SubscriptionTable {
         long patterns = (long) map(Topic.Kind.PATTERN).size()
                 + map(Topic.Kind.KEY_PREFIX).size();
         long patternTotal = patternBytes;
+        long backtracking = backtrackingBytes;
         long total = bytes;
         for (Topic topic : topics) {
             boolean isNew = find(topic) == null;
             total += SUBSCRIBER_BYTES + topic.bytes().length + (isNew ? ENTRY_BYTES : 0);
+            backtracking += isNew ? backtrackingBytes(topic) : 0;
             patterns += isNew && isScanned(topic) ? 1 : 0;
             patternTotal += isNew && isScanned(topic) ? topic.bytes().length : 0;
         }
-        return total <= bytesMax && patterns <= PATTERNS_MAX && patternTotal <= PATTERN_BYTES_MAX;
+        return total <= bytesMax
+                && patterns <= PATTERNS_MAX
+                && patternTotal <= PATTERN_BYTES_MAX
+                && backtracking <= BACKTRACKING_BYTES_MAX;
+    }
+
+    private static int backtrackingBytes(Topic topic) {
+        byte[] name = topic.bytes();
+        for (int i = 0; topic.kind() == Topic.Kind.PATTERN && i < name.length; i++) {
+            if (name[i] == '*') {
+                return name.length - i - 1;
+            }
+        }
+        return 0;
+    }
+
+    /** Returns at most how many bytes are compared to find the receivers of a message. */
+    public long matchCost(Message message) {
+        return patternBytes
+                + (map(Topic.Kind.PATTERN).size() + backtrackingBytes) * message.channel().length;
     }
 
     private static boolean isScanned(Topic topic) {
@@ -120,12 +146,13 @@ public final class SubscriptionTable {
         removeIfUnused(subscribers);
     }
 
-    /** Returns whether the node had subscriptions. */
+    /** Returns whether the node had subscriptions to key prefixes. */
     boolean removeNode(String node) {
         boolean hadAny = false;
         for (Topic.Kind kind : Topic.Kind.values()) {
             for (Subscribers subscribers : List.copyOf(all(kind))) {
-                hadAny |= subscribers.countsByNode.remove(node) != null;
+                hadAny |= subscribers.countsByNode.remove(node) != null
+                        && kind == Topic.Kind.KEY_PREFIX;
                 removeIfUnused(subscribers);
             }
         }
@@ -148,6 +175,7 @@ public final class SubscriptionTable {
 
     private void count(Topic topic, int change) {
         bytes += (long) change * (ENTRY_BYTES + topic.bytes().length);
+        backtrackingBytes += (long) change * backtrackingBytes(topic);
         patternBytes += isScanned(topic) ? (long) change * topic.bytes().length : 0;
         eventChannels +=
                 topic.kind() == Topic.Kind.CHANNEL && startsWith(topic.bytes(), EVENT_PREFIX)

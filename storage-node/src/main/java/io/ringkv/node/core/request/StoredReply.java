@@ -61,7 +61,8 @@ public final class StoredReply {
         byte[] bytes = storedId.reply();
         try {
             if (bytes != null
-                    && new ReplyDecoder(Limits.DEFAULT).next(Unpooled.wrappedBuffer(bytes))
+                    && new ReplyDecoder(Limits.DEFAULT.withValueBytesMax(bytes.length))
+                                    .next(Unpooled.wrappedBuffer(bytes))
                             instanceof Reply reply) {
                 return reply;
             }

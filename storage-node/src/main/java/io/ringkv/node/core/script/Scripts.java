@@ -47,6 +47,7 @@ public final class Scripts {
     private final Map<ByteBuffer, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
     private long sourceBytes;
+    private @Nullable Script newest;
     private @Nullable ScriptEngine engine;
 
     public Scripts(NodeBounds bounds) {
@@ -82,8 +83,24 @@ public final class Scripts {
                     ? engine().compileLibrary(source, budget::isExhausted)
                     : engine().compile(source, budget::isExhausted);
             cache(source, known);
+            newest = known;
         }
         return known;
+    }
+
+    /**
+     * Takes the script that an idle engine has compiled last, unless this one has it. A script that is too long to be compiled
+     * on the event loop would otherwise run in the background every time.
+     */
+    public void takeNewestFrom(Scripts idle) {
+        Script script = idle.newest;
+        idle.newest = null;
+        if (script != null
+                && !compiled.containsKey(ByteBuffer.wrap(script.source()))
+                && idle.compiled.remove(ByteBuffer.wrap(script.source())) != null) {
+            idle.sourceBytes -= script.source().length;
+            adopt(script);
+        }
     }
 
     /** Caches a script that another engine has compiled and no longer uses. */

@@ -180,6 +180,7 @@ public final class LongOperations {
         @Override
         public void onFinished(long now) {
             running--;
+            Objects.requireNonNull(writes).scripts().takeNewestFrom(scripts);
             idleEngines.push(scripts);
             if (slotLock.attempt == this) {
                 if (decision != null

@@ -122,6 +122,10 @@ public final class MultiKeyWrites {
         waiterGate = gate;
     }
 
+    Scripts scripts() {
+        return scripts;
+    }
+
     Audience audience() {
         return writes.messages();
     }

@@ -100,6 +100,11 @@ public final class UncommittedMessages implements Audience {
         return broker.table().receivers(message);
     }
 
+    @Override
+    public long matchCost(Message message) {
+        return broker.table().matchCost(message);
+    }
+
     /** Whether scripts that publish must be refused for now. */
     boolean isFull() {
         return bytes > bytesMax;

@@ -21,6 +21,8 @@ import io.ringkv.redis.command.Flag;
  * version is assigned (rules W3 and W4).
  */
 public final class WriteAdmission {
+    private static final int COPIES_PER_POP = 8;
+
     private final Rows rows;
     private final StoreCapacity capacity;
     private final ReadConfirmation reads;
@@ -66,7 +68,10 @@ public final class WriteAdmission {
                     "50ms");
             return true;
         }
-        if (replies.heldBytes() + reads.heldBytes() > bounds.heldValuesBytes()
+        // The reply of a blocked client's pop is also stored and replicated.
+        long heldBytesMax = bounds.heldValuesBytes()
+                / (operation.request().has(Option.WAITER) ? COPIES_PER_POP : 1);
+        if (replies.heldBytes() + reads.heldBytes() > heldBytesMax
                 && returnsValues(operation.request())) {
             replies.overloaded(
                     operation,
