@@ -82,6 +82,14 @@ class ChannelPermissionsTest {
     }
 
     @Test
+    void a_monitor_cannot_keep_listening_as_another_user() throws IOException {
+        try (RespWire wire = new RespWire(server.port(), Tool.TIMEOUT)) {
+            wire.call("MONITOR");
+            assertThat(wire.call("AUTH", "default", "any")).startsWith("-ERR a monitor cannot log in");
+        }
+    }
+
+    @Test
     void losing_a_permission_closes_the_subscriber_and_the_blocked_client() throws IOException {
         try (RespWire subscriber = logIn("fading", "~jobs &news +@all");
                 RespWire worker = logIn("fading", "+@all");

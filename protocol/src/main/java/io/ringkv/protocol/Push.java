@@ -9,11 +9,14 @@ import java.nio.charset.StandardCharsets;
  * reply to a request, and is sent only to connections that subscribed. Immutable. A receiver skips unknown events.
  */
 public record Push(Line line) implements Incoming, Lined {
-    /**
-     * The event that carries the replies to {@link Verb#FORWARD}. As with other replies, their number is bounded by the
-     * requests in flight.
-     */
+    /** The event that carries the replies to {@link Verb#FORWARD}. */
     public static final String FORWARDED_REPLIES = "REPLIES";
+
+    /** The event that tells a node to try again for a blocked client. */
+    public static final String WAKE = "WAKE";
+
+    /** The event with a tracked key that has changed; without a key, all may have changed. */
+    public static final String INVALIDATE = "INVALIDATE";
 
     public Push {
         if (line.words().isEmpty() || !Fields.isName(line.word(0))) {
@@ -54,6 +57,11 @@ public record Push(Line line) implements Incoming, Lined {
 
     public Push withBlock(byte[] bytes) {
         return new Push(line.withBlock(bytes));
+    }
+
+    /** Whether this answers a request of a node, so that the number of such pushes is bounded like that of replies. */
+    public boolean answersNode() {
+        return event().equals(FORWARDED_REPLIES) || event().equals(WAKE) || event().equals(INVALIDATE);
     }
 
     public String event() {

@@ -157,7 +157,7 @@ final class Responder {
         if (connection.closing() || to == null) {
             return;
         }
-        if (!push.event().equals(Push.FORWARDED_REPLIES)
+        if (!push.answersNode()
                 && connection.backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
             connection.closeNow("it does not read the pushes that it subscribed to");
         } else {

@@ -26,6 +26,9 @@ final class CommandGuard {
         if (session.transaction().isOpen() && command.has(Flag.NO_MULTI)) {
             return "ERR Command not allowed inside a transaction";
         }
+        if (session.client().subscriptions().monitors() && command.has(Flag.SECRET)) {
+            return "ERR a monitor cannot log in as another user; send RESET first";
+        }
         boolean changesSubscriptions = command.has(Flag.PUBSUB) && command.has(Flag.STATEFUL);
         if (session.client().isInSubscribedMode()
                 && !changesSubscriptions

@@ -211,10 +211,11 @@ public final class Session {
     }
 
     /** Asks the node to track the keys of a read. The request goes first, so that no change after the read is missed. */
-    private void track(Args args) {
+    private void track(Args args) throws RespException {
         Tracking tracking = client.tracking();
         Request track = tracking == null ? null : tracking.requestFor(args);
         if (track != null) {
+            args.validateKeys(limits);
             pending.add((reply, out) -> true);
             enqueue(track);
         }

@@ -45,9 +45,6 @@ import java.util.function.Predicate;
  * queues only by its own attempt or cancellation, with a wake-up, or with its node's connection (rule K2).
  */
 public final class WaitQueues implements WaiterGate {
-    /** The push that tells a node to try again for a waiter. */
-    public static final String WAKE = "WAKE";
-
     /** A node that has not used a reservation after this time loses all its places, so that it delays the others only once. */
     private static final long RESERVATION_NANOS = 500_000_000L;
 
@@ -302,7 +299,7 @@ public final class WaitQueues implements WaiterGate {
         if (waiter.connection == OperationReplies.LOCAL) {
             wakeLocal.accept(waiter.id);
         } else {
-            network.push(waiter.connection, Push.of(WAKE).with("id", waiter.id));
+            network.push(waiter.connection, Push.of(Push.WAKE).with("id", waiter.id));
         }
     }
 

@@ -110,7 +110,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         }
     }
 
-    /** Takes an {@link TrackedKeys#INVALIDATE} push of a primary. */
+    /** Takes an {@link Push#INVALIDATE} push of a primary. */
     public void invalidate(Push push) {
         byte[] name = push.block();
         if (name == null) {

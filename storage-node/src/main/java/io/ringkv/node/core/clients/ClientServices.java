@@ -224,8 +224,8 @@ public final class ClientServices implements StatsSource {
     /** Takes a push of a primary. Returns false if it is not for this class. */
     public boolean push(Peer primary, Push push) {
         switch (push.event()) {
-            case WaitQueues.WAKE -> blocked.wake(push.longField("id", 0), primary);
-            case TrackedKeys.INVALIDATE -> caches.invalidate(push);
+            case Push.WAKE -> blocked.wake(push.longField("id", 0), primary);
+            case Push.INVALIDATE -> caches.invalidate(push);
             default -> {
                 return false;
             }

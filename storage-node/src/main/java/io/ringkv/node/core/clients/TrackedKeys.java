@@ -21,9 +21,6 @@ import java.util.function.LongPredicate;
  * changes. A read that follows the invalidation waits for the commit, so the invalidation need not.
  */
 public final class TrackedKeys {
-    /** The push with a key that has changed; without a key, all may have changed. */
-    public static final String INVALIDATE = "INVALIDATE";
-
     private static final int ENTRY_BYTES = 256;
 
     private record Readers(int database, Set<Long> connections) {}
@@ -76,7 +73,7 @@ public final class TrackedKeys {
     }
 
     private static Push invalidation(int database, byte[] key) {
-        return Push.of(INVALIDATE).with("db", database).withBlock(key);
+        return Push.of(Push.INVALIDATE).with("db", database).withBlock(key);
     }
 
     private void send(long connection, Push push) {
@@ -90,7 +87,7 @@ public final class TrackedKeys {
     /** The next primary of a slot knows no readers, so they must drop what they have cached (rule K5). */
     public void viewAdopted() {
         if (usedRoles.stream().anyMatch(PrimaryRole::hasEnded)) {
-            connections.forEach(connection -> send(connection, Push.of(INVALIDATE)));
+            connections.forEach(connection -> send(connection, Push.of(Push.INVALIDATE)));
             connections.clear();
             usedRoles.clear();
             byKey = new LinkedHashMap<>();
