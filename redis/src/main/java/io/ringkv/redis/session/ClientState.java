@@ -6,6 +6,7 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
 
 import org.jspecify.annotations.Nullable;
 
@@ -179,6 +180,8 @@ public final class ClientState {
     }
 
     void received(Args args) {
+        // Redis treats the confirmation of a subscription as a message, and not as a reply.
+        silent &= !(args.command().has(Flag.PUBSUB) && args.command().has(Flag.STATEFUL));
         lastCommand = args.name();
         monitor.report(args, database, address);
     }
