@@ -85,7 +85,8 @@ class ChannelPermissionsTest {
     void a_monitor_cannot_keep_listening_as_another_user() throws IOException {
         try (RespWire wire = new RespWire(server.port(), Tool.TIMEOUT)) {
             wire.call("MONITOR");
-            assertThat(wire.call("AUTH", "default", "any")).startsWith("-ERR a monitor cannot log in");
+            assertThat(wire.call("AUTH", "default", "any"))
+                    .startsWith("-ERR a monitor cannot log in");
         }
     }
 

@@ -61,7 +61,9 @@ public record Push(Line line) implements Incoming, Lined {
 
     /** Whether this answers a request of a node, so that the number of such pushes is bounded like that of replies. */
     public boolean answersNode() {
-        return event().equals(FORWARDED_REPLIES) || event().equals(WAKE) || event().equals(INVALIDATE);
+        return event().equals(FORWARDED_REPLIES)
+                || event().equals(WAKE)
+                || event().equals(INVALIDATE);
     }
 
     public String event() {

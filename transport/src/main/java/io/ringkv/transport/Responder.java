@@ -157,8 +157,7 @@ final class Responder {
         if (connection.closing() || to == null) {
             return;
         }
-        if (!push.answersNode()
-                && connection.backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
+        if (!push.answersNode() && connection.backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
             connection.closeNow("it does not read the pushes that it subscribed to");
         } else {
             PushEncoder.encode(push, connection.out(to));
