@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -41,6 +42,9 @@ public final class ScriptTable implements Peers.Listener {
     private final Functions functions;
     /** The sources by digest, oldest first. */
     private final Map<String, byte[]> sources = new LinkedHashMap<>();
+
+    /** The same sources, to recognize one without computing its digest. */
+    private final Set<Source> cached = new HashSet<>();
 
     private long bytes;
 
@@ -128,7 +132,7 @@ public final class ScriptTable implements Peers.Listener {
         } catch (StoppedException e) {
             // Cache the source now, because a pipelining client may run it before it has the reply.
             // Broadcast it only once it has compiled.
-            boolean isNew = !sources.containsKey(Script.digest(source));
+            boolean isNew = !cached.contains(new Source(source));
             cache(source, false);
             compiler.compile(
                     (own, budget) -> own.compile(source, budget),
@@ -142,8 +146,8 @@ public final class ScriptTable implements Peers.Listener {
 
                         @Override
                         public void failed(Reply cause) {
-                            if (isNew && sources.remove(Script.digest(source)) != null) {
-                                bytes -= source.length;
+                            if (isNew) {
+                                evict(Script.digest(source));
                             }
                             respond.accept(cause);
                         }
@@ -161,18 +165,24 @@ public final class ScriptTable implements Peers.Listener {
 
     /** @param broadcasts whether to send a new script to the other nodes */
     private void cache(byte[] source, boolean broadcasts) {
-        if (source.length > BYTES_MAX
-                || sources.putIfAbsent(Script.digest(source), source) != null) {
+        if (source.length > BYTES_MAX || !cached.add(new Source(source))) {
             return;
         }
+        sources.put(Script.digest(source), source);
         bytes += source.length;
-        Iterator<byte[]> oldest = sources.values().iterator();
         while (bytes > BYTES_MAX) {
-            bytes -= oldest.next().length;
-            oldest.remove();
+            evict(sources.keySet().iterator().next());
         }
         if (broadcasts) {
             broadcast(peerRequest(source));
+        }
+    }
+
+    private void evict(String digest) {
+        byte[] source = sources.remove(digest);
+        if (source != null) {
+            cached.remove(new Source(source));
+            bytes -= source.length;
         }
     }
 
@@ -189,6 +199,7 @@ public final class ScriptTable implements Peers.Listener {
 
     private Reply flush(Request request) {
         sources.clear();
+        cached.clear();
         bytes = 0;
         if (request.arguments().size() == 1) {
             broadcast(request.toBuilder().tag(null).argument(PEER_SUBCOMMAND).build());

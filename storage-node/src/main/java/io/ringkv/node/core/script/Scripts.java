@@ -22,7 +22,6 @@ import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -44,7 +43,7 @@ public final class Scripts {
     private final CommandExecutor executor;
     private final long bytesMax;
     /** The compiled scripts by source, least recently used first. */
-    private final Map<ByteBuffer, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Source, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
     private long sourceBytes;
     private @Nullable Script newest;
@@ -76,7 +75,7 @@ public final class Scripts {
     }
 
     private Script compile(byte[] source, boolean isLibrary, ScriptBudget budget) {
-        Script known = compiled.get(ByteBuffer.wrap(source));
+        Script known = compiled.get(new Source(source));
         // No source is valid as both kinds, so the other kind fails to compile.
         if (known == null || isLibrary != (known.library() != null)) {
             known = isLibrary
@@ -96,8 +95,8 @@ public final class Scripts {
         Script script = idle.newest;
         idle.newest = null;
         if (script != null
-                && !compiled.containsKey(ByteBuffer.wrap(script.source()))
-                && idle.compiled.remove(ByteBuffer.wrap(script.source())) != null) {
+                && !compiled.containsKey(new Source(script.source()))
+                && idle.compiled.remove(new Source(script.source())) != null) {
             idle.sourceBytes -= script.source().length;
             adopt(script);
         }
@@ -106,17 +105,17 @@ public final class Scripts {
     /** Caches a script that another engine has compiled and no longer uses. */
     void adopt(Script script) {
         byte[] source = script.source();
-        if (!compiled.containsKey(ByteBuffer.wrap(source))) {
+        if (!compiled.containsKey(new Source(source))) {
             cache(source, engine().adopt(script));
         }
     }
 
     private void cache(byte[] source, Script script) {
-        compiled.put(ByteBuffer.wrap(source), script);
+        compiled.put(new Source(source), script);
         sourceBytes += source.length;
-        Iterator<ByteBuffer> oldest = compiled.keySet().iterator();
+        Iterator<Source> oldest = compiled.keySet().iterator();
         while (sourceBytes > SOURCES_BYTES_MAX && compiled.size() > 1) {
-            sourceBytes -= oldest.next().capacity();
+            sourceBytes -= oldest.next().bytes().length;
             oldest.remove();
         }
     }
