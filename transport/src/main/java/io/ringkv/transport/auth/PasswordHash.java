@@ -3,13 +3,9 @@ package io.ringkv.transport.auth;
 import io.ringkv.protocol.access.StoredPassword;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 /** Computes the salted password hashes that servers store. Each call takes tens of milliseconds on purpose. */
 public final class PasswordHash {
@@ -37,21 +33,9 @@ public final class PasswordHash {
     }
 
     private static StoredPassword of(byte[] digest, String salt, int rounds) {
-        PBEKeySpec keySpec = new PBEKeySpec(
-                HexFormat.of().formatHex(digest).toCharArray(),
-                HexFormat.of().parseHex(salt),
-                rounds,
-                HASH_BITS);
-        try {
-            byte[] hash = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                    .generateSecret(keySpec)
-                    .getEncoded();
-            return new StoredPassword(rounds, salt, HexFormat.of().formatHex(hash));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JVM supports PBKDF2 with SHA-256", e);
-        } finally {
-            keySpec.clearPassword();
-        }
+        HexFormat hex = HexFormat.of();
+        byte[] hash = Pbkdf2.derive(hex.formatHex(digest), hex.parseHex(salt), rounds, HASH_BITS);
+        return new StoredPassword(rounds, salt, hex.formatHex(hash));
     }
 
     /** Whether the digest matches the stored password. Takes as long for a wrong password as for the right one. */

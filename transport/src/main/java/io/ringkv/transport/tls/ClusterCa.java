@@ -1,6 +1,7 @@
 package io.ringkv.transport.tls;
 
 import io.ringkv.protocol.view.KubernetesNames;
+import io.ringkv.transport.auth.Pbkdf2;
 
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -18,6 +19,7 @@ import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -38,9 +40,6 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.stream.Stream;
-
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 /**
  * The cluster's CA, which issues the certificates for mutual TLS between servers. The CA's key is derived from the
@@ -69,19 +68,28 @@ public final class ClusterCa {
 
     private static final Date NOT_AFTER = Date.from(Instant.parse("2120-01-01T00:00:00Z"));
 
+    /** The metadata log and the connections of both roles need the same CA, so a process derives it once. */
+    private static @Nullable ClusterCa latest;
+
+    private final String secret;
     private final PrivateKey signer;
     private final X509Certificate certificate;
 
-    private ClusterCa(KeyPair keys) throws GeneralSecurityException, IOException {
+    private ClusterCa(String secret) throws GeneralSecurityException, IOException {
+        this.secret = secret;
+        KeyPair keys = keyOf(Pbkdf2.derive(secret, SALT, ROUNDS, SEED_BITS));
         signer = keys.getPrivate();
         certificate =
                 certificate(CA_NAME, keys, Extension.basicConstraints, new BasicConstraints(true));
     }
 
     /** Derives the CA. This is slow on purpose, because people choose weak secrets. */
-    public static ClusterCa of(String secret) throws IOException {
+    public static synchronized ClusterCa of(String secret) throws IOException {
         try {
-            return new ClusterCa(keyOf(seed(secret)));
+            if (latest == null || !latest.secret.equals(secret)) {
+                latest = new ClusterCa(secret);
+            }
+            return latest;
         } catch (GeneralSecurityException e) {
             throw failure(e);
         }
@@ -116,12 +124,6 @@ public final class ClusterCa {
         } catch (GeneralSecurityException e) {
             throw failure(e);
         }
-    }
-
-    private static byte[] seed(String secret) throws GeneralSecurityException {
-        return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                .generateSecret(new PBEKeySpec(secret.toCharArray(), SALT, ROUNDS, SEED_BITS))
-                .getEncoded();
     }
 
     /** Derives a key pair from a seed. The JDK generates only random ones. */
