@@ -20,12 +20,10 @@ public final class MetricsEndpoint implements Endpoint {
     private static final int TIMEOUT_SECONDS = 5;
 
     private final List<MetricSource> sources;
-    private final PrometheusRegistry jvm = new PrometheusRegistry();
     private final ExpositionFormats formats = ExpositionFormats.init();
 
     public MetricsEndpoint(List<MetricSource> sources) {
         this.sources = sources;
-        JvmMetrics.builder().register(jvm);
     }
 
     @Override
@@ -40,6 +38,7 @@ public final class MetricsEndpoint implements Endpoint {
         }
         ExpositionFormatWriter writer =
                 formats.findWriter(httpRequest.headers().get(HttpHeaderNames.ACCEPT));
+        MetricSnapshots jvm = Jvm.REGISTRY.scrape();
         CompletableFuture<MetricSnapshots.Builder> all =
                 CompletableFuture.completedFuture(MetricSnapshots.builder());
         for (MetricSource source : sources) {
@@ -49,7 +48,7 @@ public final class MetricsEndpoint implements Endpoint {
             });
         }
         return all.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).thenApply(merged -> {
-            jvm.scrape().forEach(merged::metricSnapshot);
+            jvm.forEach(merged::metricSnapshot);
             return write(writer, merged.build());
         });
     }
@@ -62,5 +61,14 @@ public final class MetricsEndpoint implements Endpoint {
             throw new UncheckedIOException(e);
         }
         return HttpReply.of(200, writer.getContentType(), text.toByteArray());
+    }
+
+    /** A lazy holder, because the management beans would slow every start. */
+    private static final class Jvm {
+        static final PrometheusRegistry REGISTRY = new PrometheusRegistry();
+
+        static {
+            JvmMetrics.builder().register(REGISTRY);
+        }
     }
 }
