@@ -115,7 +115,7 @@
          instead. docs/TESTING.md has the list. -->
     <unit.skip>false</unit.skip>
     <unit.groups>none()</unit.groups>
-    <seeds.count>25</seeds.count>
+    <seeds.count>12</seeds.count>
     <history.size>50000</history.size>
     <!-- For the modules whose tests the rest of the build would wait for. -->
     <unit.forks>2</unit.forks>

@@ -39,6 +39,7 @@ class MoveTest extends FaultTestBase {
             ExtraNode extra = ExtraNode.join(cluster);
             Move filling = new Move(cluster, node(0), extra.server());
             killAtEachStep(filling, cluster.coordinator(), filling.target(), filling.source());
+            load.slowDown();
             extra.drainAndRemove();
         });
     }

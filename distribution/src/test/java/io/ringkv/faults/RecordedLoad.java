@@ -27,6 +27,7 @@ final class RecordedLoad implements AutoCloseable {
     private static final int CLIENTS = 9;
     private static final int KEYS = 12;
     private static final long PAUSE_NANOS = 4_000_000L;
+    private static final long SLOW_PAUSE_NANOS = 40_000_000L;
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(60);
 
     /** Every written value is unique, so that a value identifies its version. */
@@ -49,7 +50,7 @@ final class RecordedLoad implements AutoCloseable {
         public void run() {
             while (!stopped) {
                 randomOperation("k" + random.nextInt(KEYS));
-                LockSupport.parkNanos(PAUSE_NANOS);
+                LockSupport.parkNanos(pauseNanos);
             }
             for (int i = 0; i < KEYS && !abandoned; i++) {
                 String key = "k" + i;
@@ -114,6 +115,7 @@ final class RecordedLoad implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger succeeded = new AtomicInteger();
+    private volatile long pauseNanos = PAUSE_NANOS;
     private volatile boolean stopped;
     private volatile boolean abandoned;
 
@@ -144,6 +146,11 @@ final class RecordedLoad implements AutoCloseable {
 
     int succeeded() {
         return succeeded.get();
+    }
+
+    /** Leaves most of the CPU to slot moves, which yield to client load. */
+    void slowDown() {
+        pauseNanos = SLOW_PAUSE_NANOS;
     }
 
     void awaitMore(int count) {

@@ -24,6 +24,7 @@ class TurnoverTest {
         try (RealCluster cluster =
                         RealCluster.start(REPLICAS, Network.options(), new Network(Map.of()));
                 Writers writers = new Writers(cluster.nodes(), WRITERS, KEYS)) {
+            writers.keepFullPace();
             for (int i = 0; i < REPLICAS || writers.acknowledged() < WRITES; i++) {
                 ExtraNode.join(cluster).awaitSlots();
                 new ExtraNode(cluster, cluster.nodes().get(0)).drainAndRemove();

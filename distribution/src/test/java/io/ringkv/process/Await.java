@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 
 /** Polls for a condition, with a timeout. */
 public final class Await {
-    private static final long PAUSE_NANOS = 50_000_000L;
+    private static final long PAUSE_NANOS_MIN = 20_000_000L;
+    private static final long PAUSE_NANOS_MAX = 250_000_000L;
 
     /** A condition that may not be checkable yet: an exception counts as false. */
     @FunctionalInterface
@@ -43,7 +44,8 @@ public final class Await {
     private static boolean holdsWithin(
             Duration timeout, Condition condition, Consumer<Exception> thrown) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (true) {
+        // Most polls open a connection, so frequent ones would slow what they wait for.
+        for (long pause = PAUSE_NANOS_MIN; ; pause = Math.min(pause * 5 / 4, PAUSE_NANOS_MAX)) {
             try {
                 if (condition.holds()) {
                     return true;
@@ -54,7 +56,7 @@ public final class Await {
             if (System.nanoTime() - deadline > 0) {
                 return false;
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(pause);
         }
     }
 }

@@ -171,7 +171,7 @@ class BothRolesTest {
                                     .contains("2/3"));
                 }
             }
-            lost.start();
+            lost.embedded(true).start();
             awaitHealthy(3);
             assertThat(replyText(lost, "EXISTS " + key)).contains("OK");
         }

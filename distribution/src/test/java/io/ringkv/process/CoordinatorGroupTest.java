@@ -158,8 +158,8 @@ class CoordinatorGroupTest {
             awaitNodeState(follower(), node, "DOWN");
             writers.awaitMore(300);
 
-            node.start();
-            killed.start();
+            node.embedded(true).start();
+            killed.embedded(true).start();
             cluster.awaitHealthy();
             awaitNodeState(killed, node, "UP");
             writers.close();
@@ -218,7 +218,8 @@ class CoordinatorGroupTest {
             survivor.kill9();
             writers.awaitMore(300);
             RealServer late = cluster.join();
-            cluster.coordinators().forEach(RealServer::start);
+            cluster.coordinators()
+                    .forEach(coordinator -> coordinator.embedded(true).start());
             cluster.awaitHealthy();
             awaitNodeState(leader(), late, "UP");
             writers.close();
@@ -303,10 +304,10 @@ class CoordinatorGroupTest {
         Tool.delete(home);
         Files.move(old, home);
         replaced.start();
-        behind.start();
+        behind.embedded(true).start();
         assertThat(Await.holdsWithin(LONGER_THAN_ELECTIONS, () -> findLeader() != null))
                 .isFalse();
-        newest.start();
+        newest.embedded(true).start();
         awaitNewLeader("a leader with the newest log");
         Await.until(
                 "the change",

@@ -63,12 +63,12 @@ class CoordinatorLossTest {
 
             // The rebuilt coordinator works like any other: it restarts, and it detects dead nodes.
             cluster.coordinator().kill9();
-            cluster.coordinator().start();
+            cluster.coordinator().embedded(true).start();
             cluster.awaitHealthy();
             RealServer victim = cluster.nodes().get(0);
             victim.kill9();
             writers.awaitMore(300);
-            victim.start();
+            victim.embedded(true).start();
             cluster.awaitHealthy();
             writers.close();
             assertThat(writers.check()).isEqualTo(KEYS);

@@ -94,7 +94,7 @@ class DiskFaultTest {
             other.kill9();
             writers.awaitMore(200);
             writers.close();
-            other.start();
+            other.embedded(true).start();
             cluster.awaitHealthy();
             assertThat(writers.check()).isEqualTo(KEYS);
         }

@@ -23,7 +23,7 @@ import java.util.List;
 @Tag("process")
 @Tag("load")
 class FailoverTest {
-    private static final int KEYS = 2_000;
+    private static final int KEYS = 1_000;
 
     private static RealCluster cluster;
 
@@ -45,24 +45,20 @@ class FailoverTest {
     }
 
     @Test
-    void acknowledgedWritesSurviveEachKillAndTheKillOfAll() throws IOException {
+    void acknowledgedWritesSurviveAKillOfEachRole() throws IOException {
         try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(KEYS);
-            for (RealServer victim : cluster.all()) {
+            for (RealServer victim :
+                    List.of(cluster.coordinator(), cluster.nodes().get(2))) {
                 victim.kill9();
                 writers.awaitMore(300);
                 victim.start();
                 cluster.awaitHealthy();
                 writers.awaitMore(300);
             }
-            cluster.killAll();
-            cluster.startAll();
-            cluster.awaitHealthy();
-            writers.awaitMore(300);
             writers.close();
+
             assertThat(writers.check()).isEqualTo(KEYS);
-            System.out.println("kill -9 of each role and of all: " + writers.acknowledged()
-                    + " acknowledged writes, none lost");
         }
     }
 

@@ -189,7 +189,7 @@ class FollowTest {
                     awaitMore(200);
                     node.kill9();
                     awaitMore(200);
-                    node.start();
+                    node.embedded(true).start();
                     cluster.awaitHealthy();
                 }
                 subscriber.destroyForcibly().waitFor();

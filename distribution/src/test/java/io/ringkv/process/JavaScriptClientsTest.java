@@ -38,28 +38,7 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
     }
 
     @Test
-    void clientsContinueAfterAKill() throws Exception {
-        List<ScriptRounds> all = new ArrayList<>();
-        all.add(rounds("ioredis", ports()));
-        all.add(rounds("node-redis", ports()));
-        for (int port : List.of(node.port(), node.port() + CLUSTER_PORT_OFFSET)) {
-            all.add(rounds("ioredis-cluster", List.of(port)));
-            all.add(rounds("node-redis-cluster", List.of(port)));
-        }
-        ScriptRounds.surviveAKill(node, all);
-    }
-
-    @Test
-    void rateLimitsAndLocksHoldWhileANodeDies() throws Exception {
-        List<ScriptRounds> all = new ArrayList<>();
-        for (String program : List.of("express-rate-limit", "rate-limiter-flexible", "redlock")) {
-            all.add(rounds(program, ports()));
-        }
-        ScriptRounds.surviveAKill(node, all);
-    }
-
-    @Test
-    void grpcClientsContinueAfterAKill() throws Exception {
+    void allClientsContinueAfterAKill() throws Exception {
         int port = Tool.freePort();
         String servers = cluster.nodes().stream()
                 .map(each -> "127.0.0.1:" + each.port())
@@ -71,7 +50,20 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
                 List.of(Tool.KV, "grpc", "--port=" + port, "--server=" + servers));
         service.start();
         try {
-            ScriptRounds.surviveAKill(node, List.of(rounds("grpc", List.of(port))));
+            List<ScriptRounds> all = new ArrayList<>(List.of(rounds("grpc", List.of(port))));
+            for (String client : List.of(
+                    "ioredis",
+                    "node-redis",
+                    "express-rate-limit",
+                    "rate-limiter-flexible",
+                    "redlock")) {
+                all.add(rounds(client, ports()));
+            }
+            for (int seed : List.of(node.port(), node.port() + CLUSTER_PORT_OFFSET)) {
+                all.add(rounds("ioredis-cluster", List.of(seed)));
+                all.add(rounds("node-redis-cluster", List.of(seed)));
+            }
+            ScriptRounds.surviveAKill(node, all, List.of());
             assertThat(service.stop(TIMEOUT)).as(service.logText()).isZero();
         } finally {
             service.kill9();

@@ -138,7 +138,7 @@ class KubernetesTest {
                 "KV_HTTP_PORT=7000",
                 "KV_SECRET_FILE=" + dir.resolve("secret"),
                 "KV_DATA_DIR=" + dir.resolve(pod),
-                "KV_JAVA_OPTS=" + javaOptions,
+                "KV_JAVA_OPTS=" + Tool.SERVER_OPTIONS + " " + javaOptions,
                 Tool.KV,
                 "server"));
         return start(pod, address(number), 5000, command);

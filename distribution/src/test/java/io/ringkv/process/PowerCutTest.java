@@ -46,6 +46,7 @@ class PowerCutTest {
                 power.cut(cluster.all());
             }
             writers.close();
+            cluster.all().forEach(server -> server.embedded(true));
             power.restore(cluster.all());
             cluster.awaitHealthy();
             assertThat(writers.check()).isEqualTo(KEYS);
@@ -59,7 +60,8 @@ class PowerCutTest {
         try (RealCluster cluster = cluster("interval")) {
             try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
                 writers.awaitMore(500);
-                for (RealServer each : cluster.nodes()) {
+                // Two nodes are a majority, which would lose writes if they trusted their disks.
+                for (RealServer each : cluster.nodes().subList(0, 2)) {
                     power.cut(List.of(each));
                     writers.awaitMore(100);
                     power.restore(List.of(each));

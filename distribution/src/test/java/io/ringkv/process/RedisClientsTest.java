@@ -10,7 +10,6 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.api.sync.RedisCommands;
 
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,64 +33,37 @@ import java.util.Map;
 class RedisClientsTest extends SharedClusterTestBase {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    @BeforeEach
-    void restoreCluster() {
-        cluster.startAll();
-        cluster.awaitHealthy();
-    }
-
     @Test
-    void jedisContinuesAfterAKill() throws Exception {
-        survivesAKill("jedis", JedisRounds::new);
-    }
-
-    @Test
-    void lettuceContinuesAfterAKill() throws Exception {
-        survivesAKill("lettuce", LettuceRounds::new);
-    }
-
-    @Test
-    void redisCliContinuesAfterAKill() throws Exception {
-        survivesAKill("cli", CommandLineRounds::new);
-    }
-
-    private static void survivesAKill(String name, RespRounds.Connector connector)
-            throws Exception {
-        try (RespRounds rounds = new RespRounds(name, ports(), connector)) {
-            rounds.awaitMore(20);
-            node.kill9();
-            rounds.awaitMore(20);
-            rounds.close();
-            rounds.check(cluster.others(node).get(1).port());
-        }
-    }
-
-    @Test
-    void redisPyAndLibrariesBuiltOnItContinueAfterAKill() throws Exception {
-        List<ScriptRounds> all = new ArrayList<>();
-        all.add(new ScriptRounds(cluster.dir(), ScriptRounds.python("rounds.py"), ports()));
+    void allClientsContinueAfterAKill() throws Exception {
+        benchmark(node);
+        List<ScriptRounds> scripts = new ArrayList<>();
+        scripts.add(new ScriptRounds(cluster.dir(), ScriptRounds.python("rounds.py"), ports()));
         for (String program : List.of("Lock", "Counters", "Django", "Laravel")) {
-            List<String> command = new ArrayList<>(ScriptRounds.python("programs.py"));
-            command.add(program);
-            all.add(new ScriptRounds(cluster.dir(), command, ports()));
+            scripts.add(new ScriptRounds(
+                    cluster.dir(), ScriptRounds.python("programs.py", program), ports()));
         }
-        ScriptRounds.surviveAKill(node, all);
-    }
+        RealServer survivor = cluster.others(node).get(1);
+        try (RespRounds jedis = new RespRounds("jedis", ports(), JedisRounds::new);
+                RespRounds lettuce = new RespRounds("lettuce", ports(), LettuceRounds::new);
+                RespRounds cli = new RespRounds("cli", ports(), CommandLineRounds::new)) {
+            List<RespRounds> clients = List.of(jedis, lettuce, cli);
+            ScriptRounds.surviveAKill(node, scripts, clients);
+            for (RespRounds client : clients) {
+                client.close();
+                client.check(survivor.port());
+            }
+        }
 
-    @Test
-    void redisBenchmarkRunsWithAndWithoutOneNode() {
-        benchmark();
-        cluster.nodes().get(2).kill9();
         Await.until("the keys of the benchmark have a primary", TIMEOUT, () -> {
-            try (RespWire wire = new RespWire(node.port())) {
+            try (RespWire wire = new RespWire(survivor.port())) {
                 return wire.call("SET", "key:__rand_int__", "x").equals("+OK\r\n")
                         && wire.call("INCR", "counter:__rand_int__").startsWith(":");
             }
         });
-        benchmark();
+        benchmark(survivor);
     }
 
-    private static void benchmark() {
+    private static void benchmark(RealServer server) {
         Tool.Result result = Tool.run(
                 cluster.dir(),
                 "",
@@ -99,7 +71,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 "50",
                 "redis-benchmark",
                 "-p",
-                Integer.toString(node.port()),
+                Integer.toString(server.port()),
                 "-q",
                 "-n",
                 "500",

@@ -76,7 +76,7 @@ class RedisClusterTest {
             awaitMore(clients, python);
             first.kill9();
             awaitMore(clients, python);
-            first.start();
+            first.embedded(true).start();
             cluster.awaitHealthy();
             awaitMore(clients, python);
             RealServer leaving = cluster.nodes().get(3);

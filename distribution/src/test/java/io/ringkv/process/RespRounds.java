@@ -17,9 +17,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class RespRounds implements AutoCloseable {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
     private static final long PAUSE_MILLIS = 50;
-    /** Leaves CPU for the failover that the test waits for. */
-    private static final long ROUND_PAUSE_MILLIS = 10;
-
     /** A connected client. */
     interface Client extends AutoCloseable {
         /** Runs one round, which includes setting the key {@code id} to {@code id}, except in a {@link Program}. */
@@ -63,6 +60,7 @@ final class RespRounds implements AutoCloseable {
     private final List<Integer> ports;
     private final Connector connector;
     private final Queue<String> done = new ConcurrentLinkedQueue<>();
+    private final Pace pace = new Pace(Duration.ofMillis(10));
     private final Thread thread;
     private volatile boolean stopped;
     private volatile @Nullable Throwable failure;
@@ -85,7 +83,7 @@ final class RespRounds implements AutoCloseable {
                         String id = name + ":" + started++;
                         client.round(id);
                         done.add(id);
-                        Thread.sleep(ROUND_PAUSE_MILLIS);
+                        pace.pause();
                     }
                 } catch (Interrupted e) {
                     Thread.sleep(PAUSE_MILLIS);
@@ -99,7 +97,7 @@ final class RespRounds implements AutoCloseable {
     void awaitMore(int rounds) {
         int before = done.size();
         boolean progressed =
-                Await.holdsWithin(TIMEOUT, () -> failure != null || done.size() >= before + rounds);
+                pace.await(TIMEOUT, () -> failure != null || done.size() >= before + rounds);
         assertThat(failure).isNull();
         assertThat(progressed)
                 .as("%d more rounds of %s after %d", rounds, name, before)

@@ -46,12 +46,15 @@ final class ScriptRounds implements AutoCloseable {
     }
 
     /** Kills the node while all clients are working, and then lets them finish. */
-    static void surviveAKill(RealServer node, List<ScriptRounds> all) throws Exception {
+    static void surviveAKill(RealServer node, List<ScriptRounds> all, List<RespRounds> inThisJvm)
+            throws Exception {
         try {
             for (ScriptRounds rounds : all) {
                 rounds.awaitMore(20);
             }
+            inThisJvm.forEach(rounds -> rounds.awaitMore(20));
             node.kill9();
+            inThisJvm.forEach(rounds -> rounds.awaitMore(20));
             for (ScriptRounds rounds : all) {
                 rounds.awaitMore(20);
             }

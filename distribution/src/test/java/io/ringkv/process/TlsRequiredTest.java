@@ -131,7 +131,7 @@ class TlsRequiredTest {
                     "keys of the lost node are served by others",
                     TIMEOUT,
                     () -> writes(client, 100));
-            lost.start(REQUIRED);
+            lost.embedded(true).start(REQUIRED);
             cluster.awaitHealthy();
             assertThat(writes(client, 100)).isTrue();
         }

@@ -16,15 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
 /** Threads that each write their own keys through random nodes, and remember what was acknowledged. */
 public final class Writers implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(40);
-
-    /** Writers pause, because slot moves yield to client load, and full load would only make the test slower. */
-    private static final long PAUSE_NANOS = 4_000_000L;
 
     /** The last acknowledged write of a key, and the later writes whose outcome is unknown. */
     private static final class KeyState {
@@ -48,7 +44,7 @@ public final class Writers implements AutoCloseable {
         public void run() {
             for (int i = 0; !stopped; i++) {
                 write("w" + number + ":" + i % keysEach, "value " + i + " of " + number);
-                LockSupport.parkNanos(PAUSE_NANOS);
+                pace.pause();
             }
             wires.values().forEach(Writers::closeQuietly);
         }
@@ -97,6 +93,7 @@ public final class Writers implements AutoCloseable {
 
     private final List<RealServer> nodes;
     private final int keysEach;
+    private final Pace pace = new Pace(Duration.ofMillis(4));
     private final AtomicInteger acknowledged = new AtomicInteger();
     private final AtomicInteger keysStarted = new AtomicInteger();
     private final List<String> versionRegressions =
@@ -120,6 +117,11 @@ public final class Writers implements AutoCloseable {
         }
     }
 
+    /** For a test that counts the writes, but does not wait for them. */
+    public void keepFullPace() {
+        pace.fastFor(Duration.ofDays(1));
+    }
+
     public int acknowledged() {
         return acknowledged.get();
     }
@@ -135,7 +137,7 @@ public final class Writers implements AutoCloseable {
     public void awaitMore(int count, Duration timeout) {
         int before = acknowledged();
         int keys = keysEach * writers.size();
-        if (!Await.holdsWithin(
+        if (!pace.await(
                 timeout, () -> acknowledged() >= before + count && keysStarted.get() == keys)) {
             fail("%d of %d acknowledged within %d s; last refused: %s"
                     .formatted(acknowledged() - before, count, timeout.toSeconds(), lastRefusal));
