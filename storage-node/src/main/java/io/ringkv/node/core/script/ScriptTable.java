@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class ScriptTable implements Peers.Listener {
     private final Map<String, byte[]> sources = new LinkedHashMap<>();
 
     /** The same sources, to recognize one without computing its digest. */
-    private final Set<Source> cached = new HashSet<>();
+    private final Set<Source> cached = new LinkedHashSet<>();
 
     private long bytes;
 
