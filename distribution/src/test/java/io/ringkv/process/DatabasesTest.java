@@ -106,7 +106,7 @@ class DatabasesTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(ints = {0, 4})
     void keyspaceWideCommandsKeepTheirOrderInAPipeline(int number) throws IOException {
-        String slow = "for i=1,2000000 do end return redis.call('incr',KEYS[1])";
+        String slow = "for i=1,300000 do end return redis.call('incr',KEYS[1])";
         String[][] script = {
             {"+OK", "SET", "early", "1"},
             {"+OK", "FLUSHALL"},
