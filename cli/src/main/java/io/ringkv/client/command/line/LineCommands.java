@@ -19,8 +19,10 @@ import picocli.CommandLine.Model.CommandSpec;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -52,8 +54,10 @@ final class LineCommands {
     private final LineSource source;
     private final Supplier<String> errorPrefix;
     private final ToIntFunction<Request> sharedSender;
-    private @Nullable CommandLine known;
-    private @Nullable CommandLine cachedParser;
+    // Both are built per subcommand, because reflecting on all of them takes longer than most lines
+    // run.
+    private final Map<String, CommandSpec> specs = new HashMap<>();
+    private final Map<String, CommandLine> cachedParsers = new HashMap<>();
     private @Nullable PrintStream cachedParserOut;
 
     /** @param sharedSender sends a request on the connection that all lines share */
@@ -139,8 +143,10 @@ final class LineCommands {
         if (isDataCommand(name) && !unshared) {
             arguments.add(name);
             arguments.addAll(lineArguments);
-            int code = cachedParser(out).execute(arguments.toArray(String[]::new));
-            cachedParser = usesArgGroup(name, lineArguments) ? null : cachedParser;
+            int code = cachedParser(name, out).execute(arguments.toArray(String[]::new));
+            if (usesArgGroup(name, lineArguments)) {
+                cachedParsers.remove(name);
+            }
             return code;
         }
         source.commonOptions().stream()
@@ -166,11 +172,10 @@ final class LineCommands {
     }
 
     private CommandSpec command(String name) {
-        CommandLine root = known == null
-                ? commands.commandLine(streams, RunContext.standalone(streams))
-                : known;
-        known = root;
-        return Objects.requireNonNull(root.getSubcommands().get(name)).getCommandSpec();
+        return specs.computeIfAbsent(name, absent -> {
+            CommandLine root = commands.commandLine(streams, RunContext.standalone(streams), name);
+            return Objects.requireNonNull(root.getSubcommands().get(name)).getCommandSpec();
+        });
     }
 
     /**
@@ -188,16 +193,15 @@ final class LineCommands {
      * Returns a parser that is reused for many lines. Building one for each of thousands of lines would take longer
      * than running them.
      */
-    private CommandLine cachedParser(PrintStream out) {
-        CommandLine last = cachedParser;
-        if (last == null || cachedParserOut != out) {
-            last = commands.commandLine(
-                    streamsFor(out),
-                    new RunContext(source.prompter(), sharedSender, errorPrefix, false, List::of));
-            cachedParser = last;
+    private CommandLine cachedParser(String name, PrintStream out) {
+        if (cachedParserOut != out) {
+            cachedParsers.clear();
             cachedParserOut = out;
         }
-        return last;
+        RunContext context =
+                new RunContext(source.prompter(), sharedSender, errorPrefix, false, List::of);
+        return cachedParsers.computeIfAbsent(
+                name, absent -> commands.commandLine(streamsFor(out), context, name));
     }
 
     private Streams streamsFor(PrintStream out) {
