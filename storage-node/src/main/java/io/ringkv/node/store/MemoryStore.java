@@ -105,8 +105,8 @@ public final class MemoryStore implements KeyValueStore {
 
     @Override
     public RowCursor scanAll(RowSpace space) {
-        return new AllSlotsCursor(
-                slot -> rows(space, slot) == null ? null : scan(space, slot, null));
+        @Nullable SlotRows[] slots = slots(space);
+        return new AllSlotsCursor(slot -> slots[slot] == null ? null : scan(space, slot, null));
     }
 
     @Override

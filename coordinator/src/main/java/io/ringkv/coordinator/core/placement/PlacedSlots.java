@@ -9,19 +9,37 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The placement of all slots on the ring of some members. Slots with the same replica set are grouped. */
 public final class PlacedSlots {
+    private record Inputs(List<RingMember> members, int replicas, int virtualNodes) {}
+
+    /**
+     * The last result. Forming a cluster and planning its moves need the same placement several times, and computing it
+     * takes a tenth of a second in a new process.
+     */
+    private static volatile @Nullable PlacedSlots last;
+
+    private final Inputs inputs;
+
     /** The distinct replica sets, and the index of each slot's set. */
     private final List<List<String>> replicaSets;
 
     private final int[] setIndexOf = new int[SlotSet.SLOTS];
     private final Map<List<String>, SlotSet> slotsOf;
 
-    private PlacedSlots(Placement placement) {
+    private PlacedSlots(Inputs inputs) {
+        this.inputs = inputs;
+        Placement placement = Placement.compute(
+                inputs.members(),
+                new RingSettings(
+                        Math.max(1, inputs.replicas()),
+                        inputs.virtualNodes(),
+                        InitialPlacement.LOAD_BOUND));
         Map<List<String>, Integer> indexes = new LinkedHashMap<>();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             int next = indexes.size();
@@ -29,14 +47,17 @@ public final class PlacedSlots {
                     indexes.computeIfAbsent(placement.replicasOf(slot), replicaSet -> next);
         }
         this.replicaSets = List.copyOf(indexes.keySet());
-        this.slotsOf = grouped(SlotSet.ALL);
+        this.slotsOf = Collections.unmodifiableMap(grouped(SlotSet.ALL));
     }
 
     public static PlacedSlots compute(List<RingMember> members, int replicas, int virtualNodes) {
-        return new PlacedSlots(Placement.compute(
-                members,
-                new RingSettings(
-                        Math.max(1, replicas), virtualNodes, InitialPlacement.LOAD_BOUND)));
+        Inputs inputs = new Inputs(List.copyOf(members), replicas, virtualNodes);
+        PlacedSlots placed = last;
+        if (placed == null || !placed.inputs.equals(inputs)) {
+            placed = new PlacedSlots(inputs);
+            last = placed;
+        }
+        return placed;
     }
 
     /** Returns the nodes of a slot, the preferred primary first. */
