@@ -57,7 +57,7 @@ def run(program, name, stop, ports):
             client.round(key)
             done.append(key)
             print(key, flush=True)
-            time.sleep(0.02)  # Leaves CPU for the failover that the test waits for.
+            time.sleep(0.1)  # Leaves CPU for the failover that the test waits for.
         except redis.RedisError as error:
             if not is_interruption(error):
                 raise

@@ -68,7 +68,16 @@ async function work(redlock, redis, id) {
   await lock.unlock();
 }
 
-const openTwo = (ports) => Promise.all(ports.slice(0, 2).map(openIoredis));
+/** If the second node is down, the first connection is closed: it would keep the process from exiting. */
+async function openTwo(ports) {
+  const first = await openIoredis(ports[0]);
+  try {
+    return [first, await openIoredis(ports[1])];
+  } catch (error) {
+    first.disconnect();
+    throw error;
+  }
+}
 
 export const programs = {
   async "express-rate-limit"(...ports) {

@@ -37,7 +37,7 @@ for (let begun = 0; !existsSync(stop); ) {
       ports.push(ports.shift());
     }
   }
-  await pause(20);
+  await pause(100);
 }
 
 for (const id of done) await client.check(id);

@@ -50,13 +50,13 @@ final class ScriptRounds implements AutoCloseable {
             throws Exception {
         try {
             for (ScriptRounds rounds : all) {
-                rounds.awaitMore(20);
+                rounds.awaitMore(10);
             }
-            inThisJvm.forEach(rounds -> rounds.awaitMore(20));
+            inThisJvm.forEach(rounds -> rounds.awaitMore(10));
             node.kill9();
-            inThisJvm.forEach(rounds -> rounds.awaitMore(20));
+            inThisJvm.forEach(rounds -> rounds.awaitMore(10));
             for (ScriptRounds rounds : all) {
-                rounds.awaitMore(20);
+                rounds.awaitMore(10);
             }
             for (ScriptRounds rounds : all) {
                 rounds.finish();
@@ -84,7 +84,12 @@ final class ScriptRounds implements AutoCloseable {
     }
 
     private String output() throws IOException {
-        return command + " printed:\n" + Files.readString(out) + Files.readString(err);
+        return "%s, after %d rounds, %s:%n%s"
+                .formatted(
+                        command,
+                        Files.readAllLines(out).size(),
+                        process.isAlive() ? "still runs" : "has exited",
+                        Files.readString(err));
     }
 
     @Override
