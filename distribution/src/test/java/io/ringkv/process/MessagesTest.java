@@ -179,29 +179,6 @@ class MessagesTest extends SharedClusterTestBase {
     }
 
     @Test
-    void a_burst_for_many_subscribers_disconnects_none() throws IOException {
-        List<RespWire> subscribers = new ArrayList<>();
-        try (RespWire publisher = connect(0)) {
-            for (int i = 0; i < 150; i++) {
-                subscribers.add(connect(0));
-                subscribers.get(i).call("SUBSCRIBE", "burst");
-            }
-            publisher.call(
-                    "EVAL",
-                    "for i = 1, 6000 do redis.call('PUBLISH', 'burst', i) end redis.call('PUBLISH', 'burst', 'last')",
-                    "0");
-            for (RespWire subscriber : subscribers) {
-                subscriber.skipThrough("last");
-            }
-            assertThat(publisher.call("PUBLISH", "burst", "more")).isEqualTo(":150\r\n");
-        } finally {
-            for (RespWire subscriber : subscribers) {
-                subscriber.close();
-            }
-        }
-    }
-
-    @Test
     void the_text_protocol_waits_publishes_and_subscribes() throws IOException {
         try (RespWire subscriber = connect(0);
                 Wire typist = cluster.nodes().get(1).wire()) {

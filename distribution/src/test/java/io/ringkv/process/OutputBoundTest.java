@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Fifty clients request large values and never read them, against a node with little memory. */
+/** The memory that a node spends on unsent replies and messages. */
 @Tag("process")
 class OutputBoundTest {
     private static final int NON_READERS = 50;
@@ -30,6 +30,7 @@ class OutputBoundTest {
         return reply;
     }
 
+    /** Fifty clients request large values and never read them, against a node with little memory. */
     @Test
     void theNodeSurvivesAndServesOtherClients() throws IOException {
         Map<String, String> smallHeap = Map.of("KV_JAVA_OPTS", "-Xmx128m -XX:TieredStopAtLevel=1");
@@ -61,6 +62,31 @@ class OutputBoundTest {
         } finally {
             for (Wire one : nonReaders) {
                 one.close();
+            }
+        }
+    }
+
+    /** A single node, because one that a busy machine stalls for seconds disconnects its subscribers in a cluster. */
+    @Test
+    void aBurstForManySubscribersDisconnectsNone() throws IOException {
+        List<RespWire> subscribers = new ArrayList<>();
+        try (RealCluster cluster = RealCluster.embedded(1, "n1");
+                RespWire publisher = new RespWire(cluster.nodes().get(0).port(), Tool.TIMEOUT)) {
+            for (int i = 0; i < 150; i++) {
+                subscribers.add(new RespWire(cluster.nodes().get(0).port(), Tool.TIMEOUT));
+                subscribers.get(i).call("SUBSCRIBE", "burst");
+            }
+            publisher.call(
+                    "EVAL",
+                    "for i = 1, 6000 do redis.call('PUBLISH', 'burst', i) end redis.call('PUBLISH', 'burst', 'last')",
+                    "0");
+            for (RespWire subscriber : subscribers) {
+                subscriber.skipThrough("last");
+            }
+            assertThat(publisher.call("PUBLISH", "burst", "more")).isEqualTo(":150\r\n");
+        } finally {
+            for (RespWire subscriber : subscribers) {
+                subscriber.close();
             }
         }
     }
