@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +34,7 @@ class KubernetesTest {
     private final int port = Tool.freePort();
     private final List<RealServer> processes = new ArrayList<>();
     private Path dir;
+    private String variables;
 
     @BeforeEach
     void makeDirectory() throws IOException {
@@ -92,7 +94,14 @@ class KubernetesTest {
         Await.until(
                 "the API server answers",
                 Duration.ofSeconds(90),
-                () -> kubectl("get", "namespace", "default").exitCode() == 0);
+                () -> isListening() && kubectl("get", "namespace", "default").exitCode() == 0);
+    }
+
+    /** Cheaper than a run of kubectl. */
+    private boolean isListening() throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            return socket.isConnected();
+        }
     }
 
     private Tool.Result kubectl(String... arguments) {
@@ -107,12 +116,6 @@ class KubernetesTest {
 
     /** Returns the variables of a pod, as its kubelet would fill them in. */
     private List<String> variables(String pod) {
-        String variables = kubectl(
-                        "get",
-                        "statefulset",
-                        "ringkv",
-                        "-o=jsonpath={range .spec.template.spec.containers[0].env[*]}{.name}={.value}{\"\\n\"}{end}")
-                .out();
         return variables
                 .replace("KV_ID=\n", "KV_ID=" + pod + "\n")
                 .replace("$(KV_ID)", pod)
@@ -150,6 +153,14 @@ class KubernetesTest {
         Tool.Result applied = kubectl("apply", "--validate=strict", "--filename=" + MANIFESTS);
         assertThat(applied.err()).isEmpty();
         assertThat(applied.out()).contains("statefulset.apps/ringkv created");
+        variables = kubectl(
+                        "get",
+                        "statefulset",
+                        "ringkv",
+                        "-o=jsonpath={range .spec.template.spec.containers[0].env[*]}{.name}={.value}{\"\\n\"}{end}")
+                .out();
+        // An idle API server still takes CPU.
+        processes.forEach(RealServer::kill9);
 
         Files.writeString(dir.resolve("secret"), "of-this-test-alone");
         String inside = hosts("inside", names(DOMAIN) + names(SHORT_DOMAIN));

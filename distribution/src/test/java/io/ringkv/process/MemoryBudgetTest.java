@@ -24,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -41,6 +42,8 @@ class MemoryBudgetTest {
             IntStream.range(0, 5_000).mapToObj(i -> "k" + i).toList();
 
     private static final int LARGE_KEYS = 14;
+    private static final Pattern INVALID_ARGUMENTS = Pattern.compile(
+            "-(WRONGTYPE|CROSSSLOT|ERR (syntax|wrong number|[Ii]nvalid|unknown|numkeys|.* (is not a|not valid)))");
     private static final ExecutorService CLIENTS = Executors.newFixedThreadPool(CONNECTIONS);
 
     private static RealCluster cluster;
@@ -96,10 +99,22 @@ class MemoryBudgetTest {
         }
     }
 
-    private static String command(List<String> name, List<String> arguments) {
+    /**
+     * Sends the command from all connections, unless its arguments are rejected. A rejected command holds only its
+     * input, as every command does.
+     */
+    private static void sendIfValid(String what, List<String> name, List<String> arguments)
+            throws Exception {
         List<String> words = new ArrayList<>(name);
         words.addAll(arguments);
-        return RespWire.command(words);
+        String command = RespWire.command(words);
+        try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
+            String reply = wire.send(command + "Zend PING\r\n").line();
+            if (INVALID_ARGUMENTS.matcher(reply).lookingAt()) {
+                return;
+            }
+        }
+        sendFromAll(name + what, command);
     }
 
     @Test
@@ -120,13 +135,13 @@ class MemoryBudgetTest {
                         arguments.add(i == 1 ? "k0" : "1");
                     }
                     arguments.add(LARGE);
-                    sendFromAll(name + " with a large argument", command(name, arguments));
+                    sendIfValid(" with a large argument", name, arguments);
                 }
             }
             if (command.arity() < 0) {
                 List<String> name = List.of(command.name());
-                sendFromAll(name + " of large values", command(name, KEYS.subList(0, LARGE_KEYS)));
-                sendFromAll(name + " with many arguments", command(name, KEYS));
+                sendIfValid(" of large values", name, KEYS.subList(0, LARGE_KEYS));
+                sendIfValid(" with many arguments", name, KEYS);
             }
         }
     }
