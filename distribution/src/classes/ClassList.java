@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * list. The build runs this as a source file, with two arguments: the jar directory and the output file.
  */
 public final class ClassList {
+    /** Another program can take a port between the check and the server's start. */
+    private static final int ATTEMPTS = 3;
+
     private static final long READY_WITHIN_SECONDS = 120;
     private static final long STOPPED_WITHIN_SECONDS = 30;
 
@@ -38,12 +41,19 @@ public final class ClassList {
         if (isNewer(list, jars)) {
             return;
         }
-        Path work = Files.createTempDirectory("ringkv-classes");
-        try {
-            List<String> lines = new ClassList(jars, work, freePort()).lines();
-            Files.write(list, lines, StandardCharsets.US_ASCII);
-        } finally {
-            delete(work);
+        for (int attempt = 1; ; attempt++) {
+            Path work = Files.createTempDirectory("ringkv-classes");
+            try {
+                Files.write(list, new ClassList(jars, work, freePort()).lines(), StandardCharsets.US_ASCII);
+                return;
+            } catch (IOException e) {
+                if (attempt == ATTEMPTS) {
+                    throw e;
+                }
+                System.out.println("trying again: " + e.getMessage());
+            } finally {
+                delete(work);
+            }
         }
     }
 
