@@ -120,12 +120,12 @@
     <!-- For the modules whose tests the rest of the build would wait for. -->
     <unit.forks>2</unit.forks>
     <process.skip>false</process.skip>
-    <process.groups>smoke</process.groups>
+    <process.groups>smoke | none()</process.groups>
     <faults.skip>true</faults.skip>
     <faults.groups>faults</faults.groups>
     <faults.seconds>30</faults.seconds>
     <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xss4m -XX:+UseSerialGC -Dio.netty.jfr.enabled=false</test.jvm.args>
-    <test.forks>1</test.forks>
+    <test.forks>2</test.forks>
     <test.timeout.s>1800</test.timeout.s>
     <!-- Most test JVMs end before the optimizing compiler has paid for itself. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -726,6 +726,11 @@
     <profile>
       <!-- What the tests without a tag cover, in distribution/target/coverage: ./mvnw -Pcoverage verify -->
       <id>coverage</id>
+      <properties>
+        <!-- A second JVM would overwrite the numbers of the first. -->
+        <unit.forks>1</unit.forks>
+        <test.forks>1</test.forks>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -810,7 +815,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Seeds derived from the commit, those that once failed, and exhaustive scenarios: ./mvnw -Pslow verify -->
+      <!-- Seeds derived from the commit, architecture rules, and exhaustive scenarios: ./mvnw -Pslow verify -->
       <id>slow</id>
       <properties>
         <unit.groups>slow</unit.groups>
@@ -839,7 +844,6 @@
       <properties>
         <unit.skip>true</unit.skip>
         <process.groups>process &amp; !machine &amp; !load</process.groups>
-        <test.forks>2</test.forks>
       </properties>
     </profile>
     <profile>
@@ -848,6 +852,7 @@
       <properties>
         <unit.skip>true</unit.skip>
         <process.groups>machine | load</process.groups>
+        <test.forks>1</test.forks>
       </properties>
     </profile>
     <profile>
@@ -857,6 +862,7 @@
         <unit.skip>true</unit.skip>
         <process.skip>true</process.skip>
         <faults.skip>false</faults.skip>
+        <test.forks>1</test.forks>
         <test.timeout.s>5400</test.timeout.s>
       </properties>
     </profile>

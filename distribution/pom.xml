@@ -75,10 +75,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Untagged tests run in the next execution, beside the smoke test. -->
             <id>default-test</id>
-            <configuration>
-              <forkCount>${unit.forks}</forkCount>
-            </configuration>
+            <phase>none</phase>
           </execution>
           <execution>
             <!-- Real processes, real sockets, real disks: needs the packaged jars. -->
@@ -91,7 +90,7 @@
               <skip>${process.skip}</skip>
               <groups>${process.groups}</groups>
               <!-- A node collects garbage when it starts, which would pause the other servers in the test's JVM. -->
-              <argLine>${test.jvm.args} ${test.jit} -XX:+DisableExplicitGC</argLine>
+              <argLine>@{coverage.agent} ${test.jvm.args} ${test.jit} -XX:+DisableExplicitGC</argLine>
               <forkCount>${test.forks}</forkCount>
               <systemPropertyVariables>
                 <!-- Servers that live for seconds are never compiled twice. -->

@@ -9,11 +9,6 @@
   <artifactId>ringkv-transport</artifactId>
   <name>RingKV transport</name>
 
-  <properties>
-    <!-- Deriving keys takes seconds without the optimizing compiler. -->
-    <test.jit />
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.ringkv</groupId>
@@ -85,6 +80,18 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <forkCount>${unit.forks}</forkCount>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

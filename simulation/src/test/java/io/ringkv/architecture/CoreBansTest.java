@@ -8,12 +8,14 @@ import com.tngtech.archunit.lang.EvaluationResult;
 import io.ringkv.architecture.core.BreaksEveryBan;
 import io.ringkv.architecture.core.KeepsEveryBan;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
 
+@Tag("slow")
 class CoreBansTest {
 
     private static final List<String> REPORT = report(BreaksEveryBan.class);

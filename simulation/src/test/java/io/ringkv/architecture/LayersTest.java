@@ -8,12 +8,14 @@ import com.tngtech.archunit.lang.ArchRule;
 
 import io.ringkv.node.core.Trespasser;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
 import java.util.stream.Stream;
 
+@Tag("slow")
 class LayersTest {
 
     private static final JavaClasses TRESPASSERS = new ClassFileImporter()

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.simulation.gossip.GossipMeasurement;
 import io.ringkv.simulation.scale.ScaleMeasurement;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The measurements of large clusters are deterministic for a seed, and within the bounds that the design assumes. */
+@Tag("slow")
 class MeasuresTest {
     @Test
     void gossip_is_deterministic_for_a_seed() {

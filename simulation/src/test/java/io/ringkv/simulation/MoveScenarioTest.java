@@ -110,6 +110,7 @@ class MoveScenarioTest extends Scenario {
     }
 
     @Test
+    @Tag("slow")
     void a_node_restarted_with_twice_the_weight_is_preferred_for_about_twice_as_many_slots() {
         joined();
         SimHost fifth = joined();

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The seeds that once failed. */
-@Tag("slow")
+/** The seeds that once failed. Later changes have altered their runs, so each bug also has a scenario or a schedule. */
+@Tag("long")
 class RegressionSeedsTest {
     /**
      * Regression seeds, all run with the full slot count, and the bug that each found:

@@ -17,6 +17,7 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -41,6 +42,7 @@ class RuleScheduleTest {
     private static final long PURGE_NANOS = 5_000_000_000L;
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> a_rule_is_needed() {
         return Arrays.stream(Rule.values())
                 .flatMap(rule -> Stream.of(true, false)

@@ -10,6 +10,7 @@ import io.ringkv.simulation.settings.SimSettings;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -32,10 +33,11 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * Every class of every core must run in the simulator: a class that it never loads is not covered by simulation. The
- * scenarios and fixed seeds that ran before in this JVM count. {@link SeedsTest} runs later, so the result does not depend on the commit.
+ * Every class of every core must run in the simulator: a class that it never loads is not covered by simulation. This
+ * test runs last, so the scenarios and seeds that ran before in this JVM count.
  */
 @Tag("slow")
+@Isolated
 class SeedCoverageTest {
     private static final int SEEDS_MAX = 20;
 

@@ -2,6 +2,7 @@ package io.ringkv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.simulation.settings.SimSettings;
@@ -31,6 +32,16 @@ class SeedsTest {
                 new Simulation(SimSettings.draw(seed, FIXED_SECONDS, Rules.ALL)).run();
         assertThat(outcome.problems()).isEmpty();
         assertThat(outcome.operations()).isPositive();
+    }
+
+    /** Most seeds draw few slots, which is faster. */
+    @Test
+    @Tag("slow")
+    void a_seed_passes_with_the_full_slot_count() {
+        SimSettings drawn = SimSettings.draw(1, SECONDS, Rules.ALL);
+        Simulation.Outcome outcome =
+                new Simulation(drawn.cluster(drawn.cluster().withSlots(Slots.COUNT))).run();
+        assertThat(outcome.problems()).isEmpty();
     }
 
     @Test

@@ -30,6 +30,7 @@ import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashSet;
@@ -306,6 +307,7 @@ class RandomCopiesTest {
     }
 
     @Test
+    @Tag("slow")
     void each_key_is_consistent_wherever_a_transfer_stops() {
         for (long seed = 0; seed < CASES; seed++) {
             new TransferScenario(seed).run();

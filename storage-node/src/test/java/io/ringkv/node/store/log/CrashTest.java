@@ -9,6 +9,7 @@ import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.Rows;
 import io.ringkv.node.store.SyncMark;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -134,6 +135,7 @@ class CrashTest {
     }
 
     @Test
+    @Tag("slow")
     void the_store_recovers_from_a_kill_before_any_file_operation() throws IOException {
         MemoryFiles files = new MemoryFiles();
         run(files, () -> {

@@ -21,6 +21,7 @@ import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentHeader;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +113,7 @@ class DamageTest {
     }
 
     @Test
+    @Tag("slow")
     void a_log_truncated_after_the_synced_rows_keeps_a_prefix_of_the_others() {
         crashWithOneSegment();
         for (int length = size(segment()) - 1; length >= syncedBytes; length--) {
