@@ -92,6 +92,7 @@
               <!-- A node collects garbage when it starts, which would pause the other servers in the test's JVM. -->
               <argLine>@{coverage.agent} ${test.jvm.args} ${test.jit} -XX:+DisableExplicitGC</argLine>
               <forkCount>${test.forks}</forkCount>
+              <redirectTestOutputToFile>true</redirectTestOutputToFile>
               <systemPropertyVariables>
                 <!-- Servers that live for seconds are never compiled twice. -->
                 <ringkv.server.java.opts>${server.heap} -XX:TieredStopAtLevel=1</ringkv.server.java.opts>

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Many connections send every Redis command and every verb at its limits to a node with the smallest heap. The lists
+ * Many connections send every Redis command that accepts the arguments, and every verb at its limits to a node with the smallest heap. The lists
  * come from the command table and {@link Verb}, so additions are covered. The node may refuse requests or close
  * connections, but must keep running.
  */
@@ -48,6 +48,8 @@ class MemoryBudgetTest {
 
     private static RealCluster cluster;
     private static RealServer node;
+
+    private int commandsSent;
 
     @BeforeAll
     static void start() throws IOException {
@@ -103,7 +105,7 @@ class MemoryBudgetTest {
      * Sends the command from all connections, unless its arguments are rejected. A rejected command holds only its
      * input, as every command does.
      */
-    private static void sendIfValid(String what, List<String> name, List<String> arguments)
+    private void sendIfValid(String what, List<String> name, List<String> arguments)
             throws Exception {
         List<String> words = new ArrayList<>(name);
         words.addAll(arguments);
@@ -115,6 +117,7 @@ class MemoryBudgetTest {
             }
         }
         sendFromAll(name + what, command);
+        commandsSent++;
     }
 
     @Test
@@ -144,6 +147,7 @@ class MemoryBudgetTest {
                 sendIfValid(" with many arguments", name, KEYS);
             }
         }
+        assertThat(commandsSent).isGreaterThan(120);
     }
 
     @Test

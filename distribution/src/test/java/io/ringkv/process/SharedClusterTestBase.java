@@ -17,6 +17,7 @@ import java.util.List;
  * The base class of tests that talk to one node of a cluster over real sockets. All subclasses in a JVM share the
  * cluster: each finds it healthy and empty, and may kill its nodes, but must leave its members and users unchanged.
  */
+@Tag("process")
 @Tag("shared")
 abstract class SharedClusterTestBase {
     /** The offset from a node's main port to its port for Redis Cluster clients. */

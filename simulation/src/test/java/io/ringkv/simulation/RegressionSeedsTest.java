@@ -12,11 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The seeds that once failed. Later changes have altered their runs, so each bug also has a scenario or a schedule. */
-@Tag("long")
+/** The seeds that once failed. */
 class RegressionSeedsTest {
     /**
-     * Regression seeds, all run with the full slot count, and the bug that each found:
+     * Seeds with the full slot count, whose runs later changes have altered, and the bug that each found:
      *
      * <ul>
      *   <li>1: a restarted node was refused as a second process of the same id
@@ -37,6 +36,7 @@ class RegressionSeedsTest {
                 1, 3, 21, 27, 46, 79, 147, 172, 500004, 13202375, 52772889, 107929064, 202918804,
                 266012012
             })
+    @Tag("long")
     void a_seed_that_once_failed_passes(long seed) {
         SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
         Simulation.Outcome outcome =
@@ -52,6 +52,7 @@ class RegressionSeedsTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {97112383, 145970521, 29})
+    @Tag("slow")
     void a_seed_that_once_failed_with_few_slots_passes(long seed) {
         SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
         assertThat(new Simulation(drawn).run().problems()).isEmpty();

@@ -33,8 +33,9 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * Every class of every core must run in the simulator: a class that it never loads is not covered by simulation. This
- * test runs last, so the scenarios and seeds that ran before in this JVM count.
+ * Every class of every core must run in the simulator: a class that it never loads is not covered by simulation. The
+ * scenarios and fixed seeds that ran before in this JVM count. {@link SeedsOfCommitTest} runs later, so the result does
+ * not depend on the commit.
  */
 @Tag("slow")
 @Isolated
