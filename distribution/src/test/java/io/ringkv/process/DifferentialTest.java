@@ -2,6 +2,10 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -11,9 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -69,9 +75,9 @@ class DifferentialTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 2", "2, 3"})
-    void generated_commands_get_the_replies_of_redis_and_leak_no_page(long seed, String protocol)
-            throws IOException {
+    @CsvSource({"1, 2, false", "2, 3, false", "4, 2, true"})
+    void generated_commands_get_the_replies_of_redis_and_leak_no_page(
+            long seed, String protocol, boolean writesFirst) throws IOException {
         RandomCommands commands =
                 new RandomCommands(seed + Long.getLong("ringkv.differential.seed", 0));
         try (RespWire ringKv = new RespWire(server.port());
@@ -84,7 +90,11 @@ class DifferentialTest {
             List<String> mismatches = new ArrayList<>();
             for (int sent = 0; sent < COMMANDS && mismatches.size() < 10; sent += PIPELINE_DEPTH) {
                 mismatches.addAll(mismatches(
-                        Stream.generate(commands::next).limit(PIPELINE_DEPTH).toList(),
+                        Stream.generate(commands::next)
+                                .limit(PIPELINE_DEPTH)
+                                .sorted(Comparator.comparing(
+                                        command -> writesFirst && !joinsWriteGroup(command)))
+                                .toList(),
                         ringKv,
                         reference));
             }
@@ -93,6 +103,14 @@ class DifferentialTest {
             ringKv.call("FLUSHDB");
             Await.until("all pages are freed", Tool.TIMEOUT, () -> server.counter("pages") == 0);
         }
+    }
+
+    private static boolean joinsWriteGroup(List<String> words) {
+        List<byte[]> bytes = words.stream()
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList();
+        Command command = RedisCommands.TABLE.find(bytes);
+        return command != null && command.has(Flag.WRITE) && command.keySpecs().size() == 1;
     }
 
     private static List<String> mismatches(

@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.redis.tree.PageBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -45,12 +46,29 @@ public final class CommandExecutor {
         run(
                 args,
                 handler,
-                new Keyspace(store, args.command().event()),
+                new Keyspace(store, args.command().event(), null),
                 store.nowMs(),
                 writer.to(buffer.clear(), resp3),
                 limits,
                 limits.operationBytesMax());
         return takeReply();
+    }
+
+    /**
+     * Like {@link #execute}, but leaves the changed pages in a buffer that further commands use, and that the caller
+     * flushes. Returns null if the command fails, after which the buffer and the store must be discarded.
+     */
+    public byte @Nullable [] executeInGroup(Args args, KeyStore store, PageBuffer pages, boolean resp3) {
+        boolean succeeded = run(
+                args,
+                args.command().handler(),
+                new Keyspace(store, args.command().event(), pages),
+                store.nowMs(),
+                writer.to(buffer.clear(), resp3),
+                limits,
+                limits.operationBytesMax());
+        byte[] reply = takeReply();
+        return succeeded ? reply : null;
     }
 
     /** Executes a command whose reply is limited only by the memory of its operation, and returns that in pieces. */

@@ -37,6 +37,7 @@ public final class Keyspace {
     private record Opened(byte[] key, ValueType type, Head head, long expiryMs, boolean replaces) {}
 
     private final KeyStore store;
+    private final boolean ownsPages;
     private final Map<ByteBuffer, Opened> opened = new LinkedHashMap<>(4);
     private @Nullable Opened replacement;
     private @Nullable PageBuffer pages;
@@ -44,11 +45,16 @@ public final class Keyspace {
     private String event;
 
     public Keyspace(KeyStore store) {
-        this(store, "");
+        this(store, "", null);
     }
 
-    /** @param event the keyspace notification for the values that are written; empty for none */
-    Keyspace(KeyStore store, String event) {
+    /**
+     * @param event the keyspace notification for the values that are written; empty for none
+     * @param sharedPages a buffer that the caller flushes; null for one of this command alone
+     */
+    Keyspace(KeyStore store, String event, @Nullable PageBuffer sharedPages) {
+        this.pages = sharedPages;
+        this.ownsPages = sharedPages == null;
         this.store = store;
         this.event = event;
     }
@@ -260,7 +266,9 @@ public final class Keyspace {
         if (pages == null) {
             return;
         }
-        pages.flush();
+        if (ownsPages) {
+            pages.flush();
+        }
         for (Opened collection : opened.values()) {
             if (collection.head.isChanged()) {
                 write(collection);

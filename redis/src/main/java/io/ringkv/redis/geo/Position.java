@@ -24,13 +24,16 @@ record Position(double longitude, double latitude) {
         Position position = new Position(args.decimal(i), args.decimal(i + 1));
         if (Math.abs(position.longitude) > LONGITUDE_MAX
                 || Math.abs(position.latitude) > LATITUDE_MAX) {
-            throw new RespException(String.format(
-                    Locale.ROOT,
-                    "ERR invalid longitude,latitude pair %f,%f",
-                    position.longitude,
-                    position.latitude));
+            throw new RespException("ERR invalid longitude,latitude pair " + text(position.longitude) + "," + text(position.latitude));
         }
         return position;
+    }
+
+    /** Java's {@code %f} differs from C's for large numbers. */
+    private static String text(double degrees) {
+        return Double.isInfinite(degrees)
+                ? degrees > 0 ? "inf" : "-inf"
+                : new BigDecimal(degrees).setScale(6, RoundingMode.HALF_EVEN).toPlainString();
     }
 
     static Position ofScore(double score) {

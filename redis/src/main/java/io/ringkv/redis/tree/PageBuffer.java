@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The pages that one command has read and changed. No change reaches the store before {@link #flush}, so a command
- * that fails has changed nothing.
+ * The pages that one command, or one group of commands, has read and changed. No change reaches the store before
+ * {@link #flush}, so discarding the buffer undoes them.
  */
 public final class PageBuffer {
     private static final int CACHED_BYTES_MAX = 4 << 20;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.forward;
 
+import io.ringkv.node.core.request.Operation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.ringkv.protocol.Fields;
@@ -49,19 +50,9 @@ final class Frames {
 
     /** Whether the format can express the request. The sender sets the timeout, the epoch and {@code --forwarded} anyway. */
     static boolean fits(Request request) {
-        boolean fits = (request.verb() == Verb.GET
-                        || request.verb() == Verb.PUT
-                        || request.verb() == Verb.CALL)
-                && request.valueBytes() < BYTES_MAX;
-        for (int i = 0; fits && i < request.optionCount(); i++) {
-            Option option = request.optionAt(i);
-            fits = option == Option.DB
-                    || option == Option.RESP
-                    || option == Option.TIMEOUT
-                    || option == Option.EPOCH
-                    || option == Option.FORWARDED;
-        }
-        return fits;
+        return (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL)
+                && request.valueBytes() < BYTES_MAX
+                && Operation.hasOnlyRoutingOptions(request);
     }
 
     static void writeRequest(Request request, int timeoutMs, ByteBuf out) {

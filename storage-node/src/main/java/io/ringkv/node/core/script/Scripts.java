@@ -1,5 +1,6 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -123,6 +124,11 @@ public final class Scripts {
     /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
     public Reply call(Request request, KeyStore store) {
         return Reply.ok().withBlock(executor.execute(Args.of(request), store, isResp3(request)));
+    }
+
+    /** See {@link CommandExecutor#executeInGroup}. */
+    public byte @Nullable [] callInGroup(Request request, KeyStore store, PageBuffer pages) {
+        return executor.executeInGroup(Args.of(request), store, pages, isResp3(request));
     }
 
     /** Like {@link #call}, for a reply of any length. */

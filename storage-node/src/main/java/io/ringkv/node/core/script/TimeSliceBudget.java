@@ -26,4 +26,8 @@ public final class TimeSliceBudget implements ScriptBudget {
     public void onCommand(long bytes) {
         commands += 1 + bytes / BYTES_PER_COMMAND;
     }
+
+    public boolean isHalfUsed() {
+        return 2 * checks > CHECKS_MAX;
+    }
 }

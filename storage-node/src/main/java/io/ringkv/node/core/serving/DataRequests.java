@@ -189,7 +189,7 @@ public final class DataRequests implements StatsSource {
      */
     public void routeArrivals(long now) {
         if (!arrivals.isEmpty()) {
-            arrivals.drainTo(operation -> {
+            arrivals.drainTo(group -> executeGroup(now, group), operation -> {
                 if (held.isHeld(operation.slot())) {
                     held.add(now, operation);
                 } else {
@@ -197,6 +197,21 @@ public final class DataRequests implements StatsSource {
                 }
             });
         }
+    }
+
+    /** Returns how many of the writes were executed; none unless {@link #route} would execute the first one now. */
+    private int executeGroup(long now, List<Operation> group) {
+        int slot = group.get(0).slot();
+        PrimaryRole role = roles.of(slot);
+        Assignment assignment = views.accepting() ? views.view().assignment(slot) : null;
+        return role != null
+                        && assignment != null
+                        && assignment.primary().equals(config.id())
+                        && !held.isHeld(slot)
+                        && !forwarding.mustWait(slot, config.id())
+                        && mayExecute(group.get(0), role)
+                ? writes.groups().execute(now, group, role)
+                : 0;
     }
 
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
@@ -269,12 +284,16 @@ public final class DataRequests implements StatsSource {
     }
 
     private void executeOnceRecovered(long now, Operation operation, PrimaryRole role) {
-        boolean waits = writesHeld && (operation.isWrite() || held.mustQueue(operation));
-        if (role.serves() && !role.holdsRequests() && !waits && !writes.isLocked(role)) {
+        if (mayExecute(operation, role)) {
             execute(now, operation, role);
         } else {
             held.add(now, operation);
         }
+    }
+
+    private boolean mayExecute(Operation operation, PrimaryRole role) {
+        boolean waits = writesHeld && (operation.isWrite() || held.mustQueue(operation));
+        return role.serves() && !role.holdsRequests() && !waits && !writes.isLocked(role);
     }
 
     /**

@@ -4,10 +4,12 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.write.WriteGroups;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * Batches the requests of one event loop turn, to prefetch their data into the CPU cache together. Served one by one,
@@ -40,13 +42,25 @@ final class PrefetchBatch {
         return batch.isEmpty();
     }
 
-    /** Passes all batched operations to the consumer, in order. */
-    void drainTo(Consumer<Operation> consumer) {
+    /**
+     * Passes on all batched operations, in order.
+     *
+     * @param group takes writes that can be a group, and returns how many of them it has executed
+     * @param single takes every other operation
+     */
+    void drainTo(ToIntFunction<List<Operation>> group, Consumer<Operation> single) {
         if (batch.size() > 1) {
             prefetch();
         }
-        for (int i = 0; i < batch.size(); i++) {
-            consumer.accept(batch.get(i));
+        int groupEnd = 0;
+        for (int next = 0; next < batch.size(); ) {
+            groupEnd = next < groupEnd ? groupEnd : WriteGroups.endOfGroup(batch, next);
+            int executed =
+                    groupEnd - next > 1 ? group.applyAsInt(batch.subList(next, groupEnd)) : 0;
+            if (executed == 0) {
+                single.accept(batch.get(next));
+            }
+            next += Math.max(1, executed);
         }
         batch.clear();
     }

@@ -289,6 +289,11 @@ public final class Slot {
         return sessions;
     }
 
+    /** Returns the number of request ids that have rows of their own. */
+    public long requestIds() {
+        return sessions == null ? 0 : sessions.ids();
+    }
+
     /** Returns a lower bound for the start of every session with a stored id; {@link Long#MAX_VALUE} without one. */
     public long oldestSessionMs() {
         return sessions == null ? Long.MAX_VALUE : sessions.oldestMs();

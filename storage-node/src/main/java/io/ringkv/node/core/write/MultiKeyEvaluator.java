@@ -219,7 +219,7 @@ public final class MultiKeyEvaluator {
         return reply.with("at", before.size() + 1L);
     }
 
-    private static boolean isTooLarge(OperationRows operationRows) {
+    static boolean isTooLarge(OperationRows operationRows) {
         long bytesMax =
                 Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.limits().valueBytesMax());
         return operationRows.count() > Limits.OPERATION_KEYS_MAX

@@ -300,16 +300,8 @@ public final class MultiKeyWrites {
             }
             storedReply = StoredReply.encode(operation.request(), REPLY_NOT_STORED);
         }
-        List<ReplicatedRecord> records = new ArrayList<>(written.size() + 1);
-        for (OperationRows.Written keyWrite : written) {
-            records.add(record(
-                    role, keyWrite.key(), keyWrite.before(), atNextPosition(role, keyWrite)));
-        }
+        List<ReplicatedRecord> records = records(role, decision.rows(), written);
         if (!written.isEmpty()) {
-            decision.rows()
-                    .pages()
-                    .takeAll()
-                    .forEach(page -> records.add(slotLog.pageRecord(role, page)));
             alsoWritten.forEach(page -> records.add(slotLog.pageRecord(role, page)));
         }
         if (id != null && storedReply != null) {
@@ -330,6 +322,21 @@ public final class MultiKeyWrites {
         }
         Version last = records.get(records.size() - 1).row().version();
         writes.awaitReplication(role, new PendingWrite(operation, last, last.sequence(), reply));
+    }
+
+    /** Gives the written keys, and then the pages, the next positions of the log. */
+    List<ReplicatedRecord> records(
+            PrimaryRole role, OperationRows operationRows, List<OperationRows.Written> written) {
+        List<ReplicatedRecord> records =
+                new ArrayList<>(written.size() + operationRows.pages().count() + 1);
+        for (OperationRows.Written keyWrite : written) {
+            records.add(record(
+                    role, keyWrite.key(), keyWrite.before(), atNextPosition(role, keyWrite)));
+        }
+        if (!written.isEmpty()) {
+            operationRows.pages().takeAll().forEach(page -> records.add(slotLog.pageRecord(role, page)));
+        }
+        return records;
     }
 
     /** The row has this position already, unless the operation has staged pages since it was evaluated. */

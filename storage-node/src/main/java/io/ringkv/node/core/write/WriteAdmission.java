@@ -87,6 +87,17 @@ public final class WriteAdmission {
         return false;
     }
 
+    /** Whether a write at level {@code quorum} would be admitted, whatever it writes and returns. */
+    boolean admitsAnyWrite(long now, PrimaryRole role) {
+        return !diskFull
+                && !isOverLimit(role)
+                && rows.bytesLeft() >= bounds.storeReserveBytes()
+                && role.followersKeepUp(bounds.peerBacklogBytes() / 2)
+                && replies.heldBytes() + reads.heldBytes() <= bounds.heldValuesBytes()
+                && role.slot().requestIds() < bounds.slotRequestIdsMax()
+                && reads.unreachableReason(now, Operation.Level.QUORUM, role) == null;
+    }
+
     /** Like {@link #refuseIfFull}, but lets operations pass that only delete. */
     boolean refuseIfNoSpace(Operation operation, PrimaryRole role) {
         return mayNeedSpace(operation.request()) && refuseIfFull(operation, role);
@@ -137,7 +148,7 @@ public final class WriteAdmission {
 
     /** Refuses the operation if the slot already stores too many unacknowledged request ids. */
     boolean refuseIfTooManyIds(Operation operation, PrimaryRole role, int idsMax) {
-        if (role.slot().sessions().ids() < idsMax) {
+        if (role.slot().requestIds() < idsMax) {
             return false;
         }
         replies.overloaded(

@@ -59,6 +59,7 @@ public final class Writes {
     private final WriteAdmission admission;
     private final NoOpWrites noOps;
     private final MultiKeyWrites multiKey;
+    private final WriteGroups groups;
     private final LongOperations longOperations;
     private final UncommittedMessages messages;
     private long count;
@@ -98,6 +99,7 @@ public final class Writes {
                 scripts,
                 longOperations,
                 accessTimes);
+        this.groups = new WriteGroups(this, slotLog, reads, accessTimes);
     }
 
     /**
@@ -135,6 +137,10 @@ public final class Writes {
     /** Changes internal rows atomically. No client waits for this write. */
     public void writePages(PrimaryRole role, List<PageWrite> pages) {
         slotLog.appendPages(role, pages);
+    }
+
+    public WriteGroups groups() {
+        return groups;
     }
 
     public MultiKeyWrites multiKey() {
@@ -222,6 +228,10 @@ public final class Writes {
                         slotLog.replacedBytesField(value)),
                 value);
         return tombstone;
+    }
+
+    void countExpirations(int more) {
+        expirations += more;
     }
 
     /** Returns the number of values that this process deleted because they had expired. */

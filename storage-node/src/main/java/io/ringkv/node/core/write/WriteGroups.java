@@ -1,0 +1,132 @@
+package io.ringkv.node.core.write;
+
+import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.RowKeyStore;
+import io.ringkv.node.core.primary.PendingWrite;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.read.ReadConfirmation;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.script.TimeSliceBudget;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.script.StoppedException;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Executes consecutive Redis writes to one slot as a single operation, so that a row or page that several of them change
+ * is stored and replicated once. Each gets its own reply when the whole group is committed. An evaluation has no effects,
+ * so a group in which a command fails or takes long is evaluated again, up to that command.
+ */
+public final class WriteGroups {
+    /** A group ends once its replies and the new rows of its keys have this size. Its time slice bounds its pages. */
+    private static final int BYTES_MAX = 256 << 10;
+
+    private final Writes writes;
+    private final MultiKeyWrites multiKey;
+    private final SlotLog slotLog;
+    private final ReadConfirmation reads;
+    private final AccessTimes accessTimes;
+
+    WriteGroups(Writes writes, SlotLog slotLog, ReadConfirmation reads, AccessTimes accessTimes) {
+        this.writes = writes;
+        this.multiKey = writes.multiKey();
+        this.slotLog = slotLog;
+        this.reads = reads;
+        this.accessTimes = accessTimes;
+    }
+
+    /** Returns the index after the operations that can be in a group with the first one. */
+    public static int endOfGroup(List<Operation> operations, int first) {
+        int slot = operations.get(first).slot();
+        int end = first;
+        while (end < operations.size()
+                && operations.get(end).slot() == slot
+                && accepts(operations.get(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean accepts(Operation operation) {
+        Request request = operation.request();
+        return request.verb() == Verb.CALL
+                && request.writes()
+                && request.keys().size() == 1
+                && Operation.hasOnlyRoutingOptions(request);
+    }
+
+    /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */
+    public int execute(long now, List<Operation> operations, PrimaryRole role) {
+        // Each command has its own notifications, which are derived from the rows that it replaces.
+        if (!writes.messages().keyEvents().isEmpty()
+                || !slotLog.acceptsCollections()
+                || !writes.admission().admitsAnyWrite(now, role)) {
+            return 0;
+        }
+        OperationRows rows = multiKey.peek(now, role);
+        List<Reply> replies = new ArrayList<>(operations.size());
+        if (!evaluate(operations, rows, replies)) {
+            return replies.size() < 2
+                    ? 0
+                    : execute(now, operations.subList(0, replies.size()), role);
+        }
+
+        writes.countExpirations(rows.expired().size());
+        rows.keys().forEach(key -> accessTimes.recordAccess(now, key));
+        if (rows.count() == 0) {
+            for (int i = 0; i < replies.size(); i++) {
+                reads.add(operations.get(i), role, rows.highestSequenceRead(), replies.get(i));
+            }
+            return replies.size();
+        }
+        List<ReplicatedRecord> records = multiKey.records(role, rows, rows.written());
+        slotLog.append(role, records);
+        Version last = records.get(records.size() - 1).row().version();
+        for (int i = 0; i < replies.size(); i++) {
+            writes.awaitReplication(
+                    role,
+                    new PendingWrite(operations.get(i), last, last.sequence(), replies.get(i)));
+        }
+        return replies.size();
+    }
+
+    /** Adds the replies to as many operations as fit into a group. Returns false if the one after these has failed. */
+    private boolean evaluate(List<Operation> operations, OperationRows rows, List<Reply> replies) {
+        TimeSliceBudget budget = new TimeSliceBudget();
+        RowKeyStore store =
+                new RowKeyStore(rows, budget::isExhausted, operations.get(0).seed());
+        PageBuffer pages = new PageBuffer(store);
+        long replyBytes = 0;
+        try {
+            for (boolean isLast = false; !isLast; ) {
+                Request request = operations.get(replies.size()).request();
+                byte[] reply = multiKey.scripts().callInGroup(request, store, pages);
+                if (reply == null) {
+                    return false;
+                }
+                replyBytes += reply.length;
+                isLast = replies.size() + 1 == operations.size()
+                        || budget.isHalfUsed()
+                        || replyBytes + rows.bytesProduced() > BYTES_MAX;
+                if (isLast) {
+                    pages.flush();
+                    rows.loadReplacedRows();
+                }
+                if (MultiKeyEvaluator.isTooLarge(rows)) {
+                    return false;
+                }
+                replies.add(Reply.ok().withBlock(reply));
+            }
+        } catch (StoppedException e) {
+            return false;
+        }
+        return true;
+    }
+}
