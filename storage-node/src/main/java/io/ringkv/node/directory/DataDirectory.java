@@ -119,6 +119,10 @@ public final class DataDirectory implements AutoCloseable {
         return identity.generation().dataId();
     }
 
+    public synchronized boolean everyWriteSynced() {
+        return identity.lastUse().everyWriteSynced();
+    }
+
     /** Returns the storage engine. */
     public StoreKind kind() {
         return kind;

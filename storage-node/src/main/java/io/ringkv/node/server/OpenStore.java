@@ -65,7 +65,8 @@ final class OpenStore {
     }
 
     static KeyValueStore openOnDisk(DataDirectory directory) {
-        KeyValueStore store = directory.kind().open(directory.storePath());
+        KeyValueStore store =
+                directory.kind().open(directory.storePath(), directory.everyWriteSynced());
         if (store instanceof LogStore log && log.hasHole()) {
             directory.markSuspectNow();
         }

@@ -34,9 +34,18 @@ public enum StoreKind {
 
     /** Opens a store of this kind, which must be an on-disk engine. */
     public KeyValueStore open(Path directory) {
+        return open(directory, false);
+    }
+
+    /** @param everyWriteSynced whether writes will be synced before they are acknowledged */
+    public KeyValueStore open(Path directory, boolean everyWriteSynced) {
         return switch (this) {
             case ROCKSDB -> RocksDbStore.open(directory, RocksDbConfig.DEFAULT);
-            case LOG -> LogStore.open(directory, LogConfig.ofThisProcess());
+            case LOG -> {
+                LogConfig config = LogConfig.ofThisProcess();
+                yield LogStore.open(
+                        directory, everyWriteSynced ? config.forFrequentSyncs() : config);
+            }
             case MEMORY -> throw new IllegalStateException("a store in memory has no directory");
         };
     }

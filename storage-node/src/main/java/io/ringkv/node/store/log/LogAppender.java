@@ -17,6 +17,8 @@ import java.io.IOException;
  * read.
  */
 final class LogAppender {
+    private static final int BATCHES_PER_FILL_MIN = 16;
+
     private final SegmentPreallocator preallocator;
     private final Segments segments;
     private final LogSyncer syncs;
@@ -28,6 +30,7 @@ final class LogAppender {
     private @Nullable Segment newest;
     private int previousSegment;
     private long previousLength;
+    private long zeroFilledTo;
 
     /** @param replay the completed replay, after whose end the log continues */
     LogAppender(
@@ -58,7 +61,20 @@ final class LogAppender {
         }
         appender.write(segment.file, segment.length, header, headerBytes, batch, length);
         segments.grew(segment, headerBytes + length);
+        zeroFill(segment, length);
         return segment;
+    }
+
+    /**
+     * Syncing a file that has grown also commits the journal of the file system, which takes twice as long as syncing an
+     * overwrite. For large batches, writing every byte twice would cost more. Replay treats the zeros as a torn write.
+     */
+    private void zeroFill(Segment segment, int batchBytes) throws IOException {
+        if (segment.length > zeroFilledTo
+                && batchBytes < config.zeroFillBytes() / BATCHES_PER_FILL_MIN) {
+            appender.writeZeros(segment.file, segment.length, config.zeroFillBytes());
+            zeroFilledTo = segment.length + config.zeroFillBytes();
+        }
     }
 
     private Segment startSegment(@Nullable Segment full, long firstBatch) throws IOException {
@@ -78,6 +94,7 @@ final class LogAppender {
                 .encode(header);
         syncs.add(next);
         newest = next;
+        zeroFilledTo = 0;
         return next;
     }
 

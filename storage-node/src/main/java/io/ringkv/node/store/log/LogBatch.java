@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
 
 /** A batch of changes, encoded in the log's format; see {@link Records}. */
 final class LogBatch implements StoreBatch {
-    private static final int RETAINED_BUFFER_BYTES_MAX = 1 << 20;
+    private static final int RETAINED_BUFFER_BYTES_MAX = 4 << 20;
 
     private final CRC32C crc = new CRC32C();
     private byte[] data = new byte[4096];
@@ -99,6 +99,13 @@ final class LogBatch implements StoreBatch {
             Records.seal(data, unsealedRecord, crc);
             unsealedRecord = -1;
         }
+    }
+
+    /** See {@link Records#syncedBefore}. */
+    void noteSynced(long batch) {
+        byte[] number = new byte[Long.BYTES];
+        LittleEndian.putLong(number, 0, batch);
+        begin(Records.number(RowSpace.DATA), 0, number, 0);
     }
 
     /** Completes the batch for the log. */

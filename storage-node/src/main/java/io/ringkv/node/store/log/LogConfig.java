@@ -12,9 +12,16 @@ import java.lang.management.ManagementFactory;
  * @param segmentBytesMax size of a segment of a large store
  * @param segmentsMin compaction starts only at this number of segments
  * @param indexBytesMax direct memory up to which puts may grow the index; deletes may grow it to twice that
+ * @param zeroFillBytes how many zeros are written ahead of small batches; 0 for none
  */
 public record LogConfig(
-        long segmentBytesMin, long segmentBytesMax, int segmentsMin, long indexBytesMax) {
+        long segmentBytesMin,
+        long segmentBytesMax,
+        int segmentsMin,
+        long indexBytesMax,
+        int zeroFillBytes) {
+    private static final int ZERO_FILL_BYTES = 256 << 10;
+
     private static final int TARGET_SEGMENTS = 64;
 
     /**
@@ -33,6 +40,17 @@ public record LogConfig(
 
     /** Reserved for connections and other users of off-heap memory. */
     private static final long OTHER_MEMORY_BYTES = 128L << 20;
+
+    public LogConfig(
+            long segmentBytesMin, long segmentBytesMax, int segmentsMin, long indexBytesMax) {
+        this(segmentBytesMin, segmentBytesMax, segmentsMin, indexBytesMax, 0);
+    }
+
+    /** Returns this configuration for a store that is synced after nearly every batch. */
+    public LogConfig forFrequentSyncs() {
+        return new LogConfig(
+                segmentBytesMin, segmentBytesMax, segmentsMin, indexBytesMax, ZERO_FILL_BYTES);
+    }
 
     /**
      * Returns sizes for this process and its machine. A direct memory limit above the machine's memory counts as no

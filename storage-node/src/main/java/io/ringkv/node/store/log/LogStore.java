@@ -112,6 +112,10 @@ public final class LogStore implements KeyValueStore {
         }
         long startedAt = System.nanoTime();
         long number = lastBatch + 1;
+        if (config.zeroFillBytes() > 0) {
+            // Overwrites may reach the disk in any order, which replay must tell from damage.
+            changes.noteSynced(syncs.synced());
+        }
         changes.finish(number);
         Segment segment;
         try {

@@ -145,13 +145,17 @@ final class Replay {
         return isIntact;
     }
 
-    /** Whether an intact later batch lies beyond the end, which a crash of the process alone cannot cause. */
+    /**
+     * Whether an intact later batch lies beyond the end, which a crash of the process alone cannot cause. One that was
+     * written before the missing batch was synced does not count, if it says so.
+     */
     private boolean hasLaterBatch(LogFile file, long size) throws IOException {
         BatchReader rest = new BatchReader(file, lastLength, size, buffer);
         while (size - rest.offset() >= Records.BATCH_HEADER_BYTES) {
             if (!rest.next()) {
                 rest.skip(RowLocation.UNIT);
-            } else if (rest.number() > lastBatch) {
+            } else if (rest.number() > lastBatch
+                    && Records.syncedBefore(rest.data(), rest.batch()) > lastBatch) {
                 return true;
             }
         }

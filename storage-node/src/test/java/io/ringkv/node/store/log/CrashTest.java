@@ -8,13 +8,18 @@ import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.Rows;
 import io.ringkv.node.store.SyncMark;
+import io.ringkv.node.store.log.segment.LogFile;
+import io.ringkv.node.store.log.segment.Segment;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +34,7 @@ import java.util.TreeMap;
  */
 class CrashTest {
     private static final LogConfig TINY = new LogConfig(2_000, 8_000, 2, 64 << 20);
+    private static final LogConfig ZERO_FILLED = new LogConfig(2_000, 8_000, 2, 64 << 20, 4_096);
     private static final int WRITES = 700;
     private static final int KEYS = 60;
     private static final int SLOTS = 10;
@@ -43,6 +49,7 @@ class CrashTest {
     private final List<List<String>> states = new ArrayList<>();
 
     private final List<Crash> crashes = new ArrayList<>();
+    private LogConfig config = TINY;
     private int synced;
 
     /**
@@ -54,7 +61,7 @@ class CrashTest {
     private record Crash(MemoryFiles files, byte[] syncMark, int first, int last) {}
 
     private LogStore open(Path directory, MemoryFiles files) {
-        return LogRecovery.open(directory, files, TINY, Runnable::run);
+        return LogRecovery.open(directory, files, config, Runnable::run);
     }
 
     private static List<String> content(LogStore store) {
@@ -146,6 +153,41 @@ class CrashTest {
         for (Crash crash : crashes) {
             assertRecovers(crash);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_batch_that_is_missing_among_zeros_is_a_hole_only_if_it_was_synced(boolean wasSynced)
+            throws IOException {
+        config = ZERO_FILLED;
+        MemoryFiles files = new MemoryFiles();
+        try (LogStore store = open(temp, files)) {
+            Rows.put(store, 0, "first", "v");
+            store.sync();
+            long missingAt = store.bytesOnDisk();
+            Rows.put(store, 0, "missing", "v");
+            if (wasSynced) {
+                store.sync();
+            }
+            Rows.put(store, 0, "last", "v");
+            LogFile segment = files.open(Segment.name(1));
+            assertThat(segment.size()).isGreaterThan(ZERO_FILLED.zeroFillBytes());
+            segment.write(ByteBuffer.allocate(Long.BYTES), missingAt);
+        }
+        // The sync mark is not synced itself.
+        Files.delete(temp.resolve(SyncMark.FILE));
+        try (LogStore store = open(temp, files.afterKill())) {
+            assertThat(Rows.scan(store, 0)).containsExactly("first=v");
+            assertThat(store.hasHole()).isEqualTo(wasSynced);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_zero_filled_store_recovers_from_a_power_cut_before_any_file_operation()
+            throws IOException {
+        config = ZERO_FILLED;
+        the_store_recovers_from_a_power_cut_before_any_file_operation();
     }
 
     @Test

@@ -29,4 +29,13 @@ public final class FileAppender {
             buffer.clear();
         } while (from < length);
     }
+
+    /** @param length at most 256 KiB */
+    public void writeZeros(LogFile file, long at, int length) throws IOException {
+        buffer.clear();
+        while (buffer.position() < length) {
+            buffer.putLong(0);
+        }
+        file.write(buffer.flip(), at);
+    }
 }

@@ -13,10 +13,12 @@ public final class LogSyncer {
     private final SyncMark mark;
     private final Queue<Segment> unsynced = new ConcurrentLinkedQueue<>();
     private volatile long written;
+    private volatile long synced;
 
     public LogSyncer(LogFiles files, SyncMark mark) {
         this.files = files;
         this.mark = mark;
+        this.synced = mark.number();
     }
 
     /** Call this method before the first write to the segment. */
@@ -54,7 +56,13 @@ public final class LogSyncer {
                 segments.remove();
             }
         }
+        synced = batch;
         mark.raiseTo(batch);
+    }
+
+    /** Returns the last durable batch, without waiting for a sync. */
+    public long synced() {
+        return synced;
     }
 
     public synchronized void close() {

@@ -11,6 +11,7 @@ import java.util.zip.CRC32C;
  * records.
  * <li>A record is {@code checksum of what follows 4 | row length 4 | key length 2 | slot 2 | space 1 | change flags 1 |
  * 0 2}, then key and row, and zeros up to a multiple of 8.
+ * <li>A record without change flags has the number of the last synced batch as its key.
  * </ul>
  */
 public final class Records {
@@ -129,6 +130,17 @@ public final class Records {
 
     static long batchNumber(byte[] data, int batch) {
         return LittleEndian.getLong(data, batch + 8);
+    }
+
+    /** Returns the last batch that was synced when this one was written; {@link Long#MAX_VALUE} if it does not say. */
+    public static long syncedBefore(byte[] data, int batch) {
+        int end = batch + batchLength(data, batch);
+        for (int record = batch + BATCH_HEADER_BYTES; record < end; record += size(data, record)) {
+            if (changes(data, record) == 0) {
+                return LittleEndian.getLong(data, record + HEADER_BYTES);
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /** Whether all records of a batch are intact and fill it exactly. */
