@@ -1,16 +1,14 @@
 #!/usr/bin/env bash
-# redis-benchmark on collections against one address, with 50 connections and a pipeline depth of 16, in interleaved runs:
-# a standalone kv server beside one Valkey and Kvrocks, or with "cluster" three nodes beside a Valkey with two replicas.
-# Then single commands on sorted sets of several sizes. Prints medians as tables; CPU is that of all servers.
-# Usage: benchmarks/collections.sh standalone|cluster [runs] [requests a run] [sizes]
+# valkey-benchmark on the collection commands that table.sh leaves out, and on sorted sets of several sizes: a standalone
+# kv server beside Valkey and Kvrocks, with 50 connections at pipeline depth 16. Prints medians of interleaved runs.
+# Usage: benchmarks/collections.sh [runs] [requests a run] [sizes]
 # Needs valkey-server, valkey-benchmark and kvrocks (conda-forge has them), and a built checkout.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-setup=${1:?standalone or cluster} runs=${2:-3} requests=${3:-100000} sizes=${4:-10 10000 1000000}
+runs=${1:-3} requests=${2:-100000} sizes=${3:-10 10000 1000000}
 work=$(mktemp -d)
 names=() ports=() pids=()
 finish() {
-    [ "$setup" = standalone ] || bin/kv quickstart stop --dir "$work/ringkv" >/dev/null
     # shellcheck disable=SC2046
     kill $(jobs -p)
     wait
@@ -22,27 +20,12 @@ add() {
     names+=("$1") ports+=("$2") pids+=("$3")
     until [ "$(valkey-cli -p "$2" set ready yes 2>/dev/null)" = OK ]; do kill -0 "${3%% *}" && sleep 1; done
 }
-valkey() {
-    mkdir "$work/valkey$1"
-    valkey-server --bind 127.0.0.1 --port "$1" --dir "$work/valkey$1" --appendonly yes --save '' "${@:2}" >/dev/null &
-}
-if [ "$setup" = standalone ]; then
-    bin/kv server --port 5700 --data-dir "$work/ringkv" >"$work/ringkv.log" 2>&1 &
-    add RingKV 5700 $!
-    valkey 6390
-    add Valkey 6390 $!
-    kvrocks --bind 127.0.0.1 --port 6395 --dir "$work/kvrocks" >"$work/kvrocks.log" 2>&1 &
-    add Kvrocks 6395 $!
-else
-    bin/kv quickstart start --dir "$work/ringkv" --base-port 5700 >/dev/null
-    # Each command has one key. This node is the primary of a third of them.
-    add RingKV "$(bin/kv nodes --server 127.0.0.1:5700 --output raw | awk '/n1/ {print $2}' | sed 's/.*://')" \
-        "$(pgrep -f "$work/ringkv" | paste -sd ' ' -)"
-    valkey 6390
-    valkey 6391 --replicaof 127.0.0.1 6390
-    valkey 6392 --replicaof 127.0.0.1 6390
-    add Valkey 6390 "$(jobs -p | paste -sd ' ' -)"
-fi
+bin/kv server --port 5700 --data-dir "$work/ringkv" >"$work/ringkv.log" 2>&1 &
+add RingKV 5700 $!
+valkey-server --bind 127.0.0.1 --port 6390 --dir "$work" --appendonly yes >/dev/null &
+add Valkey 6390 $!
+kvrocks --bind 127.0.0.1 --port 6395 --dir "$work/kvrocks" >"$work/kvrocks.log" 2>&1 &
+add Kvrocks 6395 $!
 
 ticks() {
     local pid
@@ -82,8 +65,9 @@ valkey-cli -p "${ports[0]}" del myset >/dev/null
 
 echo "| ops/s (CPU, µs) |$(printf ' %s |' "${names[@]}")"
 echo "|---|$(printf -- '---|%.0s' "${names[@]}")"
-for test in set hset lpush rpop sadd zadd; do row "\`$test\`" "$requests" -t $test -r 100000; done
-row '`lrange_100`' $((requests / 4)) -t lrange_100
+for port in "${ports[@]}"; do valkey-benchmark -p "$port" -t lpush -n $((requests * (runs + 2))) -P 16 >/dev/null 2>&1; done
+row '`RPOP`' "$requests" -t rpop
+row '`LRANGE` of 100' $((requests / 4)) -t lrange_100
 for size in $sizes; do
     for port in "${ports[@]}"; do
         seq 0 $((size - 1)) | awk -v key="z$size" '

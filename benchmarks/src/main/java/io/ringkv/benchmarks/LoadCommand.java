@@ -24,10 +24,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Runs load against one system and prints one result line. Its arguments are {@code ringkv|redis|cluster
- * put|put-batch|get|echo host:port pipeline seconds pid,pid,...}. {@code cluster} means RingKV or Redis Cluster over
- * RESP; only it supports {@code echo}. It uses 50 connections, or {@code -Dconnections}. The comparison scripts run it
- * alternately against two systems.
+ * Runs load against a cluster with 50 connections, or {@code -Dconnections}, and prints one result line. Its arguments
+ * are {@code ringkv|cluster put|get host:port pipeline seconds pid,pid,...}, where {@code ringkv} is the text protocol
+ * and {@code cluster} is RESP.
  */
 public final class LoadCommand {
     private static final int CONNECTIONS = Integer.getInteger("connections", 50);
@@ -40,8 +39,7 @@ public final class LoadCommand {
     public static void main(String[] args) throws IOException {
         if (args.length != 6) {
             System.err.println(
-                    "usage: ringkv|redis|cluster put|put-batch|get|echo host:port pipeline seconds"
-                            + " pid,pid,...");
+                    "usage: ringkv|cluster put|get host:port pipeline seconds pid,pid,...");
             System.exit(2);
         }
         List<Long> pids =
@@ -85,22 +83,13 @@ public final class LoadCommand {
                         (keys, seed) -> new RingKvWorkload(mix, keys, seed));
             }
             case "cluster" ->
-                redisTargets(
+                Placements.targets(
                         ClusterNodes.byPrimary(
                                 new InetSocketAddress(server.host(), server.port()), KEYS),
-                        switch (operation) {
-                            case "get" -> RedisWorkload.Kind.GET;
-                            case "echo" -> RedisWorkload.Kind.ECHO;
-                            default -> RedisWorkload.Kind.SET;
-                        });
-            default ->
-                redisTargets(
-                        Map.of(server.toString(), KEYS),
-                        switch (operation) {
-                            case "put" -> RedisWorkload.Kind.SET_AND_WAIT_EACH;
-                            case "put-batch" -> RedisWorkload.Kind.SETS_THEN_ONE_WAIT;
-                            default -> RedisWorkload.Kind.GET;
-                        });
+                        CONNECTIONS,
+                        ConnectionSetup.PLAIN,
+                        (keys, seed) -> new RedisWorkload(!puts, VALUES, keys, seed));
+            default -> throw new IllegalArgumentException("there is no protocol " + system);
         };
     }
 
@@ -108,15 +97,6 @@ public final class LoadCommand {
         try (RingKvClient client = RingKvClient.connect("load", List.of(server))) {
             return Placements.byPrimary(Placements.view(client, 0).join(), 0, KEYS);
         }
-    }
-
-    private static List<LoadTarget> redisTargets(
-            Map<String, NumberedKeys> keys, RedisWorkload.Kind kind) {
-        return Placements.targets(
-                keys,
-                CONNECTIONS,
-                ConnectionSetup.PLAIN,
-                (serverKeys, seed) -> new RedisWorkload(kind, VALUES, serverKeys, seed));
     }
 
     /**

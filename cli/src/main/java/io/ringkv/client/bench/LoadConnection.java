@@ -181,7 +181,6 @@ final class LoadConnection {
             startTimes[i] = schedule.take(now);
             operations[i] = target.workload().append(out);
         }
-        target.workload().endBatch(count, out);
         out.flip();
         sent = count;
         completed = 0;
@@ -277,7 +276,7 @@ final class LoadConnection {
             }
             return;
         }
-        for (int i = 0; i < reply.operations() && completed < sent; i++) {
+        if (completed < sent) {
             if (!reply.isRefusal()) {
                 collector.recordLatency(operations[completed], now, startTimes[completed]);
             }

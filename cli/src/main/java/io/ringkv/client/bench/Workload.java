@@ -20,9 +20,6 @@ public abstract class Workload {
     /** Appends the request of one operation. */
     public abstract Operation append(ByteBuffer out);
 
-    /** Appends the trailer of a batch, if the protocol needs one. */
-    public void endBatch(int operations, ByteBuffer out) {}
-
     /** Parses the reply line that starts at the buffer's position. Need not advance the position. */
     public abstract ReplyLine parseReply(ByteBuffer in, int end);
 

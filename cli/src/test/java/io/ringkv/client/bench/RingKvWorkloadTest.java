@@ -64,6 +64,6 @@ class RingKvWorkloadTest {
         byte[] reply = ("before" + line + "\r\nbehind").getBytes(US_ASCII);
         ByteBuffer in = ByteBuffer.wrap(reply).position("before".length());
         ReplyLine parsed = workload(0, 1, "").parseReply(in, reply.length - "behind".length());
-        assertThat(parsed).isEqualTo(new ReplyLine(1, blockBytes, error));
+        assertThat(parsed).isEqualTo(new ReplyLine(blockBytes, error));
     }
 }
