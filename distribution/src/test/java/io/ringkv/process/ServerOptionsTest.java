@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -121,6 +122,49 @@ class ServerOptionsTest {
             Reply refused = wire.reply();
             assertThat(refused.errorCode()).isEqualTo("TOO_LARGE");
             assertThat(refused.longField("max", 0)).isEqualTo(VALUE_MAX);
+        }
+    }
+
+    @Test
+    void aLargeHeapAllowsValuesOf16MibAndTransactionsOfTwiceThat(@TempDir Path dir)
+            throws IOException {
+        int port = Tool.freePort();
+        RealServer server = new RealServer(
+                "s1",
+                port,
+                dir,
+                List.of(
+                        "env",
+                        "KV_MAX_VALUE_BYTES=",
+                        "KV_JAVA_OPTS=-Xmx1g -XX:TieredStopAtLevel=1",
+                        Tool.KV,
+                        "server",
+                        "--data-dir=" + dir.resolve("data"),
+                        "--port=" + port,
+                        "--coordinator-port=" + Tool.freePort(),
+                        "--log-port=" + Tool.freePort(),
+                        "--cluster-port=0"));
+        server.start();
+        try {
+            Await.until("it serves", Tool.TIMEOUT, () -> {
+                try (Wire wire = server.wire()) {
+                    return wire.call("COUNT").isOk();
+                }
+            });
+            try (RespWire wire = new RespWire(port, Tool.TIMEOUT)) {
+                String largest = "x".repeat(16 << 20);
+                assertThat(wire.call("SET", "{k}0", largest + "x"))
+                        .startsWith("-ERR string exceeds");
+                assertThat(wire.call("SET", "{k}0", largest)).isEqualTo("+OK\r\n");
+                wire.call("MULTI");
+                wire.call("SET", "{k}1", largest);
+                wire.call("SET", "{k}2", largest.substring(1 << 20));
+                wire.call("GET", "{k}0");
+                wire.call("GET", "{k}2");
+                assertThat(wire.call("EXEC").length()).isBetween(31 << 20, 32 << 20);
+            }
+        } finally {
+            server.kill9();
         }
     }
 

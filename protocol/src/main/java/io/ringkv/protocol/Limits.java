@@ -10,6 +10,7 @@ package io.ringkv.protocol;
  * @param argumentsMax arguments of one request
  * @param pipelineRequestsMax requests in flight on one connection
  * @param pipelineBytesMax total size of the keys and values of these requests
+ * @param transactionBytesMax the commands of one transaction, its replies, and the messages of one script
  */
 public record Limits(
         int lineBytesMax,
@@ -17,7 +18,8 @@ public record Limits(
         int valueBytesMax,
         int argumentsMax,
         int pipelineRequestsMax,
-        int pipelineBytesMax) {
+        int pipelineBytesMax,
+        int transactionBytesMax) {
     /** The largest value that an operator may allow. A longer announced block closes the connection. */
     public static final int VALUE_BYTES_CEILING = 64 << 20;
 
@@ -40,6 +42,39 @@ public record Limits(
         require(pipelineBytesMax, Integer.MAX_VALUE, "pipelineBytesMax");
     }
 
+    public Limits(
+            int lineBytesMax,
+            int keyBytesMax,
+            int valueBytesMax,
+            int argumentsMax,
+            int pipelineRequestsMax,
+            int pipelineBytesMax) {
+        this(
+                lineBytesMax,
+                keyBytesMax,
+                valueBytesMax,
+                argumentsMax,
+                pipelineRequestsMax,
+                pipelineBytesMax,
+                OPERATION_BYTES_MAX);
+    }
+
+    /**
+     * Returns a copy whose transactions hold two values if the heap allows: commands, rows and replies are in memory at
+     * the same time. Clients accept no reply far above the ceiling.
+     */
+    public Limits withTransactionsFor(long heapBytes) {
+        long bytes = Math.min(2L * valueBytesMax, Math.min(heapBytes / 16, VALUE_BYTES_CEILING));
+        return new Limits(
+                lineBytesMax,
+                keyBytesMax,
+                valueBytesMax,
+                argumentsMax,
+                pipelineRequestsMax,
+                pipelineBytesMax,
+                (int) Math.max(OPERATION_BYTES_MAX, bytes));
+    }
+
     /** Returns a copy with another value limit. Connections between nodes carry batches of records in one block. */
     public Limits withValueBytesMax(int bytes) {
         return new Limits(
@@ -48,7 +83,8 @@ public record Limits(
                 bytes,
                 argumentsMax,
                 pipelineRequestsMax,
-                pipelineBytesMax);
+                pipelineBytesMax,
+                transactionBytesMax);
     }
 
     /** Returns a copy with another line limit. Forwarding adds options to a request, which makes its line longer. */
@@ -59,7 +95,8 @@ public record Limits(
                 valueBytesMax,
                 argumentsMax,
                 pipelineRequestsMax,
-                pipelineBytesMax);
+                pipelineBytesMax,
+                transactionBytesMax);
     }
 
     /** Returns the longest announced block that is still read; a longer one closes the connection. */

@@ -2,17 +2,12 @@ package io.ringkv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.simulation.settings.SimSettings;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,9 +26,10 @@ class SeedsOfCommitTest {
         int count = Integer.getInteger("ringkv.seeds.count", 300);
         List<Simulation.Outcome> outcomes = LongStream.range(first, first + count)
                 .parallel()
-                .mapToObj(seed -> new Simulation(SimSettings.draw(seed, SeedsTest.SECONDS, Rules.ALL))
-                        .run()
-                        .summary())
+                .mapToObj(
+                        seed -> new Simulation(SimSettings.draw(seed, SeedsTest.SECONDS, Rules.ALL))
+                                .run()
+                                .summary())
                 .toList();
         long operations =
                 outcomes.stream().mapToLong(Simulation.Outcome::operations).sum();

@@ -13,13 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
-
 /** Runs whole clusters from fixed seeds. */
 class SeedsTest {
     static final int SECONDS = 60;
@@ -73,5 +66,4 @@ class SeedsTest {
                     .isEmpty();
         }
     }
-
 }

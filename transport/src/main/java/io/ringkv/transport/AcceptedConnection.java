@@ -239,6 +239,7 @@ final class AcceptedConnection extends PausableConnection {
 
     private void serve(long now, Actor actor, Request request) {
         long sequence = pipeline.arrived(request);
+        turns().slice().countBytes(request, pipeline.expectedReplyBytes());
         if (!isServer && admission.rejectsOverLimit(request)) {
             sendReply(sequence, Connections.tooManyConnections());
             closeAfterReplies();

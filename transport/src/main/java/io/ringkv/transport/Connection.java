@@ -278,6 +278,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         }
         append(bytes);
         decodeMore();
+        turns().endIfLarge();
     }
 
     private void append(ByteBuf bytes) {

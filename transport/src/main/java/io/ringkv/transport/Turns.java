@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * Groups the events of one event loop iteration into a turn. The first input schedules the end of the turn after all
- * reads of that iteration. Output is sent only then, in one write per connection. An actor that throws gets no more
+ * reads of that iteration; a turn with large values ends sooner. Output is sent only then, in one write per connection. An actor that throws gets no more
  * events, because its state cannot be trusted.
  */
 final class Turns {
@@ -23,12 +23,13 @@ final class Turns {
     private final List<Consumer<Actor>> earlyInputs = new ArrayList<>();
     private final ReplyClock clock = new ReplyClock();
     private final ReadSlice slice = new ReadSlice();
-    private final Runnable end = this::end;
+    private final Runnable endIteration = this::endIteration;
     private final Runnable resume = this::resume;
     private List<Connection> written = new ArrayList<>();
     private List<Connection> flushing = new ArrayList<>();
     private @Nullable Actor actor;
     private boolean inTurn;
+    private boolean isEnding;
     private boolean resumeScheduled;
     private boolean stopped;
     /** 0 before the actor starts. */
@@ -87,7 +88,7 @@ final class Turns {
     private void openTurn() {
         if (!inTurn) {
             inTurn = true;
-            loop.execute(end);
+            loop.execute(endIteration);
         }
     }
 
@@ -97,9 +98,27 @@ final class Turns {
         openTurn();
     }
 
-    private void end() {
+    /** Ends the turn before the end of the iteration if it is large. Call it between two reads. */
+    void endIfLarge() {
+        if (slice.isTurnLarge() && !isEnding) {
+            end();
+        }
+    }
+
+    private void endIteration() {
         inTurn = false;
+        slice.endIteration();
+        end();
+    }
+
+    private void end() {
+        isEnding = true;
         slice.endTurn();
+        endAndFlush();
+        isEnding = false;
+    }
+
+    private void endAndFlush() {
         long now = System.nanoTime();
         endedAt = now;
         Actor current = actor;

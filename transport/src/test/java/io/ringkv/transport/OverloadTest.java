@@ -99,7 +99,27 @@ class OverloadTest {
         // next read.
         assertThat(peakRequestsPerTurn.get())
                 .isLessThanOrEqualTo(
-                        ReadSlice.TURN_REQUESTS_MAX + 2 * CLIENTS * ReadSlice.REQUESTS_MIN);
+                        ReadSlice.ITERATION_REQUESTS_MAX + 2 * CLIENTS * ReadSlice.REQUESTS_MIN);
+    }
+
+    @Test
+    void a_turn_has_few_reads_that_may_return_large_values() throws IOException {
+        AtomicLong before = new AtomicLong();
+        AtomicLong peakRequestsPerTurn = new AtomicLong();
+        TestActor large = new TestActor(loop.network(), 1_000_000);
+        large.eachTurn(() -> {
+            long requests = large.requests.get();
+            peakRequestsPerTurn.accumulateAndGet(requests - before.getAndSet(requests), Math::max);
+        });
+        loop.bind("127.0.0.1", 0);
+        for (int i = 0; i < CLIENTS; i++) {
+            sockets.add(new Socket("127.0.0.1", loop.boundPort()));
+            sockets.get(i).getOutputStream().write("GET k\n".getBytes(StandardCharsets.US_ASCII));
+        }
+        loop.run(large);
+        Wait.until(() -> before.get() == CLIENTS);
+
+        assertThat(peakRequestsPerTurn.get()).isLessThanOrEqualTo(8);
     }
 
     @Test

@@ -310,6 +310,13 @@ public final class Row {
         return hasPages() ? this : new Row(Arrays.copyOf(bytes, valueOffset()), length);
     }
 
+    /** Copies a row from an array, but only the part that {@link #withoutValue} keeps. */
+    public static Row copyWithoutValue(byte[] from, int at, int length) {
+        int flags = from[at + 17];
+        int kept = (flags & HAS_PAGES) != 0 ? length : valueOffset(flags);
+        return new Row(Arrays.copyOfRange(from, at, at + kept), length);
+    }
+
     /** Returns the length of the complete row, even after {@link #withoutValue}. */
     public int length() {
         return length;
@@ -325,14 +332,13 @@ public final class Row {
     }
 
     private int valueOffset() {
-        int at = FIXED_BYTES;
-        if ((bytes[17] & HAS_EXPIRY) != 0) {
-            at += 8;
-        }
-        if ((bytes[17] & HAS_REQUEST_ID) != 0) {
-            at += RequestId.BYTES;
-        }
-        return at;
+        return valueOffset(bytes[17]);
+    }
+
+    private static int valueOffset(int flags) {
+        return FIXED_BYTES
+                + ((flags & HAS_EXPIRY) == 0 ? 0 : Long.BYTES)
+                + ((flags & HAS_REQUEST_ID) == 0 ? 0 : RequestId.BYTES);
     }
 
     /** Returns the row itself, not a copy; callers must not change it. */

@@ -1,11 +1,11 @@
 package io.ringkv.redis.command;
 
-import io.ringkv.redis.tree.PageBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -58,7 +58,8 @@ public final class CommandExecutor {
      * Like {@link #execute}, but leaves the changed pages in a buffer that further commands use, and that the caller
      * flushes. Returns null if the command fails, after which the buffer and the store must be discarded.
      */
-    public byte @Nullable [] executeInGroup(Args args, KeyStore store, PageBuffer pages, boolean resp3) {
+    public byte @Nullable [] executeInGroup(
+            Args args, KeyStore store, PageBuffer pages, boolean resp3) {
         boolean succeeded = run(
                 args,
                 args.command().handler(),

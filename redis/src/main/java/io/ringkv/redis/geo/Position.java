@@ -7,7 +7,6 @@ import io.ringkv.redis.wire.RespWriter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /** A point on the earth, in degrees. */
 record Position(double longitude, double latitude) {
@@ -24,7 +23,8 @@ record Position(double longitude, double latitude) {
         Position position = new Position(args.decimal(i), args.decimal(i + 1));
         if (Math.abs(position.longitude) > LONGITUDE_MAX
                 || Math.abs(position.latitude) > LATITUDE_MAX) {
-            throw new RespException("ERR invalid longitude,latitude pair " + text(position.longitude) + "," + text(position.latitude));
+            throw new RespException("ERR invalid longitude,latitude pair "
+                    + text(position.longitude) + "," + text(position.latitude));
         }
         return position;
     }

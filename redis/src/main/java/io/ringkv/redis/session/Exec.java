@@ -2,7 +2,6 @@ package io.ringkv.redis.session;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -32,12 +31,8 @@ final class Exec implements ReplyHandler {
     /** A queued command: its requests, and the handler for their replies. */
     record Part(List<Request> requests, ReplyHandler handler) {}
 
-    private static final Reply TOO_LONG = Reply.error(
-            ErrorCode.TOO_LARGE,
-            "the replies are longer than " + (Limits.OPERATION_BYTES_MAX >> 20)
-                    + " MiB in total; ask for less in one transaction");
-
     private final List<Part> parts;
+    private final long replyBytesMax;
     private final List<Request> watches;
     private final Consumer<Request> sender;
     private final List<Request> requests = new ArrayList<>();
@@ -55,7 +50,8 @@ final class Exec implements ReplyHandler {
      * @param watches the requests that check the watched keys
      * @param sender sends the requests that follow the batch
      */
-    Exec(List<Part> parts, List<Request> watches, Consumer<Request> sender) {
+    Exec(List<Part> parts, List<Request> watches, long replyBytesMax, Consumer<Request> sender) {
+        this.replyBytesMax = replyBytesMax;
         this.parts = parts;
         this.watches = watches;
         this.sender = sender;
@@ -150,7 +146,14 @@ final class Exec implements ReplyHandler {
 
     private void storeReply(int index, Reply reply) {
         replyBytes += reply.blockBytes();
-        replies[index] = replyBytes > Limits.OPERATION_BYTES_MAX ? TOO_LONG : reply;
+        replies[index] = replyBytes > replyBytesMax ? tooLong() : reply;
+    }
+
+    private Reply tooLong() {
+        return Reply.error(
+                ErrorCode.TOO_LARGE,
+                "the replies are longer than " + (replyBytesMax >> 20)
+                        + " MiB in total; ask for less in one transaction");
     }
 
     private void writeReplies(RespWriter out) {
@@ -159,10 +162,10 @@ final class Exec implements ReplyHandler {
         int next = 0;
         for (Part part : parts) {
             // Some commands, such as COMMAND, have a long reply without any request.
-            boolean written = out.position() - start > Limits.OPERATION_BYTES_MAX
+            boolean written = out.position() - start > replyBytesMax
                     && part.requests().stream().noneMatch(Request::changes);
             if (written) {
-                out.error(ReplyHandlers.error(TOO_LONG));
+                out.error(ReplyHandlers.error(tooLong()));
             } else if (part.requests().isEmpty()) {
                 written = part.handler().accept(Reply.ok(), out);
             }

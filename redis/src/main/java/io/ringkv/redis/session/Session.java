@@ -187,7 +187,7 @@ public final class Session {
         try {
             Handler handler = args.command().handler();
             if (transaction.isOpen() && !args.command().has(Flag.NOT_QUEUED)) {
-                transaction.queue(args, client.database());
+                transaction.queue(args, client.database(), limits.transactionBytesMax());
                 reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
                 return;
             }

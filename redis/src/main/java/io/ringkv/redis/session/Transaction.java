@@ -60,16 +60,16 @@ public final class Transaction {
         failed |= open;
     }
 
-    void queue(Args args, int database) throws RespException {
+    void queue(Args args, int database, long bytesMax) throws RespException {
         if (queued.size() == Limits.OPERATION_KEYS_MAX) {
             throw fail("ERR a transaction may have at most " + Limits.OPERATION_KEYS_MAX
                     + " commands");
         }
         queuedBytes += memoryOf(args);
-        if (queuedBytes > Limits.OPERATION_BYTES_MAX) {
+        if (queuedBytes > bytesMax) {
             queued.clear();
-            throw fail("ERR the commands of a transaction may total at most "
-                    + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
+            throw fail("ERR the commands of a transaction may total at most " + (bytesMax >> 20)
+                    + " MiB");
         }
         if (args.name().equals("select") && !args.text(1).equals(Integer.toString(database))) {
             throw fail("ERR a transaction is limited to one database; SELECT it before MULTI");
@@ -137,7 +137,11 @@ public final class Transaction {
             discard();
         }
         Session session = call.session();
-        Exec exec = new Exec(session.prepareExec(commands), watched, session::enqueue);
+        Exec exec = new Exec(
+                session.prepareExec(commands),
+                watched,
+                session.limits().transactionBytesMax(),
+                session::enqueue);
         List<Request> requests = exec.firstRequests(call.client().database());
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));

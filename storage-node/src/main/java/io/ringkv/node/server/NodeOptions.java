@@ -111,10 +111,11 @@ public final class NodeOptions {
 
     @Option(
             names = "--max-value-bytes",
-            defaultValue = "1048576",
             paramLabel = "N",
-            description = "Largest value (default: ${DEFAULT-VALUE}).")
-    private String maxValueBytes = "1048576";
+            description =
+                    "Largest value (default: from 1 MiB with a heap of 256 MB to 16 MiB with 1 GB; 1 MiB with"
+                            + " --store=memory or --max-store-bytes).")
+    private @Nullable String maxValueBytes;
 
     @Option(
             names = "--sweep-interval",
@@ -152,10 +153,9 @@ public final class NodeOptions {
             Listen listen,
             List<NodeConfig.Endpoint> coordinators) {
         String zoneName = problems.name("--zone", zone);
-        int valueBytesMax =
-                problems.number("--max-value-bytes", maxValueBytes, 1, Limits.VALUE_BYTES_CEILING);
         StoreKind kind =
                 store == null ? null : problems.enumValue("--store", store, StoreKind.class);
+        int valueBytesMax = valueBytesMax(problems, kind);
         return new NodeSettings(
                 id,
                 listen,
@@ -167,7 +167,10 @@ public final class NodeOptions {
                 storeLimit(problems, kind == StoreKind.MEMORY, valueBytesMax),
                 problems.enumValue("--durability", durability, Durability.class),
                 problems.enumValue("--reads", reads, Reads.class) == Reads.LEASE,
-                Limits.DEFAULT.withValueBytesMax(valueBytesMax),
+                Limits.DEFAULT
+                        .withValueBytesMax(valueBytesMax)
+                        .withTransactionsFor(Runtime.getRuntime().maxMemory()
+                                / (kind == StoreKind.MEMORY ? 2 : 1)),
                 problems.number("--page-bytes", pageBytes, 64, 4_096),
                 atLeast(
                         problems,
@@ -176,6 +179,17 @@ public final class NodeOptions {
                         SCRUB_INTERVAL_NANOS_MIN,
                         "a scrub reads every row; give 1m or more"),
                 gossipSettings(problems));
+    }
+
+    private int valueBytesMax(Problems problems, @Nullable StoreKind kind) {
+        if (maxValueBytes != null) {
+            return problems.number(
+                    "--max-value-bytes", maxValueBytes, 1, Limits.VALUE_BYTES_CEILING);
+        }
+        // A store with a size limit keeps space for the largest value, and would hold less.
+        return kind == StoreKind.MEMORY || maxStoreBytes != null
+                ? Limits.DEFAULT.valueBytesMax()
+                : NodeBounds.defaultValueBytesMax(Runtime.getRuntime().maxMemory());
     }
 
     /** Whether the node cannot start unless this port is free for {@code --redis-port}. */

@@ -74,6 +74,10 @@ public final class Pipeline {
         return parkedBytes;
     }
 
+    public long expectedReplyBytes() {
+        return budget.expectedReplyBytes();
+    }
+
     public void allowOutOfOrderReplies() {
         order.allowOutOfOrder();
     }

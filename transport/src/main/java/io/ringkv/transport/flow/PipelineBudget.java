@@ -40,6 +40,10 @@ final class PipelineBudget {
         return count <= countMax / 2 && estimatedBytes() <= bytesMax / 2;
     }
 
+    long expectedReplyBytes() {
+        return expectedReplyBytes;
+    }
+
     private long estimatedBytes() {
         return bytes + awaitingReply * expectedReplyBytes;
     }

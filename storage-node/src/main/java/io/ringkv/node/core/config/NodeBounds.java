@@ -41,6 +41,7 @@ public record NodeBounds(
     /** The heap of a node without any rows. */
     private static final long BASE_BYTES = 40L << 20;
 
+    private static final int VALUES_DIVISOR = 32;
     private static final int PAGE_BYTES = 1 << 10;
 
     private static final int SINGLE_CHUNK_FACTOR = 64;
@@ -118,26 +119,37 @@ public record NodeBounds(
      * Adapts the limits to the heap and the maximum value size. The backlog of a peer can hold two values of that size.
      *
      * @param heapBytes the heap excluding a memory store; a heap below the default size lowers all limits on buffered
-     *     data, and a larger one gives a quarter of its surplus to the row cache
+     *     data, and a larger one gives a quarter of its surplus to the row cache, and a 32nd to values in replies
      */
     public NodeBounds scaledTo(Limits configured, long heapBytes) {
         double scale = Math.min(1, (double) heapBytes / DEFAULT_HEAP_BYTES);
-        long surplus = Math.max(0, heapBytes - DEFAULT_HEAP_BYTES);
         return new NodeBounds(
                 Math.min(
-                        (long) (rowCacheBytes * scale) + surplus / 4,
+                        (long) (rowCacheBytes * scale) + surplus(heapBytes) / 4,
                         heapForCache(configured, heapBytes)),
                 Math.max((long) (peerBacklogBytes * scale), 2L * configured.valueBytesMax()),
                 transferChunkBytes,
                 singleChunkBytes,
                 transferInFlightBytes,
-                (long) (heldValuesBytes * scale),
+                (long) (heldValuesBytes * scale) + surplus(heapBytes) / VALUES_DIVISOR,
                 openOperationsMax,
                 slotRequestIdsMax,
                 storeReserveBytes,
                 scriptBytesIn(heapBytes),
                 pageBytes,
                 configured);
+    }
+
+    private static long surplus(long heapBytes) {
+        return Math.max(0, heapBytes - DEFAULT_HEAP_BYTES);
+    }
+
+    /**
+     * Returns a value size that lowers no other limit below that of the default heap. The steps lie between round heap
+     * sizes, of which some garbage collectors report less than others.
+     */
+    public static int defaultValueBytesMax(long heapBytes) {
+        return (heapBytes >= 800L << 20 ? 16 : heapBytes >= 400L << 20 ? 4 : 1) << 20;
     }
 
     /** Returns the heap that is left while the largest value is received, stored and copied to replicas. */

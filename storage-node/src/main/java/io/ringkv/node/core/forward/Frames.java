@@ -1,8 +1,8 @@
 package io.ringkv.node.core.forward;
 
-import io.ringkv.node.core.request.Operation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
@@ -50,7 +50,9 @@ final class Frames {
 
     /** Whether the format can express the request. The sender sets the timeout, the epoch and {@code --forwarded} anyway. */
     static boolean fits(Request request) {
-        return (request.verb() == Verb.GET || request.verb() == Verb.PUT || request.verb() == Verb.CALL)
+        return (request.verb() == Verb.GET
+                        || request.verb() == Verb.PUT
+                        || request.verb() == Verb.CALL)
                 && request.valueBytes() < BYTES_MAX
                 && Operation.hasOnlyRoutingOptions(request);
     }

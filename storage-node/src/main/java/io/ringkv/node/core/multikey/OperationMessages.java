@@ -66,10 +66,10 @@ public final class OperationMessages {
     }
 
     /** Returns the number of receivers. */
-    long publish(Message message) throws RespException {
-        if (bytes + message.bytes() > Limits.OPERATION_BYTES_MAX) {
-            throw new RespException("ERR one script may publish at most "
-                    + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB");
+    long publish(Message message, long bytesMax) throws RespException {
+        if (bytes + message.bytes() > bytesMax) {
+            throw new RespException(
+                    "ERR one script may publish at most " + (bytesMax >> 20) + " MiB");
         }
         add(message);
         hasPublished = true;

@@ -64,7 +64,7 @@ public final class RowKeyStore implements KeyStore {
 
     @Override
     public int valueBytesMax() {
-        return limits.valueBytesMax();
+        return limits.protocol().valueBytesMax();
     }
 
     @Override
@@ -116,7 +116,7 @@ public final class RowKeyStore implements KeyStore {
     @Override
     public long publish(Message message) throws RespException {
         spend(rows.messages().matchCost(message) / COMPARED_BYTES_PER_STEP);
-        return rows.messages().publish(message);
+        return rows.messages().publish(message, limits.protocol().transactionBytesMax());
     }
 
     @Override

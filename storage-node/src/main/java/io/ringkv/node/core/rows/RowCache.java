@@ -15,7 +15,8 @@ import java.util.List;
  * object for each row, the collector copied rows repeatedly, and old rows filled the heap. Under full load the node
  * then paused for 20 ms every two seconds, and sometimes for a quarter of a second.
  *
- * <p>Format of a row: {@code hash of the key 8 | length of the key 4 | length of the row 4 | key | row}.
+ * <p>Format of a row: {@code hash of the key 8 | spare bytes 2 | length of the key 2 | length of the row 4 | key | row |
+ * spare}.
  */
 final class RowCache {
     private static final int BLOCKS_MIN = 16;
@@ -28,6 +29,9 @@ final class RowCache {
 
     private static final int HEADER_BYTES = 16;
     private static final int CACHE_LINE_BYTES = 64;
+
+    /** Most changes of a collection change the lengths of its rows a little. With spare bytes they stay in place. */
+    private static final int SPARE_BYTES_MAX = 512;
 
     /**
      * A key may be in this many consecutive buckets of the index. If all are taken, a newer key replaces the last one.
@@ -74,6 +78,20 @@ final class RowCache {
         return row;
     }
 
+    /** For a row that is about to be replaced; see {@link Row#withoutValue}. */
+    @Nullable
+    Row findWithoutValue(Key key) {
+        int bucket = bucketOf(key);
+        if (bucket < 0) {
+            return null;
+        }
+        int position = position(index[bucket]);
+        byte[] block = blocks.get(position / blockBytes);
+        int at = position % blockBytes;
+        return Row.copyWithoutValue(
+                block, at + HEADER_BYTES + key.bytes().length, Bytes.getInt(block, at + 12));
+    }
+
     long prefetchBucket(Key key) {
         return index[bucket(key.hash(), 0)];
     }
@@ -111,7 +129,10 @@ final class RowCache {
     private void put(Key key, Row row, int existingBucket) {
         byte[] keyBytes = key.bytes();
         byte[] rowBytes = row.bytes();
-        int length = HEADER_BYTES + keyBytes.length + rowBytes.length;
+        int spare = row.isPage() || row.holdsCollection()
+                ? Math.min(rowBytes.length / 4, SPARE_BYTES_MAX)
+                : 0;
+        int length = HEADER_BYTES + keyBytes.length + rowBytes.length + spare;
         if (length > blockBytes) {
             remove(key);
             return;
@@ -126,7 +147,7 @@ final class RowCache {
         byte[] block = blocks.get(newest);
         int at = filled[newest];
         Bytes.putLong(block, at, key.hash());
-        Bytes.putInt(block, at + 8, keyBytes.length);
+        Bytes.putInt(block, at + 8, spare << Short.SIZE | keyBytes.length);
         Bytes.putInt(block, at + 12, rowBytes.length);
         System.arraycopy(keyBytes, 0, block, at + HEADER_BYTES, keyBytes.length);
         System.arraycopy(rowBytes, 0, block, at + HEADER_BYTES + keyBytes.length, rowBytes.length);
@@ -135,15 +156,26 @@ final class RowCache {
                 entry(key.hash(), newest * blockBytes + at);
     }
 
-    /** Overwrites a recent row of the same length in place, so that frequently written keys do not evict others. */
+    /** Overwrites a recent row of about the same length in place, so that frequently written keys do not evict others. */
     private boolean overwrite(int position, int keyLength, byte[] row) {
         byte[] block = blocks.get(position / blockBytes);
         int at = position % blockBytes;
-        boolean fits = !isOld(position / blockBytes) && Bytes.getInt(block, at + 12) == row.length;
+        int spare = Bytes.getInt(block, at + 12) + spareBytes(block, at) - row.length;
+        boolean fits = !isOld(position / blockBytes) && spare >= 0 && spare <= SPARE_BYTES_MAX;
         if (fits) {
+            Bytes.putInt(block, at + 8, spare << Short.SIZE | keyLength);
+            Bytes.putInt(block, at + 12, row.length);
             System.arraycopy(row, 0, block, at + HEADER_BYTES + keyLength, row.length);
         }
         return fits;
+    }
+
+    private static int keyLength(byte[] block, int at) {
+        return Bytes.getInt(block, at + 8) & 0xffff;
+    }
+
+    private static int spareBytes(byte[] block, int at) {
+        return Bytes.getInt(block, at + 8) >>> Short.SIZE;
     }
 
     void remove(Key key) {
@@ -168,7 +200,10 @@ final class RowCache {
                     index[bucket(hash, i)] = 0;
                 }
             }
-            at += HEADER_BYTES + Bytes.getInt(block, at + 8) + Bytes.getInt(block, at + 12);
+            at += HEADER_BYTES
+                    + keyLength(block, at)
+                    + Bytes.getInt(block, at + 12)
+                    + spareBytes(block, at);
         }
         filled[newest] = 0;
     }
@@ -194,7 +229,7 @@ final class RowCache {
         int at = position % blockBytes;
         int length = key.bytes().length;
         int from = at + HEADER_BYTES;
-        return Bytes.getInt(block, at + 8) == length
+        return keyLength(block, at) == length
                 && Arrays.equals(block, from, from + length, key.bytes(), 0, length);
     }
 

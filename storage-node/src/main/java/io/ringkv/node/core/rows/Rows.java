@@ -77,6 +77,12 @@ public final class Rows {
         return row;
     }
 
+    /** Like {@link #peek}, for a row that is about to be replaced. It may lack its value. */
+    public @Nullable Row findReplaced(int slot, Key key) {
+        Row cached = cache.findWithoutValue(key);
+        return cached != null ? cached : peek(slot, key);
+    }
+
     private void addToCache(int slot, Key key, Row row) {
         cachedSlots.set(slot);
         cache.put(key, row);

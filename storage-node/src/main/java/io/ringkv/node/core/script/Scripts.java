@@ -1,6 +1,5 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -15,6 +14,7 @@ import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptExecutor;
+import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.script.Commands;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptEngine;

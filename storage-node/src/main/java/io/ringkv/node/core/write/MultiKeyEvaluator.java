@@ -32,16 +32,6 @@ public final class MultiKeyEvaluator {
     /** An operation may produce this multiple of its size limit, counting values that it overwrites again. */
     private static final int REWRITE_FACTOR_MAX = 4;
 
-    private static final Reply REPLY_TOO_LONG = Reply.error(
-            ErrorCode.TOO_LARGE,
-            "the values are longer than " + (Limits.OPERATION_BYTES_MAX >> 20)
-                    + " MiB together; nothing was written. Read fewer at a time");
-
-    private static final Reply TOO_LARGE = Reply.error(
-            ErrorCode.TOO_LARGE,
-            "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and "
-                    + (Limits.OPERATION_BYTES_MAX >> 20) + " MiB; nothing was written. Split it");
-
     private static final Reply TOO_LARGE_FOR_VERBS = Reply.error(
             ErrorCode.TOO_LARGE,
             "only Redis commands can write this much to collections; nothing was written. Use CALL for every write");
@@ -107,7 +97,7 @@ public final class MultiKeyEvaluator {
             return new Decision(operationRows, versionsShift ? TOO_LARGE_FOR_VERBS : reply);
         } catch (StoppedException e) {
             if (isTooLarge(operationRows)) {
-                return new Decision(operationRows, TOO_LARGE);
+                return new Decision(operationRows, tooLarge(operationRows));
             }
             if (store.isOutOfMemory() && operationRows.limits().inBackground()) {
                 return new Decision(operationRows, outOfMemory(operationRows.limits()));
@@ -126,7 +116,7 @@ public final class MultiKeyEvaluator {
 
     private static Decision joinedIfShort(OperationRows operationRows, List<byte[]> chunks) {
         long bytes = chunks.stream().mapToLong(chunk -> chunk.length).sum();
-        if (bytes > Limits.OPERATION_BYTES_MAX) {
+        if (bytes > operationRows.limits().protocol().transactionBytesMax()) {
             return new Decision(operationRows, Reply.ok(), chunks);
         }
         ByteBuffer joined = ByteBuffer.allocate((int) bytes);
@@ -141,6 +131,14 @@ public final class MultiKeyEvaluator {
             case CALL, EVAL -> false;
             default -> request.writes();
         };
+    }
+
+    private static Reply tooLarge(OperationRows operationRows) {
+        return Reply.error(
+                ErrorCode.TOO_LARGE,
+                "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and "
+                        + (operationRows.limits().protocol().operationBytesMax() >> 20)
+                        + " MiB; nothing was written. Split it");
     }
 
     private static Reply outOfMemory(OperationLimits limits) {
@@ -177,7 +175,7 @@ public final class MultiKeyEvaluator {
             case EVAL -> scripts.run(request, store, budget);
             default -> VerbExecutor.execute(request, store);
         };
-        return isTooLarge(operationRows) ? TOO_LARGE : reply;
+        return isTooLarge(operationRows) ? tooLarge(operationRows) : reply;
     }
 
     private Reply batch(Request request) {
@@ -196,8 +194,12 @@ public final class MultiKeyEvaluator {
             Reply reply = run(part);
             byte[] block = reply.block();
             replyBytes += block == null ? 0 : block.length;
-            if (replyBytes > Limits.OPERATION_BYTES_MAX) {
-                return REPLY_TOO_LONG;
+            if (replyBytes > operationRows.limits().protocol().transactionBytesMax()) {
+                return Reply.error(
+                        ErrorCode.TOO_LARGE,
+                        "the values are longer than "
+                                + (operationRows.limits().protocol().transactionBytesMax() >> 20)
+                                + " MiB together; nothing was written. Read fewer at a time");
             }
             String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
             if (!continuesOnFailure && commandError != null) {
@@ -208,7 +210,7 @@ public final class MultiKeyEvaluator {
             }
             items.add(new Item(reply.line()));
             if (isTooLarge(operationRows)) {
-                return TOO_LARGE;
+                return tooLarge(operationRows);
             }
         }
         return Reply.ok().withItems(items);
@@ -220,8 +222,7 @@ public final class MultiKeyEvaluator {
     }
 
     static boolean isTooLarge(OperationRows operationRows) {
-        long bytesMax =
-                Math.max(Limits.OPERATION_BYTES_MAX, 2L * operationRows.limits().valueBytesMax());
+        long bytesMax = operationRows.limits().protocol().operationBytesMax();
         return operationRows.count() > Limits.OPERATION_KEYS_MAX
                 || operationRows.pages().garbageLists() > GARBAGE_LISTS_MAX
                 || operationRows.bytes() + PageStaging.unstagedBytes(operationRows) > bytesMax

@@ -334,7 +334,10 @@ public final class MultiKeyWrites {
                     role, keyWrite.key(), keyWrite.before(), atNextPosition(role, keyWrite)));
         }
         if (!written.isEmpty()) {
-            operationRows.pages().takeAll().forEach(page -> records.add(slotLog.pageRecord(role, page)));
+            operationRows
+                    .pages()
+                    .takeAll()
+                    .forEach(page -> records.add(slotLog.pageRecord(role, page)));
         }
         return records;
     }

@@ -187,10 +187,16 @@ public final class Writes {
 
     /** Returns the key's newest row. An expired value is deleted first, so that every later primary agrees (rule D3). */
     public @Nullable Row newest(long now, Operation operation, PrimaryRole role) {
-        Row row = rows.find(operation.slot(), operation.key());
+        Row row = readsOldValue(operation.request())
+                ? rows.find(operation.slot(), operation.key())
+                : rows.findReplaced(operation.slot(), operation.key());
         return row != null && row.expiryMs() != Row.NEVER && row.expiryMs() <= clock.millis(now)
                 ? expire(role, operation.key(), row)
                 : row;
+    }
+
+    private static boolean readsOldValue(Request request) {
+        return request.verb() != Verb.PUT || !Operation.hasOnlyRoutingOptions(request);
     }
 
     /** Deletes a value that has expired. */

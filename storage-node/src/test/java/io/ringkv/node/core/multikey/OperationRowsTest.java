@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.message.KeyEvents;
@@ -43,7 +44,11 @@ class OperationRowsTest {
                 key -> Row.put(SLOT, key.bytes(), old, null, new byte[VALUE_BYTES]),
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
-                new OperationLimits(2 * VALUE_BYTES, 1_024, VALUE_BYTES, false),
+                new OperationLimits(
+                        Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES),
+                        1_024,
+                        VALUE_BYTES,
+                        false),
                 NOBODY);
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;

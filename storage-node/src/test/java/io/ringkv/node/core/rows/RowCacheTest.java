@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 
 class RowCacheTest {
@@ -59,6 +60,10 @@ class RowCacheTest {
                         Row found = cache.find(key);
                         if (found != null) {
                             hits++;
+                            Row header = Objects.requireNonNull(cache.findWithoutValue(key));
+                            assertThat(header.bytes())
+                                    .isEqualTo(found.withoutValue().bytes());
+                            assertThat(header.length()).isEqualTo(found.length());
                             assertThat(found.bytes())
                                     .isEqualTo(newest.get(number).bytes());
                         }
@@ -106,6 +111,17 @@ class RowCacheTest {
 
         assertThat(sequenceOf(0)).isEqualTo(7);
         assertThat(sequenceOf(1)).isEqualTo(10_000);
+    }
+
+    @Test
+    void a_page_that_grows_and_shrinks_evicts_no_other_row() {
+        cache.put(key(0), row(key(0), 7, 100));
+        for (int i = 1; i <= 10_000; i++) {
+            Row page = Row.page(0, key(1).bytes(), new Version(1, i), new byte[700 + i % 100]);
+            cache.put(key(1), page);
+            assertThat(Objects.requireNonNull(cache.find(key(1))).bytes()).isEqualTo(page.bytes());
+        }
+        assertThat(sequenceOf(0)).isEqualTo(7);
     }
 
     /** Evicting a block happens within one event loop turn, whose length must not grow with the cache. */
