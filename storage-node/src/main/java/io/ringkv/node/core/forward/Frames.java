@@ -2,7 +2,6 @@ package io.ringkv.node.core.forward;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
@@ -54,7 +53,7 @@ final class Frames {
                         || request.verb() == Verb.PUT
                         || request.verb() == Verb.CALL)
                 && request.valueBytes() < BYTES_MAX
-                && Operation.hasOnlyRoutingOptions(request);
+                && RoutingOptions.areAllOf(request);
     }
 
     static void writeRequest(Request request, int timeoutMs, ByteBuf out) {

@@ -64,17 +64,4 @@ public record Operation(
             default -> false;
         };
     }
-
-    /** Whether the request has no options besides those that every request of a Redis client may get. */
-    public static boolean hasOnlyRoutingOptions(Request request) {
-        for (int i = 0; i < request.optionCount(); i++) {
-            switch (request.optionAt(i)) {
-                case DB, RESP, TIMEOUT, EPOCH, FORWARDED -> {}
-                default -> {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
 }

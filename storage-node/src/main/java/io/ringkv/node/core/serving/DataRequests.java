@@ -204,12 +204,9 @@ public final class DataRequests implements StatsSource {
         int slot = group.get(0).slot();
         PrimaryRole role = roles.of(slot);
         Assignment assignment = views.accepting() ? views.view().assignment(slot) : null;
-        return role != null
-                        && assignment != null
-                        && assignment.primary().equals(config.id())
-                        && !held.isHeld(slot)
-                        && !forwarding.mustWait(slot, config.id())
-                        && mayExecute(group.get(0), role)
+        boolean isPrimaryHere = assignment != null && assignment.primary().equals(config.id());
+        boolean waits = held.isHeld(slot) || forwarding.mustWait(slot, config.id());
+        return role != null && isPrimaryHere && !waits && mayExecute(group.get(0), role)
                 ? writes.groups().execute(now, group, role)
                 : 0;
     }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.node.core.forward.RoutingOptions;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.RowKeyStore;
 import io.ringkv.node.core.primary.PendingWrite;
@@ -59,7 +60,7 @@ public final class WriteGroups {
         return request.verb() == Verb.CALL
                 && request.writes()
                 && request.keys().size() == 1
-                && Operation.hasOnlyRoutingOptions(request);
+                && RoutingOptions.areAllOf(request);
     }
 
     /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */

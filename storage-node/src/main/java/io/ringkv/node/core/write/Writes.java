@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.forward.RoutingOptions;
 import io.ringkv.node.core.multikey.Change;
 import io.ringkv.node.core.multikey.OperationMessages;
 import io.ringkv.node.core.multikey.PageWrite;
@@ -196,7 +197,7 @@ public final class Writes {
     }
 
     private static boolean readsOldValue(Request request) {
-        return request.verb() != Verb.PUT || !Operation.hasOnlyRoutingOptions(request);
+        return request.verb() != Verb.PUT || !RoutingOptions.areAllOf(request);
     }
 
     /** Deletes a value that has expired. */
