@@ -20,6 +20,7 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Three nodes whose store limit is smaller than the data that clients write. */
+@Tag("slow")
 class EvictionScenarioTest {
     private static final int LIMIT = 20_000;
     /** With its key and its version, each value takes about 140 bytes, so a third of them fit. */

@@ -14,6 +14,7 @@ import io.ringkv.node.store.StoreCopy;
 import io.ringkv.node.store.StoreKind;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** A store is migrated to another kind completely, or stays as it is. */
+@Tag("slow")
 class MigrateStoreTest {
     private static final HexFormat HEX = HexFormat.of();
 

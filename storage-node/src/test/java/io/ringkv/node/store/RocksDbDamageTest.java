@@ -17,6 +17,7 @@ import io.ringkv.node.store.rocksdb.RocksDbConfig;
 import io.ringkv.node.store.rocksdb.RocksDbStore;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A damaged store gives an error when it is opened or read; it never loses rows silently. */
+@Tag("slow")
 class RocksDbDamageTest {
 
     private static final int SYNCED = 600;

@@ -17,6 +17,7 @@ import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentHeader;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Compaction keeps the log's files bounded, and a restart recovers all rows though most of the log is gone. */
+@Tag("slow")
 class LogMaintenanceTest {
     private static final int KEYS = 2_000;
     private static final LogConfig SIZES = new LogConfig(64 << 10, 1 << 20, 2, 64 << 20);
