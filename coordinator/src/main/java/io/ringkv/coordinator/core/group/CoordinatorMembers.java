@@ -173,6 +173,10 @@ public final class CoordinatorMembers {
     private @Nullable Reply checkRemoval(String id) {
         LogGroup group = log.group();
         boolean known = group.members().stream().anyMatch(one -> one.id().equals(id));
+        if (!known && lastAddresses.containsKey(id)) {
+            // The reply to an earlier attempt may have been lost.
+            return Reply.ok().with("coordinators", group.members().size());
+        }
         if (!known) {
             return Reply.error(
                     ErrorCode.NOT_FOUND_NODE,

@@ -127,6 +127,8 @@ public final class FormatUpgrade implements ConnectionOwner {
             int format = (int) reply.longField("format", Formats.FIRST);
             if (format >= Formats.NEWEST) {
                 coordinators.put(queriedId, format);
+                // A new cluster refuses most commands until every coordinator has been queried.
+                nextQueryAt = 0;
             }
         }
         network.close(connection);

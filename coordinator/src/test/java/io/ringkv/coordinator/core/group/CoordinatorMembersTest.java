@@ -215,6 +215,16 @@ class CoordinatorMembersTest {
     }
 
     @Test
+    void a_removal_that_has_happened_succeeds_again() {
+        becomeLeader(THREE);
+        coordinator.seconds(0.1);
+        becomeLeader(THREE.subList(0, 2));
+        send(remove("c3"));
+        assertThat(replies()).singleElement().matches(Reply::isOk);
+        assertThat(coordinator.log.changes).isEmpty();
+    }
+
+    @Test
     void a_majority_of_the_remaining_members_must_be_reachable() {
         becomeLeader(THREE, "c3");
         send(remove("c2"));

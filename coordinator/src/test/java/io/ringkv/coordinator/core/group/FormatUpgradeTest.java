@@ -76,6 +76,20 @@ class FormatUpgradeTest {
     }
 
     @Test
+    void coordinators_of_this_version_are_queried_without_a_pause() {
+        Optional<Reply> newest = Optional.of(Reply.ok().with("format", Formats.NEWEST));
+        coordinator.log.group = new LogGroup("c1", "c1", ScriptedCoordinator.THREE, List.of());
+        coordinator.setHelloReply("h2:5000", newest);
+        coordinator.setHelloReply("h3:5000", newest);
+        upgradeNode(1);
+        upgradeNode(2);
+        upgradeNode(3);
+        coordinator.seconds(2);
+
+        assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
+    }
+
+    @Test
     void an_older_node_is_not_admitted_after_the_upgrade() {
         upgradeNode(1);
         upgradeNode(2);
