@@ -44,7 +44,7 @@ while not os.path.exists(stop):
         one_round(client, key)
         done.append(key)
         print(key, flush=True)
-    except redis.RedisError as error:
+    except (redis.RedisError, redis.exceptions.RedisClusterException) as error:
         if not isinstance(error, INTERRUPTED) and not str(error).startswith("UNKNOWN "):
             raise
         time.sleep(0.05)

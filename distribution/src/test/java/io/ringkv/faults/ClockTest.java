@@ -44,6 +44,11 @@ class ClockTest extends FaultTestBase {
         for (String process : wrong) {
             environment.put(process, variables);
         }
+        // With the default, a stall of the machine could mark a node DOWN.
+        List<String> ofCoordinator =
+                new ArrayList<>(environment.getOrDefault("coordinator", List.of()));
+        ofCoordinator.add("KV_NODE_TIMEOUT=10s");
+        environment.put("coordinator", ofCoordinator);
         start(environment);
     }
 

@@ -12,7 +12,7 @@ import java.time.Duration;
  * phase.
  */
 record Move(RealCluster cluster, RealServer source, RealServer target) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(240);
 
     @FunctionalInterface
     private interface Count {

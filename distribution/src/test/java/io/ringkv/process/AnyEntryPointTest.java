@@ -31,7 +31,7 @@ import java.util.List;
 @Tag("process")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AnyEntryPointTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     private static RealCluster cluster;
 
@@ -98,7 +98,13 @@ class AnyEntryPointTest {
         RealServer joined = node("n4", Tool.freePort(), cluster, seed);
         awaitUp("n4");
         Tool.Result status = Tool.run(
-                cluster.dir(), "", Tool.KV, "rebalance", "status", "--server=" + addressOf(joined));
+                cluster.dir(),
+                "",
+                Tool.KV,
+                "rebalance",
+                "status",
+                "--timeout=60s",
+                "--server=" + addressOf(joined));
         assertThat(status.exitCode()).as("%s", status).isZero();
         joined.kill9();
         seed.kill9();

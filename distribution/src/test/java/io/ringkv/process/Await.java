@@ -2,6 +2,7 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,28 @@ public final class Await {
         List<T> results = new ArrayList<>();
         until(what, timeout, () -> results.add(action.call()));
         return results.get(0);
+    }
+
+    /** Repeats a {@code kv users} command until every node has confirmed its change. */
+    static void usersChanged(Callable<Tool.Result> change) {
+        result("every node enforces the change of users", Tool.TIMEOUT, () -> {
+            Tool.Result result = change.call();
+            if (result.exitCode() != 0 || result.err().contains("have not confirmed")) {
+                throw new IOException(result.toString());
+            }
+            return result;
+        });
+    }
+
+    /** Repeats a command until it has this exit code. */
+    static Tool.Result exitCode(int exitCode, Callable<Tool.Result> command) {
+        return result("exit code " + exitCode, Tool.TIMEOUT, () -> {
+            Tool.Result result = command.call();
+            if (result.exitCode() != exitCode) {
+                throw new IOException(result.toString());
+            }
+            return result;
+        });
     }
 
     public static boolean holdsWithin(Duration timeout, Condition condition) {

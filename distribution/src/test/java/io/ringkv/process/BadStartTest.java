@@ -45,7 +45,7 @@ class BadStartTest {
         List<String> command =
                 new ArrayList<>(List.of("env", "KV_JAVA_OPTS=" + Tool.SERVER_OPTIONS, Tool.KV));
         command.addAll(Arrays.asList(arguments));
-        return Tool.run(dir, "", Duration.ofSeconds(40), command);
+        return Tool.run(dir, "", Tool.TIMEOUT, command);
     }
 
     private static void assertRefused(Tool.Result result, int code, String... parts) {
@@ -99,7 +99,7 @@ class BadStartTest {
     private static void awaitReady(RealServer server) {
         Await.until(
                 server.name() + " is ready",
-                Duration.ofSeconds(40),
+                Tool.TIMEOUT,
                 () -> server.logText().contains("ready "));
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
 @Tag("process")
 @Tag("machine")
 class BothRolesTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);
 
     private final List<RealServer> servers = new ArrayList<>();
@@ -81,7 +81,17 @@ class BothRolesTest {
     }
 
     private static boolean isHealthy(String status, int nodes) {
-        return status.contains("health=HEALTHY") && status.contains("nodes=" + nodes + " ");
+        return status.contains("health=HEALTHY")
+                && status.contains("nodes=" + nodes + " ")
+                && !status.contains(RealCluster.UPGRADE_PENDING);
+    }
+
+    private static String servedReply(RealServer server, String line) {
+        return Await.result(line, TIMEOUT, () -> {
+            try (Wire wire = server.wire()) {
+                return Transient.call(wire, line).toString();
+            }
+        });
     }
 
     private static String replyText(RealServer server, String line) {
@@ -173,7 +183,7 @@ class BothRolesTest {
             }
             lost.embedded(true).start();
             awaitHealthy(3);
-            assertThat(replyText(lost, "EXISTS " + key)).contains("OK");
+            assertThat(servedReply(lost, "EXISTS " + key)).contains("OK");
         }
     }
 
@@ -185,7 +195,7 @@ class BothRolesTest {
         assertThat(stopped.logText()).contains("NodeProcess stopped", "CoordinatorProcess stopped");
         assertThat(stopped.logText().indexOf("NodeProcess stopped"))
                 .isLessThan(stopped.logText().indexOf("CoordinatorProcess stopped"));
-        assertThat(replyText(servers.get(1), "PUT k v")).contains("OK", "acks=2/3");
+        assertThat(servedReply(servers.get(1), "PUT k v")).contains("OK", "acks=2/3");
     }
 
     private void runUntilSuccess(String... words) {

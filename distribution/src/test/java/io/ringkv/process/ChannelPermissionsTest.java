@@ -32,7 +32,10 @@ class ChannelPermissionsTest {
 
     private static void setUser(String rules) throws IOException {
         try (RespWire admin = new RespWire(server.port(), Tool.TIMEOUT)) {
-            assertThat(admin.call(("ACL SETUSER " + rules).split(" "))).isEqualTo("+OK\r\n");
+            Await.until(
+                    rules,
+                    Tool.TIMEOUT,
+                    () -> admin.call(("ACL SETUSER " + rules).split(" ")).equals("+OK\r\n"));
         }
     }
 

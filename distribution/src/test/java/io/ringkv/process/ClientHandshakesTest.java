@@ -66,7 +66,10 @@ class ClientHandshakesTest extends SharedClusterTestBase {
         RealServer killed = cluster.others(node).get(0);
         Object killedPort = (long) killed.port() + CLUSTER_PORT_OFFSET;
         try (RespWire wire = new RespWire(node.port())) {
-            assertThat(checkSlots(call(wire, "CLUSTER SLOTS"))).contains(killedPort);
+            Await.until(
+                    "it is the primary of some slots",
+                    Tool.TIMEOUT,
+                    () -> checkSlots(call(wire, "CLUSTER SLOTS")).contains(killedPort));
             killed.kill9();
             Await.until("other nodes have taken over its slots", Duration.ofSeconds(60), () -> {
                 List<Object> ports = checkSlots(call(wire, "CLUSTER SLOTS"));

@@ -122,7 +122,8 @@ class CollectionToolsTest extends SharedClusterTestBase {
         if (!Files.exists(kv)) {
             Release.V0_2_0.install(dir.resolve("old"));
         }
-        List<String> command = new ArrayList<>(List.of(kv.toString(), "--server=" + address()));
+        List<String> command =
+                new ArrayList<>(List.of(kv.toString(), "--server=" + address(), "--timeout=60s"));
         command.addAll(List.of(words));
         return Tool.run(dir, "", Tool.TIMEOUT, command);
     }

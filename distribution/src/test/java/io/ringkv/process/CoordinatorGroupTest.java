@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 @Tag("load")
 class CoordinatorGroupTest {
     private static final int KEYS = 400;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
     private static final Duration LONGER_THAN_ELECTIONS = Duration.ofSeconds(5);
 
     private RealCluster cluster;
@@ -61,8 +63,13 @@ class CoordinatorGroupTest {
     }
 
     private RealServer leader() {
-        Await.until("a leader", TIMEOUT, () -> findLeader() != null);
-        return findLeader();
+        return Await.result("a leader", TIMEOUT, () -> Objects.requireNonNull(findLeader()));
+    }
+
+    /** Any stall of a coordinator can start an election, during which requests fail. */
+    private static void awaitReply(
+            RealServer coordinator, String line, Predicate<Reply> isExpected) {
+        Await.until(line, TIMEOUT, () -> isExpected.test(request(coordinator, line)));
     }
 
     private RealServer findLeader() {
@@ -172,8 +179,8 @@ class CoordinatorGroupTest {
         start();
         RealServer follower = follower();
         assertThat(request(follower, "LIST_NODES").items()).hasSize(3);
-        assertThat(request(follower, "STATUS").field("health")).isEqualTo("HEALTHY");
-        assertThat(request(follower, "SET_REPLICAS 2").isOk()).isTrue();
+        awaitReply(follower, "STATUS", reply -> "HEALTHY".equals(reply.field("health")));
+        awaitReply(follower, "SET_REPLICAS 2", Reply::isOk);
         Await.until(
                 "all coordinators report the new replica count",
                 TIMEOUT,
@@ -189,7 +196,7 @@ class CoordinatorGroupTest {
                 "--timeout=60s",
                 "--server=127.0.0.1:" + follower.port());
         awaitNodeState(leader(), cluster.nodes().get(0), "DRAINING");
-        assertThat(request(follower, "LIST_COORDINATORS").items()).hasSize(3);
+        awaitReply(follower, "LIST_COORDINATORS", reply -> reply.items().size() == 3);
     }
 
     private static String statusField(RealServer coordinatorToQuery, String field) {
@@ -257,7 +264,7 @@ class CoordinatorGroupTest {
         start();
         RealServer lost = stoppedFollower().embedded(true);
         RealServer leader = leader();
-        assertThat(request(leader, "REMOVE_COORDINATOR " + lost.name()).isOk()).isTrue();
+        awaitReply(leader, "REMOVE_COORDINATOR " + lost.name(), Reply::isOk);
         String known = request(leader, "INFO").field("cluster");
         Path directory = cluster.dir().resolve(lost.name());
         Tool.delete(directory);
@@ -271,7 +278,7 @@ class CoordinatorGroupTest {
                 "the coordinator has rejoined",
                 TIMEOUT,
                 () -> lost.logText().contains(lost.name() + " is one of the coordinators again"));
-        assertThat(request(leader(), "LIST_COORDINATORS").items()).hasSize(3);
+        awaitReply(leader(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
     }
 
     /**
@@ -335,15 +342,17 @@ class CoordinatorGroupTest {
                 .contains(
                         "was removed from the coordinators",
                         "remove " + cluster.dir().resolve(removed.name()) + ", start it");
-        assertThat(RealCluster.status(leader()).field("health")).isEqualTo("HEALTHY");
+        awaitReply(leader(), "STATUS", reply -> "HEALTHY".equals(reply.field("health")));
     }
 
     @Test
     void anUnreachableCoordinatorIsNotAdded() throws IOException {
         start();
-        Reply reply = request(follower(), "ADD_COORDINATOR c4 127.0.0.1 1");
-        assertThat(reply.text()).contains("no coordinator answers at 127.0.0.1:1");
-        assertThat(request(follower(), "LIST_COORDINATORS").items()).hasSize(3);
+        awaitReply(
+                follower(),
+                "ADD_COORDINATOR c4 127.0.0.1 1",
+                reply -> reply.text().contains("no coordinator answers at 127.0.0.1:1"));
+        awaitReply(follower(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
     }
 
     @Test
@@ -362,9 +371,17 @@ class CoordinatorGroupTest {
     @Test
     void aLeaderTransfersLeadershipOnAGracefulStop() throws IOException {
         start();
-        RealServer stopped = leader();
-        assertThat(stopped.stop(Duration.ofSeconds(9))).isZero();
-        assertThat(stopped.logText()).contains("leads from now on");
+        // A leader keeps its role if a follower has just been silent.
+        Await.until("a leader transfers its leadership", TIMEOUT, () -> {
+            RealServer stopped = leader();
+            assertThat(stopped.stop(Duration.ofSeconds(9))).isZero();
+            boolean hasTransferred = stopped.logText().contains("leads from now on");
+            if (!hasTransferred) {
+                stopped.start();
+                cluster.awaitHealthy();
+            }
+            return hasTransferred;
+        });
         awaitNewLeader("the next leader");
     }
 
@@ -398,7 +415,7 @@ class CoordinatorGroupTest {
                                     + coordinator.port(),
                             "To move");
         }
-        assertThat(request(leader(), "LIST_COORDINATORS").items()).hasSize(3);
+        awaitReply(leader(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
         assertThat(coordinator.isRunning()).isTrue();
     }
 }

@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /** A cluster grows from one coordinator to three under write load, and shrinks again. */
 @Tag("process")
 @Tag("load")
 class CoordinatorsTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
     private static final Duration REMOVED_WITHIN = Duration.ofSeconds(90);
 
     private RealCluster cluster;
@@ -108,7 +110,7 @@ class CoordinatorsTest {
             writers.awaitMore(200);
             RealServer second = startAndAdd("c2");
             RealServer third = startAndAdd("c3");
-            assertThat(kv("list")).contains("c1", "c2", "c3", "leader");
+            awaitOutput(() -> coordinators("list").out(), "c1", "c2", "c3", "leader");
             cluster.awaitHealthy();
 
             cluster.coordinator().kill9();
@@ -117,11 +119,12 @@ class CoordinatorsTest {
                     TIMEOUT,
                     () -> RealCluster.status(third).items().toString().contains("coordinator c1"));
             writers.awaitMore(200);
-            assertThat(throughANode("status"))
-                    .as("a node redirects to the coordinators that were added later")
-                    .contains("coordinator c1", "is unreachable");
-            assertThat(throughANode("drain", "n1", "--plan"))
-                    .contains("2 nodes for 3 replicas", "start another node first");
+            // A node redirects to the coordinators that were added later.
+            awaitOutput(() -> throughANode("status"), "coordinator c1", "is unreachable");
+            awaitOutput(
+                    () -> throughANode("drain", "n1", "--plan"),
+                    "2 nodes for 3 replicas",
+                    "start another node first");
             cluster.coordinator().start();
             cluster.awaitHealthy();
 
@@ -135,5 +138,13 @@ class CoordinatorsTest {
             writers.close();
             assertThat(writers.check()).isEqualTo(400);
         }
+    }
+
+    /** Any stall of a coordinator can start an election, during which the output differs. */
+    private static void awaitOutput(Callable<String> command, String... parts) {
+        Await.until(
+                String.join(", ", parts),
+                TIMEOUT,
+                () -> Stream.of(parts).allMatch(command.call()::contains));
     }
 }

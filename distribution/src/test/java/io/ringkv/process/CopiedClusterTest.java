@@ -32,7 +32,16 @@ class CopiedClusterTest {
             RealServer node = cluster.nodes().get(0);
             String before = nodeListing(cluster, node);
             for (RealServer copied : List.of(cluster.coordinator(), node)) {
-                Tool.runOrFail(cluster.dir(), "cp", "-r", copied.name(), copied.name() + "-copy");
+                // The copy fails if the server replaces a file meanwhile.
+                Await.exitCode(
+                        0,
+                        () -> Tool.run(
+                                cluster.dir(),
+                                "",
+                                "sh",
+                                "-c",
+                                "rm -rf $0-copy && cp -r $0 $0-copy",
+                                copied.name()));
             }
             int port = Tool.freePort();
             RealServer coordinator =
@@ -57,7 +66,7 @@ class CopiedClusterTest {
                 try (Wire wire = node.wire()) {
                     assertThat(wire.call("PUT city Bern").isOk()).isTrue();
                 }
-                assertThat(cluster.status().field("health")).isEqualTo("HEALTHY");
+                cluster.awaitHealthy();
                 assertThat(nodeListing(cluster, node)).isEqualTo(before);
             } finally {
                 RealServer.abort(List.of(coordinator, copiedNode));

@@ -85,8 +85,9 @@ class DebianPackageTest {
                 .as("it serves; its log: %s", server.logText())
                 .isTrue();
         String address = "127.0.0.1:" + port;
-        run("/usr/bin/kv", "put", "k", "from the package", "--server", address);
-        assertThat(run("/usr/bin/kv", "get", "k", "--server", address).out())
+        run("/usr/bin/kv", "put", "k", "from the package", "--timeout=60s", "--server", address);
+        assertThat(run("/usr/bin/kv", "get", "k", "--timeout=60s", "--server", address)
+                        .out())
                 .isEqualTo("from the package");
         assertThat(server.stop(Tool.TIMEOUT)).isZero();
         assertThat(dpkg("--purge", "ringkv").out()).contains("the data stays in " + DATA);

@@ -136,13 +136,12 @@ class DiskFaultTest {
         assertAllRun();
     }
 
+    /** A node whose disk fills first hands off its slots, so some nodes may be the primary of none. */
     private boolean refusedEverywhere() throws IOException {
-        for (RealServer node : cluster.nodes()) {
-            try (Wire wire = node.wire()) {
-                for (String key : cluster.keysOf(node, 1)) {
-                    if (!"DISK_FULL".equals(wire.call("PUT " + key + " x").errorCode())) {
-                        return false;
-                    }
+        for (int i = 0; i < 60; i++) {
+            try (Wire wire = cluster.primaryOf("own:" + i).wire()) {
+                if (!"DISK_FULL".equals(wire.call("PUT own:" + i + " x").errorCode())) {
+                    return false;
                 }
             }
         }

@@ -68,7 +68,10 @@ class FailoverTest {
         writers.awaitMore(1_000);
         try (RespWire wire = new RespWire(cluster.nodes().get(0).port())) {
             String library = "#!lua name=l\nredis.register_function('f', function() return 7 end)";
-            assertThat(wire.call("FUNCTION", "LOAD", library)).isEqualTo("$1\r\nl\r\n");
+            Await.until(
+                    "the library is loaded",
+                    Tool.TIMEOUT,
+                    () -> wire.call("FUNCTION", "LOAD", "REPLACE", library).equals("$1\r\nl\r\n"));
         }
         cluster.killAll();
         writers.close();

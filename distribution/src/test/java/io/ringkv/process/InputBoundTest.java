@@ -21,7 +21,7 @@ class InputBoundTest {
     private static final int STALLED = 300;
     private static final int VALUE_BYTES = 1 << 20;
     private static final byte[] ALMOST_ALL = new byte[1_040_000];
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     private static void stall(RealServer server, List<Wire> stalled) throws IOException {
         for (int i = 0; i < STALLED; i++) {

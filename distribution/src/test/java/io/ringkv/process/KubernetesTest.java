@@ -167,9 +167,11 @@ class KubernetesTest {
         List<RealServer> pods = new ArrayList<>();
         IntStream.range(0, PODS).forEach(pod -> pods.add(startPod(pod, SHORT_DOMAIN, inside)));
         awaitHealthy(pods);
-        try (Wire wire = pods.get(0).wire()) {
-            assertThat(wire.call("PUT k v").field("acks")).endsWith("/3");
-        }
+        Await.until("a write has three voters", Tool.TIMEOUT, () -> {
+            try (Wire wire = pods.get(0).wire()) {
+                return String.valueOf(wire.call("PUT k v").field("acks")).endsWith("/3");
+            }
+        });
 
         // A majority restarts with the names from the manifests, while the metadata log still has
         // the short names.
@@ -218,6 +220,7 @@ class KubernetesTest {
                     String status = wire.call("STATUS").toString();
                     return status.contains("health=HEALTHY")
                             && status.contains("nodes=3 ")
+                            && !status.contains(RealCluster.UPGRADE_PENDING)
                             && "SERVING".equals(wire.call("STATS").field("phase"));
                 }
             });

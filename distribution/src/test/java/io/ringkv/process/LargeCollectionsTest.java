@@ -29,15 +29,21 @@ class LargeCollectionsTest extends SharedClusterTestBase {
     @Test
     void aReplyAbove16MiBArrivesWholeFromOneSnapshotAndKeepsItsPlaceInThePipeline()
             throws IOException {
+        Transient.repeat(LargeCollectionsTest::readLongReply);
+    }
+
+    private static void readLongReply() throws IOException {
         RealServer primary = cluster.primaryOf("long");
         try (RespWire wire = new RespWire(cluster.others(primary).get(0).port(), Tool.TIMEOUT)) {
+            Transient.check(wire.call("DEL", "long"));
             StringBuilder expected = new StringBuilder("*" + ELEMENTS + "\r\n");
             for (int first = 0; first < ELEMENTS; first += 20) {
                 List<String> elements = IntStream.range(first, first + 20)
                         .mapToObj(LargeCollectionsTest::element)
                         .toList();
-                assertThat(wire.call(Stream.concat(Stream.of("RPUSH", "long"), elements.stream())
-                                .toList()))
+                assertThat(Transient.check(wire.call(
+                                Stream.concat(Stream.of("RPUSH", "long"), elements.stream())
+                                        .toList())))
                         .startsWith(":");
                 expected.append(RespWire.command(elements).substring("*20\r\n".length()));
             }
@@ -58,7 +64,7 @@ class LargeCollectionsTest extends SharedClusterTestBase {
             wire.send(RespWire.command(List.of("LRANGE", "long", "0", "-1"))
                     + RespWire.command(List.of("DEL", "long"))
                     + RespWire.command(List.of("PING")));
-            assertThat(wire.readReply().contentEquals(expected))
+            assertThat(Transient.check(wire.readReply()).contentEquals(expected))
                     .as("the reply has all elements")
                     .isTrue();
             assertThat(wire.readReply() + wire.readReply()).isEqualTo(":1\r\n+PONG\r\n");

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /** Tests how bin/kv handles its environment: variables, locales, limits and signals. */
 @Tag("process")
 class LauncherTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     @TempDir
     private Path dir;

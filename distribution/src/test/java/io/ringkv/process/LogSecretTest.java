@@ -21,7 +21,7 @@ import java.util.Map;
  */
 @Tag("process")
 class LogSecretTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     @TempDir
     private Path files;
@@ -63,7 +63,7 @@ class LogSecretTest {
     private static boolean acceptsPlaintext(RealCluster cluster, RealServer coordinator)
             throws IOException {
         int logPort = cluster.logPortOf(coordinator);
-        try (Wire wire = Wire.open(logPort, Duration.ofSeconds(5))) {
+        try (Wire wire = Wire.open(logPort, Duration.ofSeconds(30))) {
             return !wire.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").readToEnd().isEmpty();
         }
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Tests scans, exports and loads, through {@code kv} and the Java library. */
 @Tag("process")
@@ -29,7 +30,13 @@ class ManyKeysTest extends SharedClusterTestBase {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static Tool.Result kv(String... arguments) {
-        return Tool.kv(cluster.dir(), "127.0.0.1:" + node.port(), "", arguments);
+        return Tool.kv(
+                cluster.dir(),
+                "",
+                Stream.concat(
+                                Stream.of("--server=127.0.0.1:" + node.port(), "--timeout=60s"),
+                                Stream.of(arguments))
+                        .toList());
     }
 
     private static RingKvClient client() {
@@ -46,7 +53,7 @@ class ManyKeysTest extends SharedClusterTestBase {
     void deleteAllKeys() {
         cluster.startAll();
         cluster.awaitHealthy();
-        assertThat(kv("delete-all", "--yes", "--timeout=30s").exitCode()).isZero();
+        assertThat(kv("delete-all", "--yes").exitCode()).isZero();
     }
 
     /** Covers text, binary data, line endings and an expiry. */
@@ -79,8 +86,8 @@ class ManyKeysTest extends SharedClusterTestBase {
 
     private static Path export(String format, String name) {
         Path file = cluster.dir().resolve(name + format);
-        String command = "\"$0\" export --server 127.0.0.1:" + node.port() + " --format=" + format
-                + " > " + file;
+        String command = "\"$0\" export --timeout=60s --server 127.0.0.1:" + node.port()
+                + " --format=" + format + " > " + file;
         Tool.Result export = Tool.run(cluster.dir(), "", "sh", "-c", command, Tool.KV);
         assertThat(export.err()).contains("exported 4 keys");
         return file;

@@ -18,8 +18,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -65,15 +67,23 @@ class MemoryBudgetTest {
         cluster.close();
     }
 
-    private static void fill(List<String> keys, String value) throws IOException {
-        try (RespWire wire = new RespWire(node.port())) {
-            for (String key : keys) {
-                wire.send(RespWire.command(List.of("SET", key, value)));
+    /** The node may refuse some of the writes while it is short of memory. */
+    private static void fill(List<String> keys, String value) {
+        Set<String> unwritten = new LinkedHashSet<>(keys);
+        Await.until("the keys are written", Tool.TIMEOUT, () -> {
+            List<String> sent = List.copyOf(unwritten);
+            try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
+                for (String key : sent) {
+                    wire.send(RespWire.command(List.of("SET", key, value)));
+                }
+                for (String key : sent) {
+                    if (wire.readReply().equals("+OK\r\n")) {
+                        unwritten.remove(key);
+                    }
+                }
             }
-            for (String key : keys) {
-                assertThat(wire.readReply()).as(key).isEqualTo("+OK\r\n");
-            }
-        }
+            return unwritten.isEmpty();
+        });
     }
 
     /** Each connection sends the text and reads the replies. All stay open until the last one has done so. */

@@ -49,7 +49,8 @@ class MessagesTest extends SharedClusterTestBase {
                                 Tool.TIMEOUT,
                                 () -> play(steps, ports(), version).equals(expected));
                     } else {
-                        assertThat(play(steps, ports(), version)).isEqualTo(expected);
+                        Transient.repeat(() ->
+                                assertThat(play(steps, ports(), version)).isEqualTo(expected));
                     }
                 }
             }
@@ -63,7 +64,7 @@ class MessagesTest extends SharedClusterTestBase {
                 RespWire b = new RespWire(ports.get(1), Tool.TIMEOUT);
                 RespWire c = new RespWire(ports.get(2), Tool.TIMEOUT)) {
             List<RespWire> wires = List.of(a, b, c);
-            a.call("FLUSHALL");
+            Transient.check(a.call("FLUSHALL"));
             for (RespWire wire : wires) {
                 wire.call("HELLO", version);
             }
@@ -76,7 +77,8 @@ class MessagesTest extends SharedClusterTestBase {
                             .toList()));
                 }
                 if (!step.startsWith(">>", 1)) {
-                    transcript.add(step + " " + wire.readReply().replace("\r\n", " "));
+                    transcript.add(
+                            step + " " + Transient.check(wire.readReply()).replace("\r\n", " "));
                 }
             }
         }

@@ -19,7 +19,7 @@ import java.util.List;
  */
 @Tag("process")
 class NewDataDirectoryTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     @TempDir
     private Path dir;

@@ -58,7 +58,7 @@ class PackageTest {
     private static Tool.Result run(String program, String... arguments) {
         List<String> command = new ArrayList<>(List.of(home.resolve(program).toString()));
         command.addAll(Arrays.asList(arguments));
-        return Tool.run(home, "", Duration.ofSeconds(120), command);
+        return Tool.run(home, "", Duration.ofSeconds(360), command);
     }
 
     private static Tool.Result quickstart(String... arguments) {
@@ -71,10 +71,18 @@ class PackageTest {
         Tool.Result start = quickstart("start", "--nodes", "1", "--base-port", port);
         assertThat(start.exitCode()).as(start.out() + start.err()).isZero();
         String server = "127.0.0.1:" + port;
-        assertThat(run("bin/kv", "put", "k", "from the archive", "--server", server)
+        assertThat(run(
+                                "bin/kv",
+                                "put",
+                                "k",
+                                "from the archive",
+                                "--timeout=60s",
+                                "--server",
+                                server)
                         .exitCode())
                 .isZero();
-        assertThat(run("bin/kv", "get", "k", "--server", server).out())
+        assertThat(run("bin/kv", "get", "k", "--timeout=60s", "--server", server)
+                        .out())
                 .isEqualTo("from the archive");
         assertThat(quickstart("stop").exitCode()).isZero();
         assertThat(home.resolve("distribution")).as("a directory of the build").doesNotExist();

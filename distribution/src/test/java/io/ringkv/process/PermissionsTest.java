@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RequestDecoder;
@@ -76,14 +77,14 @@ class PermissionsTest {
                 "SET_USER reader on nopass %R~* +@all -@admin -flushall -flushdb",
                 "SET_USER other on nopass ~other:* +@all -@admin -flushall -flushdb",
                 "SET_USER nothing on nopass ~*")) {
-            Await.until(line, Tool.TIMEOUT, () -> admin.call(line).isOk());
+            changeUsers(line);
         }
         commands = RedisCommands.TABLE.commands().stream()
                 .map(Command::name)
                 .filter(name -> !name.equals("quit"))
                 .toList();
         assertThat(admin.call("AUTH admin x").isOk()).isTrue();
-        assertThat(admin.call("SET_USER default off").isOk()).isTrue();
+        changeUsers("SET_USER default off");
     }
 
     @AfterAll
@@ -204,7 +205,7 @@ class PermissionsTest {
 
     @Test
     void a_user_who_may_count_keys_learns_no_name() throws IOException {
-        assertThat(admin.call("SET_USER counter on nopass +dbsize").isOk()).isTrue();
+        changeUsers("SET_USER counter on nopass +dbsize");
         assertThat(replies(PORT, "AUTH counter x\nCOUNT\nCOUNT --sample\n").lines())
                 .extracting(reply -> reply.split(" ")[0])
                 .containsExactly("OK", "OK", "ERR");
@@ -290,5 +291,12 @@ class PermissionsTest {
         }
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
                 .isEqualTo("rwx------");
+    }
+
+    private static void changeUsers(String line) {
+        Await.until(line, Tool.TIMEOUT, () -> {
+            Reply reply = admin.call(line);
+            return reply.isOk() && reply.field("missing") == null;
+        });
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 class PowerCutTest {
     private static final int KEYS = 400;
     private static final String MAY_HAVE_LOST = "this store may have lost its newest writes";
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     private SimulatedMachines power;
 

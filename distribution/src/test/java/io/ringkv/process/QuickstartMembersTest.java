@@ -129,20 +129,21 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.Result start = quickstart("start", "--nodes", "1", "--base-port", port);
         assertThat(start.exitCode()).as(start.out() + start.err()).isZero();
         String server = "--server=127.0.0.1:" + port;
-        Tool.runOrFail(dir, Tool.KV, "put", "k", "v", server);
+        Tool.runOrFail(dir, Tool.KV, "put", "k", "v", server, "--timeout=60s");
         long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
         Await.until(
                 "the coordinator has exited",
                 Duration.ofSeconds(10),
                 () -> !isRunning(coordinator));
-        Tool.Result status = quickstart("status");
-        assertThat(status.exitCode()).isEqualTo(1);
+        Tool.Result status = Await.exitCode(1, () -> quickstart("status"));
         assertThat(status.out()).startsWith("DEGRADED\n  coordinator is stopped, n1 runs; ");
         Tool.delete(dir.resolve("ringkv-data").resolve("coordinator").resolve("data"));
         Tool.Result again = quickstart("start");
         assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
         assertThat(again.out()).contains("started with --rebuild");
-        assertThat(Tool.run(dir, "", Tool.KV, "get", "k", server).out()).isEqualTo("v");
+        assertThat(Tool.run(dir, "", Tool.KV, "get", "k", server, "--timeout=60s")
+                        .out())
+                .isEqualTo("v");
     }
 }

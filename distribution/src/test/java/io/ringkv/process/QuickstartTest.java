@@ -35,7 +35,8 @@ class QuickstartTest extends QuickstartTestBase {
                 () -> status().exitCode() == 0);
         List<Long> processes = processes(status());
         assertThat(processes).hasSize(4).allMatch(QuickstartTestBase::isRunning);
-        assertThat(quickstart("status", "--output", "json").out())
+        assertThat(Await.exitCode(0, () -> quickstart("status", "--output", "json"))
+                        .out())
                 .startsWith("{\"health\":\"HEALTHY\",\"reasons\":[],\"servers\":[")
                 .contains("\"state\":\"RUNNING\",\"process\":" + processes.get(0) + "}");
 
@@ -92,15 +93,16 @@ class QuickstartTest extends QuickstartTestBase {
         Tool.Result copy = quickstart("start", "--dir", "copy");
         assertThat(copy.exitCode()).as(copy.out()).isEqualTo(1);
         assertThat(copy.out()).contains("keeps its original ports", port);
-        assertThat(quickstart("status").exitCode()).isZero();
+        Await.exitCode(0, () -> quickstart("status"));
         quickstart("stop", "--dir", "copy");
         assertThat(processes(status())).hasSize(2).allMatch(QuickstartTestBase::isRunning);
 
         String server = "127.0.0.1:" + port;
-        assertThat(Tool.kv(dir, server, "", "put", "k", "v").exitCode()).isZero();
+        assertThat(Tool.kv(dir, server, "", "put", "k", "v", "--timeout=60s").exitCode())
+                .isZero();
         long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
-        assertThat(Tool.kv(dir, server, "", "get", "k").out())
+        assertThat(Tool.kv(dir, server, "", "get", "k", "--timeout=60s").out())
                 .as("a command falls back to the node that the previous command discovered")
                 .isEqualTo("v");
     }
@@ -118,8 +120,7 @@ class QuickstartTest extends QuickstartTestBase {
             assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
             assertThat(second.exitCode()).as(second.out() + second.err()).isZero();
             for (String place : List.of("one", "two")) {
-                Tool.Result status = quickstart("status", "--dir", place);
-                assertThat(status.exitCode()).as(status.out()).isZero();
+                Tool.Result status = Await.exitCode(0, () -> quickstart("status", "--dir", place));
                 assertThat(processes(status)).hasSize(2).allMatch(QuickstartTestBase::isRunning);
             }
         } finally {

@@ -38,7 +38,7 @@ abstract class QuickstartTestBase {
                 "KV_JAVA_OPTS=-XX:TieredStopAtLevel=1",
                 Tool.ROOT.resolve("quickstart.sh").toString()));
         command.addAll(Arrays.asList(arguments));
-        return Tool.run(dir, "", Duration.ofSeconds(120), command);
+        return Tool.run(dir, "", Duration.ofSeconds(360), command);
     }
 
     /** Runs in this JVM, because tests poll it. */

@@ -25,6 +25,9 @@ public final class RealCluster implements AutoCloseable {
      */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(240);
 
+    /** Part of the status of a new cluster, until its coordinators have enabled the newest format. */
+    static final String UPGRADE_PENDING = "not known to be upgraded";
+
     private final Path dir;
     private final List<RealServer> coordinators = new ArrayList<>();
     private final int logPort = Tool.freePort();

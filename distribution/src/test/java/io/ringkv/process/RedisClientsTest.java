@@ -18,6 +18,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +36,7 @@ class RedisClientsTest extends SharedClusterTestBase {
 
     @Test
     void allClientsContinueAfterAKill() throws Exception {
-        benchmark(node);
+        Transient.repeat(() -> benchmark(node));
         List<ScriptRounds> scripts = new ArrayList<>();
         scripts.add(new ScriptRounds(cluster.dir(), ScriptRounds.python("rounds.py"), ports()));
         for (String program : List.of("Lock", "Counters", "Django", "Laravel")) {
@@ -60,10 +61,10 @@ class RedisClientsTest extends SharedClusterTestBase {
                         && wire.call("INCR", "counter:__rand_int__").startsWith(":");
             }
         });
-        benchmark(survivor);
+        Transient.repeat(() -> benchmark(survivor));
     }
 
-    private static void benchmark(RealServer server) {
+    private static void benchmark(RealServer server) throws IOException {
         Tool.Result result = Tool.run(
                 cluster.dir(),
                 "",
@@ -79,6 +80,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 "5",
                 "-t",
                 "ping,set,get,incr");
+        Transient.check(result.out() + result.err());
         assertThat(result.exitCode()).as("%s", result).isZero();
         for (String test : List.of("PING_INLINE", "PING_MBULK", "SET", "GET", "INCR")) {
             assertThat(result.out()).contains(test + ": ");

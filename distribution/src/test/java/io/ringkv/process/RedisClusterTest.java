@@ -137,26 +137,31 @@ class RedisClusterTest {
     @Test
     void redisBenchmarkMeasuresEveryNode() throws IOException {
         for (int port : List.of(clusterPort(second), second.port())) {
-            Tool.Result result = Tool.run(
-                    cluster.dir(),
-                    "",
-                    "timeout",
-                    "50",
-                    "redis-benchmark",
-                    "--cluster",
-                    "-p",
-                    Integer.toString(port),
-                    "-q",
-                    "-n",
-                    "500",
-                    "-c",
-                    "6",
-                    "-t",
-                    "set,get,incr,mset");
-            assertThat(result.exitCode()).as("%s", result).isZero();
-            assertThat(result.out())
-                    .contains(" master nodes", "SET: ", "GET: ", "INCR: ")
-                    .doesNotContain("rror");
+            Transient.repeat(() -> benchmark(port));
         }
+    }
+
+    private static void benchmark(int port) throws IOException {
+        Tool.Result result = Tool.run(
+                cluster.dir(),
+                "",
+                "timeout",
+                "50",
+                "redis-benchmark",
+                "--cluster",
+                "-p",
+                Integer.toString(port),
+                "-q",
+                "-n",
+                "500",
+                "-c",
+                "6",
+                "-t",
+                "set,get,incr,mset");
+        Transient.check(result.out() + result.err());
+        assertThat(result.exitCode()).as("%s", result).isZero();
+        assertThat(result.out())
+                .contains(" master nodes", "SET: ", "GET: ", "INCR: ")
+                .doesNotContain("rror");
     }
 }

@@ -123,15 +123,19 @@ class RedisItselfTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void randomCommandsGetTheSameAnswers(long seed) throws IOException {
+        Transient.repeat(() -> compareRandomCommands(seed));
+    }
+
+    private static void compareRandomCommands(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         List<String> mismatches = new ArrayList<>();
         try (RespWire ringKv = new RespWire(node.port());
                 RespWire reference = new RespWire(redis.port())) {
-            ringKv.call("DEL", "a", "b", "c");
+            Transient.check(ringKv.call("DEL", "a", "b", "c"));
             reference.call("DEL", "a", "b", "c");
             for (int i = 0; i < COMMANDS; i++) {
                 List<String> command = command(random, i);
-                String answer = ringKv.call(command);
+                String answer = Transient.check(ringKv.call(command));
                 String expected = reference.call(command);
                 if (!answer.equals(expected) && !isNear(command.get(0), answer, expected)) {
                     mismatches.add(command + ": " + answer + " instead of " + expected);

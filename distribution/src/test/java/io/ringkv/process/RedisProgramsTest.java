@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** Java libraries built on Redis, such as caches and locks, keep working while a node is killed. */
 @Tag("process")
@@ -80,11 +81,11 @@ class RedisProgramsTest extends SharedClusterTestBase {
                 books.put("book" + i, "text" + i);
                 authors.put("author" + i, "name" + i);
             }
-            // A put returns before it is acknowledged, so only values that were read before the
-            // kill must survive.
-            assertAllCached(books, authors);
+            // A put returns before it is sent, and uses another connection than a get. Only values
+            // that were read before the kill must survive.
+            Await.until("every put has arrived", TIMEOUT, () -> allCached(books, authors));
             node.kill9();
-            assertAllCached(books, authors);
+            assertThat(allCached(books, authors)).isTrue();
             Await.result("one entry is evicted", TIMEOUT, () -> books.evictIfPresent("book7"));
             assertThat(cached(books, "book7")).isNull();
             assertThat(cached(books, "book8")).isEqualTo("text8");
@@ -98,11 +99,10 @@ class RedisProgramsTest extends SharedClusterTestBase {
         }
     }
 
-    private static void assertAllCached(Cache books, Cache authors) {
-        for (int i = 0; i < 50; i++) {
-            assertThat(cached(books, "book" + i)).isEqualTo("text" + i);
-            assertThat(cached(authors, "author" + i)).isEqualTo("name" + i);
-        }
+    private static boolean allCached(Cache books, Cache authors) {
+        return IntStream.range(0, 50)
+                .allMatch(i -> ("text" + i).equals(cached(books, "book" + i))
+                        && ("name" + i).equals(cached(authors, "author" + i)));
     }
 
     private static String cached(Cache cache, String key) {

@@ -38,7 +38,8 @@ class ReleasedClientsTest extends SharedClusterTestBase {
     }
 
     private static Tool.Result run(String input, String words) {
-        List<String> command = new ArrayList<>(List.of(releasedKv, "--server=" + coordinator()));
+        List<String> command =
+                new ArrayList<>(List.of(releasedKv, "--server=" + coordinator(), "--timeout=60s"));
         command.addAll(words.isEmpty() ? List.of() : List.of(words.split(" ")));
         return Tool.run(home, input, Tool.TIMEOUT, command);
     }
@@ -114,7 +115,8 @@ class ReleasedClientsTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(strings = {"status", "nodes", "ring", "coordinators", "explain k", "users"})
     void kv_inspects_the_cluster_and_this_build_prints_the_same_json_fields(String command) {
-        List<String> fields = fields(released(command + " --output=json"));
+        List<String> fields = fields(
+                Await.exitCode(0, () -> run("", command + " --output=json")).out());
         assertThat(fields).isNotEmpty();
         assertThat(fields(Tool.kv(home, coordinator(), "", (command + " --output=json").split(" "))
                         .out()))

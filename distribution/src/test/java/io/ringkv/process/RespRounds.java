@@ -113,8 +113,8 @@ final class RespRounds implements AutoCloseable {
         }
         try (RespWire wire = new RespWire(port)) {
             for (String id : done) {
-                assertThat(wire.call("GET", id))
-                        .isEqualTo("$" + id.length() + "\r\n" + id + "\r\n");
+                Transient.repeat(() -> assertThat(Transient.check(wire.call("GET", id)))
+                        .isEqualTo("$" + id.length() + "\r\n" + id + "\r\n"));
             }
         }
     }

@@ -77,6 +77,11 @@ final class RespTable {
     }
 
     static void check(int port, String section, int version, Mode mode) throws IOException {
+        Transient.repeat(() -> checkOnce(port, section, version, mode));
+    }
+
+    private static void checkOnce(int port, String section, int version, Mode mode)
+            throws IOException {
         List<Row> rows = rows(section);
         SoftAssertions softly = new SoftAssertions();
         softly.assertThat(rows).isNotEmpty();
@@ -87,13 +92,13 @@ final class RespTable {
                     .filter(word -> !word.isEmpty())
                     .toList()));
             WrappedCommands wrapped = new WrappedCommands(wire, mode, version);
-            wire.call(delete);
+            Transient.check(wire.call(delete));
             if (version == 3) {
                 softly.assertThat(wire.call("HELLO", "3")).startsWith("%7\r\n");
             }
             for (Row row : rows) {
                 String expected = version == 3 ? row.version3() : row.version2();
-                String answer = wrapped.run(row.words(), expected);
+                String answer = Transient.check(wrapped.run(row.words(), expected));
                 softly.assertThat(isTtlWithinTolerance(row, answer, expected) ? expected : answer)
                         .as(row.line())
                         .isEqualTo(expected);

@@ -29,7 +29,7 @@ import java.util.Random;
 @Tag("process")
 class ServerOptionsTest {
     private static final int VALUE_MAX = 8 << 20;
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     private static Path files;
     private static Path secret;
@@ -174,7 +174,7 @@ class ServerOptionsTest {
         new Random(6).nextBytes(value);
         Path given = Files.write(files.resolve("given"), value);
         Path got = files.resolve("got");
-        String kv = "'" + Tool.KV + "' --server 127.0.0.1:" + node(1).port();
+        String kv = "'" + Tool.KV + "' --timeout=60s --server 127.0.0.1:" + node(1).port();
         Tool.Result put =
                 Tool.run(files, "", "sh", "-c", "cat '" + given + "' | " + kv + " put piped -");
         assertThat(put.err()).isEmpty();

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,15 +53,12 @@ class ShellInPipesTest {
                                             + " \"$0\" put k v --timeout=60s --server " + server,
                                     Tool.KV))
                     .start();
-            Await.until(
-                    "the JVM has started",
-                    Duration.ofSeconds(20),
-                    () -> java(get).isPresent());
+            Await.until("the JVM has started", Tool.TIMEOUT, () -> java(get).isPresent());
             long pid = java(get).orElseThrow().pid();
             // Wait until it has connected, because there is nothing to interrupt before that.
             Await.until(
                     "the command has connected to the node",
-                    Duration.ofSeconds(20),
+                    Tool.TIMEOUT,
                     () -> isConnectedTo(node, pid));
             Tool.run(cluster.dir(), "", "kill", "-INT", Long.toString(pid));
             assertThat(get.waitFor(20, TimeUnit.SECONDS)).isTrue();

@@ -279,11 +279,12 @@ class ShellInTerminalTest implements ShellScreenCases {
     void theShellSurvivesAnUnreachableCluster() throws Exception {
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server 127.0.0.1:1")) {
-            terminal.expect("kv")
-                    .type("get k\r")
-                    .expect("cannot reach 127.0.0.1:1")
-                    .expect("kv (unreachable)")
-                    .type("exit\r");
+            terminal.expect("kv").type("get k\r").expect("cannot reach 127.0.0.1:1");
+            Await.until(
+                    "the prompt says so",
+                    Tool.TIMEOUT,
+                    () -> terminal.type("\r").screen().contains("kv (unreachable)"));
+            terminal.type("exit\r");
             assertThat(terminal.exitCode()).isZero();
         }
     }

@@ -152,9 +152,13 @@ interface ShellScreenCases {
     default void noColorAndDumbTerminalsDisableColours() throws Exception {
         String green = "\u001b[32mkv";
         try (Terminal terminal = shell()) {
-            terminal.expect("kv> ").type("ping\r").expect("PONG").type("exit\r");
-            assertThat(terminal.exitCode()).isZero();
-            assertThat(terminal.raw()).contains(green);
+            terminal.expect("kv> ").type("ping\r").expect("PONG");
+            // The health is checked in the background, and shows in the next prompt.
+            Await.until(
+                    "the prompt is green",
+                    Tool.TIMEOUT,
+                    () -> terminal.type("\r").raw().contains(green));
+            assertThat(terminal.type("exit\r").exitCode()).isZero();
         }
         try (Terminal terminal = shell("NO_COLOR=1")) {
             terminal.expect("kv> ").type("ping\r").expect("PONG").type("exit\r");

@@ -16,7 +16,7 @@ import java.util.Map;
 /** The only replica of some slots is damaged. The store is not quarantined, and an operator decides what to do. */
 @Tag("process")
 class SoleReplicaTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
 
     private static RealCluster start(String... options) throws IOException {
         return RealCluster.embedded(

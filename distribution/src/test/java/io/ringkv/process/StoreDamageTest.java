@@ -51,7 +51,7 @@ class StoreDamageTest extends StoreDamageTestBase {
         cluster.nodes().forEach(RealServer::start);
         Await.until(
                 "the status reports the lost majority",
-                Duration.ofSeconds(40),
+                Tool.TIMEOUT,
                 () -> kv("status").out().contains("kv accept-loss"));
         assertThat(kv("doctor").out())
                 .contains("a majority of the stores of these slots is gone", "kv accept-loss");
@@ -60,7 +60,7 @@ class StoreDamageTest extends StoreDamageTestBase {
         assertThat(unconfirmed.err()).contains("16399 slots", "--yes");
         Await.until(
                 "accept-loss succeeds once the third replica is up",
-                Duration.ofSeconds(20),
+                Tool.TIMEOUT,
                 () -> kv("accept-loss", "--yes").exitCode() == 0);
         cluster.awaitHealthy();
         assertAllKeysPresent();

@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -61,8 +60,8 @@ final class Terminal implements AutoCloseable {
 
     /** Waits until the text appears after the previous match. */
     Terminal expect(String text) throws IOException {
-        boolean found = Await.holdsWithin(
-                Duration.ofSeconds(20), () -> screen().indexOf(text, searchFrom) >= 0);
+        boolean found =
+                Await.holdsWithin(Tool.TIMEOUT, () -> screen().indexOf(text, searchFrom) >= 0);
         assertThat(found).as("%s on the screen: %s", text, screen()).isTrue();
         searchFrom = screen().indexOf(text, searchFrom) + text.length();
         return this;

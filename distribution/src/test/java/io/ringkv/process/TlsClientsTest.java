@@ -158,6 +158,7 @@ class TlsClientsTest {
     void jedis_sends_and_gets_large_values() throws Exception {
         String value = "v".repeat(900_000);
         var config = DefaultJedisClientConfig.builder()
+                .timeoutMillis(60_000)
                 .sslOptions(redis.clients.jedis.SslOptions.builder()
                         .truststore(writeTrustStore().toFile(), PASSWORD)
                         .trustStoreType("PKCS12")

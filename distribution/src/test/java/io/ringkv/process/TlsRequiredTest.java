@@ -99,8 +99,7 @@ class TlsRequiredTest {
                     trust, "--tls-cert=" + certificate, "--tls-key=" + key, "put", "closed", "1"
                 });
         for (String[] command : commands) {
-            Tool.Result done = Tool.kv(cluster.dir(), address(node), "", command);
-            assertThat(done.exitCode()).as(done.err()).isZero();
+            Await.usersChanged(() -> Tool.kv(cluster.dir(), address(node), "", command));
         }
         String[] tls = {"--tls", "--cacert", caFile.toString(), "GET", "closed"};
         assertThat(redisCli(cluster, node, tls)).startsWith("NOPERM");

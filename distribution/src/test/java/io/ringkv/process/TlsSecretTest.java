@@ -18,7 +18,7 @@ import java.util.Map;
 /** Servers with a wrong secret, or none, in a cluster that requires TLS. */
 @Tag("process")
 class TlsSecretTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
     private static final String SECRET_MISMATCH = "the cluster secret does not match";
 
     @TempDir

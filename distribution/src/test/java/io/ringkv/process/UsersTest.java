@@ -51,7 +51,7 @@ class UsersTest {
     void a_user_has_the_same_permissions_everywhere_and_after_a_restart() throws IOException {
         Path password = cluster.dir().resolve("password");
         Files.writeString(password, "s3cret\n");
-        Tool.Result set = kv(
+        Await.usersChanged(() -> kv(
                 "users",
                 "set",
                 "--new-password-file=" + password,
@@ -60,8 +60,7 @@ class UsersTest {
                 "on",
                 "~app:*",
                 "+@all",
-                "-@admin");
-        assertThat(set.exitCode()).as(set.err()).isZero();
+                "-@admin"));
 
         RealServer node = cluster.nodes().get(0);
         try (Jedis jedis = new Jedis("127.0.0.1", node.port(), TIMEOUT_MILLIS)) {
@@ -76,7 +75,9 @@ class UsersTest {
         List<HostAndPort> servers = List.of(new HostAndPort("127.0.0.1", node.port()));
         try (RingKvClient client =
                 RingKvClient.connect("test", servers, new Credentials("app", "s3cret"))) {
-            assertThat(client.get("app:1").join()).isPresent();
+            assertThat(Await.result(
+                            "the login", Tool.TIMEOUT, () -> client.get("app:1").join()))
+                    .isPresent();
             assertThatThrownBy(() -> client.put("other", "x").join())
                     .hasCauseInstanceOf(KvException.class)
                     .hasMessageContaining("no key pattern");
@@ -90,6 +91,7 @@ class UsersTest {
                 "s3cret",
                 Tool.KV,
                 "--server=" + node.address(),
+                "--timeout=60s",
                 "export",
                 "app:",
                 "--after=a",
@@ -99,11 +101,14 @@ class UsersTest {
 
         Tool.Result last = kv("users", "set", "default", "off");
         assertThat(last.err()).contains("nobody could change users any more");
-        assertThat(kv("users", "set", "admin", "on", "nopass", "~*", "+@all").exitCode())
-                .isZero();
+        Await.usersChanged(() -> kv("users", "set", "admin", "on", "nopass", "~*", "+@all"));
         assertThat(kv("users", "set", "default", "off").exitCode()).isZero();
-        assertThat(HttpTest.send(node, "GET", "/v1/keys/app:1", "").statusCode())
-                .isEqualTo(401);
+        for (RealServer each : cluster.nodes()) {
+            Await.until(
+                    "a login is required",
+                    Tool.TIMEOUT,
+                    () -> HttpTest.send(each, "GET", "/v1/keys/app:1", "").statusCode() == 401);
+        }
         Await.until(
                 "probes need no login",
                 Tool.TIMEOUT,

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -87,7 +86,7 @@ class WindowsLauncherTest {
         Tool.Result result = cmd("a java", line);
         Await.until(
                 line + " starts a program; " + result.out() + result.err(),
-                Duration.ofSeconds(30),
+                Tool.TIMEOUT,
                 () -> Files.exists(outputFile));
         return Files.readString(outputFile);
     }

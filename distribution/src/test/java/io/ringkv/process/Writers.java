@@ -151,10 +151,10 @@ public final class Writers implements AutoCloseable {
                 .flatMap(writer -> writer.known.entrySet().stream())
                 .toList();
         for (int first = 0; first < nodes.size(); first++) {
-            try (Wire wire = nodes.get(first).wire()) {
+            try (Wire wire = nodes.get(first).wire(Tool.TIMEOUT)) {
                 for (int i = first; i < keys.size(); i += nodes.size()) {
                     String key = keys.get(i).getKey();
-                    checkOne(key, keys.get(i).getValue(), wire.call("GET " + key));
+                    checkOne(key, keys.get(i).getValue(), Transient.call(wire, "GET " + key));
                 }
             }
         }

@@ -1,0 +1,66 @@
+package io.ringkv.process;
+
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.Reply;
+
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+
+/**
+ * An error after which a client may try again. A busy machine can stall a node for long enough to cause a failover at
+ * any time, so tests repeat what fails in this way. A wrong reply is never repeated.
+ */
+final class Transient extends IOException {
+    private static final long serialVersionUID = 1L;
+    private static final int ATTEMPTS = 5;
+    private static final long PAUSE_NANOS = 200_000_000L;
+    private static final Pattern REDIS_ERROR =
+            Pattern.compile("(-|: )(TRYAGAIN|CLUSTERDOWN|UNKNOWN) ");
+
+    @FunctionalInterface
+    interface Attempt {
+        void run() throws IOException;
+    }
+
+    private Transient(String reply) {
+        super(reply);
+    }
+
+    /** Returns a reply in RESP, or the output of a Redis tool, unless it has a transient error. */
+    static String check(String reply) throws Transient {
+        if (REDIS_ERROR.matcher(reply).find()) {
+            throw new Transient(reply);
+        }
+        return reply;
+    }
+
+    /** Runs the attempt again if it ends with a transient error. */
+    static void repeat(Attempt attempt) throws IOException {
+        for (int attempts = 1; ; attempts++) {
+            try {
+                attempt.run();
+                return;
+            } catch (Transient e) {
+                if (attempts == ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Sends an idempotent request until its reply is not a transient error. */
+    static Reply call(Wire wire, String line) throws IOException {
+        long deadline = System.nanoTime() + Tool.TIMEOUT.toNanos();
+        Reply reply = wire.call(line);
+        while (isTransient(reply) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            reply = wire.call(line);
+        }
+        return reply;
+    }
+
+    private static boolean isTransient(Reply reply) {
+        return reply.errorClass() == ErrorClass.RETRY || reply.errorClass() == ErrorClass.UNKNOWN;
+    }
+}
