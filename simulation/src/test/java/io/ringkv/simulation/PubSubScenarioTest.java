@@ -108,4 +108,19 @@ class PubSubScenarioTest extends Scenario {
         script.redis(replicas.get(0)).send("EVAL", source, "1", KEY, "b".repeat(1_000));
         script.waitFor("the messages", () -> subscriber.received().size() == 3);
     }
+
+    @Test
+    void a_subscriber_is_disconnected_if_a_node_that_was_taken_for_dead_has_published() {
+        script.cut(replicas.get(0), replicas.get(1));
+        script.cut(replicas.get(0), replicas.get(2));
+        script.seconds(2);
+        RedisClient subscriber = script.redis(replicas.get(1)).send("SUBSCRIBE news");
+        script.waitFor("the subscription", () -> !subscriber.received().isEmpty());
+
+        assertThat(script.redis(replicas.get(0), "PUBLISH news one")).isEqualTo("0");
+        script.heal();
+        script.seconds(3);
+
+        assertThat(subscriber.received()).containsExactly("[subscribe, news, 1]", "closed");
+    }
 }

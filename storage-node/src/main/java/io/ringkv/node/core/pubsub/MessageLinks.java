@@ -74,6 +74,9 @@ final class MessageLinks {
         long inFrame;
         boolean hasSubscriptions;
 
+        /** The value of {@link #publications} when the last frame arrived. */
+        long publicationsAtFrame;
+
         Link(Peer peer) {
             this.peer = peer;
         }
@@ -115,6 +118,7 @@ final class MessageLinks {
 
     private List<Link> dead = List.of();
     private long lastStreamId;
+    private long publications;
     private long majorityAt = Long.MAX_VALUE;
     private boolean isStarted;
     private boolean isCutOff;
@@ -169,6 +173,11 @@ final class MessageLinks {
             if (number != 1 || from.superseded()) {
                 return UNKNOWN_STREAM;
             }
+            // A peer that has taken this node for dead has accepted subscriptions without telling it.
+            boolean wasTakenForDead = frame.has(Option.RESEND) && from.incarnation() == link.inIncarnation;
+            if (wasTakenForDead && publications != link.publicationsAtFrame) {
+                reportGap(from.node());
+            }
             link.forgetInbound();
             link.inIncarnation = from.incarnation();
             link.inStream = stream;
@@ -184,6 +193,7 @@ final class MessageLinks {
         }
         if (number > link.inFrame || !config.rules().isEnabled(Rule.P3)) {
             link.inFrame = number;
+            link.publicationsAtFrame = publications;
             MessageStream.read(frame.requiredValue(), link);
         }
         return Reply.ok();
@@ -291,6 +301,7 @@ final class MessageLinks {
 
     /** Records that a message was published without regard to the nodes that count as dead, which may still be alive. */
     void published() {
+        publications++;
         dead.forEach(link -> link.hasGap = true);
     }
 }
