@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 runs=${1:-3} requests=${2:-100000} sizes=${3:-10 10000 1000000}
 work=$(mktemp -d)
+. benchmarks/measure.sh
 names=() ports=() pids=()
 finish() {
     # shellcheck disable=SC2046
@@ -27,11 +28,6 @@ add Valkey 6390 $!
 kvrocks --bind 127.0.0.1 --port 6395 --dir "$work/kvrocks" >"$work/kvrocks.log" 2>&1 &
 add Kvrocks 6395 $!
 
-ticks() {
-    local pid
-    for pid in $1; do sed 's/.*) //' "/proc/$pid/stat"; done | awk '{sum += $12 + $13} END {print sum}'
-}
-
 # Prints ops/s and the microseconds of CPU per request. Arguments: the server's index, requests, options of the benchmark.
 run() {
     local before rate
@@ -40,7 +36,6 @@ run() {
     echo "$rate $(($(ticks "${pids[$1]}") - before))" |
         awk -v n="$2" -v hz="$(getconf CLK_TCK)" '{printf "%d %.1f\n", $1, $2 * 1000000 / hz / n}'
 }
-median() { cut -d ' ' -f "$2" "$work/$1" | sort -n | awk '{v[NR]=$1} END {print v[int((NR+1)/2)]}'; }
 
 # Prints one row. Arguments: its title, requests, options of the benchmark.
 row() {

@@ -8,6 +8,7 @@ cd "$(dirname "$0")/.."
 pairs=${1:-5} seconds=${2:-1} pattern=${3:-.}
 ringkv_port=5701 peer_port=6390
 work=$(mktemp -d)
+. benchmarks/measure.sh
 running="" ringkv_pids="" peer_pids=""
 
 # ---- servers
@@ -75,11 +76,6 @@ start() {
 
 # ---- measuring
 
-ticks() {
-    local pid
-    for pid in $1; do sed 's/.*) //' "/proc/$pid/stat"; done | awk '{sum += $12 + $13} END {print sum}'
-}
-
 # Prints ops/s and the microseconds of CPU per operation. An error reply ends the benchmark, and so this script.
 # Arguments: process ids, the share of the requests that count as operations, options of the benchmark.
 run() {
@@ -90,8 +86,6 @@ run() {
     awk "BEGIN { rate = $rate * $2
         printf \"%d %.1f\n\", rate, ($(ticks "$1") - $before) * 1e6 / $(getconf CLK_TCK) / rate / $seconds }"
 }
-
-median() { cut -d ' ' -f "$2" "$work/$1" | sort -n | awk '{v[NR] = $1} END {print v[int((NR + 1) / 2)]}'; }
 
 # Returns whether a row is selected, and then starts its servers unless they run. Arguments: setup, title, depth.
 prepare() {

@@ -132,7 +132,8 @@ public final class RealServer {
         words.addAll(Arrays.asList(more));
         Map<String, String> environment = new HashMap<>();
         environment.put("KV_HTTP_PORT", command.contains("server") ? "0" : "" + httpPort);
-        // The default depends on the machine's memory.
+        // The defaults depend on the machine.
+        environment.put("KV_SHARDS", System.getProperty("ringkv.server.shards", "1"));
         environment.put("KV_MAX_VALUE_BYTES", "1048576");
         try {
             process = embedded ? embed(words, environment) : spawn(words, environment);

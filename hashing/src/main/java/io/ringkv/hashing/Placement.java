@@ -1,6 +1,11 @@
 package io.ringkv.hashing;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The replica set of every slot, as a list of node ids with the preferred primary first. Immutable, with O(1) lookup.
@@ -9,7 +14,8 @@ import java.util.List;
  * hashing with bounded loads"). Slots are visited in a fixed pseudo-random order. The walk skips a node that holds
  * {@code ceil((1 + loadBound) * its fair share)} of all replicas or, when choosing a primary, of all primaries. Each
  * slot always has min(replicas, nodes) distinct nodes. {@link DatabasePlacement} then gives databases 1–15 the replica
- * sets of some of these slots.
+ * sets of some of these slots. Slots are placed on nodes first and then on their {@link Shards}, so no node has two
+ * replicas of a slot.
  */
 public final class Placement {
     private final List<RingMember> members;
@@ -30,16 +36,40 @@ public final class Placement {
      */
     public static Placement compute(List<RingMember> members, RingSettings settings) {
         Ring ring = Ring.of(members, settings);
+        List<List<String>> nodes = new PlacementBuilder(ring, settings).replicaSets();
+        boolean hasShards = members.stream().anyMatch(member -> Shards.indexOf(member.id()) > 0);
         return new Placement(
-                ring.members(), settings, new PlacementBuilder(ring, settings).replicaSets());
+                ring.members(), settings, hasShards ? onShards(nodes, members) : nodes);
     }
 
-    /** Returns the nodes that hold a slot, its preferred primary first. */
+    /**
+     * Replaces each node by one of its shards. A shard gets a range of slots, so that nodes with equally many shards
+     * replicate from shard to shard, and a turn's records go to few peers.
+     */
+    private static List<List<String>> onShards(List<List<String>> nodes, List<RingMember> members) {
+        Map<String, List<String>> shardsOf = members.stream()
+                .map(RingMember::id)
+                .sorted(Comparator.comparingInt(Shards::indexOf))
+                .collect(Collectors.groupingBy(Shards::nodeOf, TreeMap::new, Collectors.toList()));
+        return IntStream.range(0, nodes.size())
+                .mapToObj(slot -> nodes.get(slot).stream()
+                        .map(node -> shardFor(slot, shardsOf.getOrDefault(node, List.of())))
+                        .toList())
+                .toList();
+    }
+
+    private static String shardFor(int slot, List<String> shards) {
+        int database = Slots.databaseOf(slot);
+        return shards.get(
+                database == 0 ? slot * shards.size() / Slots.COUNT : database % shards.size());
+    }
+
+    /** Returns the members that hold a slot, its preferred primary first. */
     public List<String> replicasOf(int slot) {
         return replicaSets.get(Slots.check(slot, Slots.ALL));
     }
 
-    /** Returns the members, ordered by id. */
+    /** Returns the nodes, ordered by id. */
     public List<RingMember> members() {
         return members;
     }

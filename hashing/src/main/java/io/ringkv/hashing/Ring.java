@@ -37,12 +37,12 @@ public final class Ring {
     }
 
     /**
-     * Builds the ring of these members, in any order.
+     * Builds the ring of these members, in any order. The shards of one node are one member of the ring.
      *
      * @throws IllegalArgumentException if two members have the same id
      */
     public static Ring of(List<RingMember> members, RingSettings settings) {
-        List<RingMember> sorted = sorted(members);
+        List<RingMember> sorted = RingMember.nodesOf(sorted(members));
         List<Point> points = new ArrayList<>();
         MessageDigest sha256 = sha256();
         for (int owner = 0; owner < sorted.size(); owner++) {

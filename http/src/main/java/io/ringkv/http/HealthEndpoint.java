@@ -54,7 +54,7 @@ public final class HealthEndpoint implements Endpoint {
     }
 
     private HttpReply live() {
-        long seconds = TimeUnit.NANOSECONDS.toSeconds(loop.turnAgeNanos());
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(loop.longestTurnAgeNanos());
         return seconds <= STALL_SECONDS_MAX
                 ? HttpReply.text(200, "live")
                 : HttpReply.text(503, "the event loop has been stalled for " + seconds + " s");

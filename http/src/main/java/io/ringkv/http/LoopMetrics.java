@@ -50,7 +50,7 @@ public final class LoopMetrics implements MetricSource {
                         stats.connectionsMax())
                 .counter(
                         "loop_busy_seconds",
-                        "CPU time of the event loop thread; a rate of 1 means that it is saturated.",
-                        stats.cpuNanos() / NANOS_PER_SECOND);
+                        "Mean CPU time of the event loop threads; a rate of 1 means that they are saturated.",
+                        stats.cpuNanos() / NANOS_PER_SECOND / stats.loops());
     }
 }

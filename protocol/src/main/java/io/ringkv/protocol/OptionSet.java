@@ -153,6 +153,7 @@ final class OptionSet {
             TERM,
             FORMAT,
             CLUSTER_PORT,
+            Option.SHARDS,
             Option.USERS);
     static final OptionSet CHANGE = of(PLAN, IF_EPOCH);
     static final OptionSet DRAIN = of(CANCEL, PLAN, IF_EPOCH);

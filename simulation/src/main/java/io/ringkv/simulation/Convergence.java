@@ -58,7 +58,7 @@ final class Convergence {
     boolean everySlotServed() {
         View view = cluster.view();
         return view.formed()
-                && cluster.nodes().stream()
+                && cluster.members().stream()
                         .allMatch(node -> node.running()
                                 && cluster.core(node).recovering() == 0
                                 && cluster.core(node).epoch() == view.epoch());
@@ -69,16 +69,17 @@ final class Convergence {
                 && cluster.replicas().firstOutOfSyncSlot() < 0
                 && hasNoSuspectSlots()
                 && hasNoBacklog()
+                && cluster.hasNoSurplusShards()
                 && cluster.coordinators().slotsToMove() == 0;
     }
 
     private boolean hasNoSuspectSlots() {
-        return cluster.nodes().stream()
+        return cluster.members().stream()
                 .allMatch(node -> cluster.core(node).suspectSlotCount() == 0);
     }
 
     private boolean hasNoBacklog() {
-        return cluster.nodes().stream()
+        return cluster.members().stream()
                 .allMatch(node -> cluster.core(node).backlog().isEmpty());
     }
 
@@ -112,7 +113,7 @@ final class Convergence {
         View view = cluster.view();
         for (RowSpace space : List.of(RowSpace.DATA, RowSpace.REQUEST, RowSpace.TOMBSTONE)) {
             Map<String, String> allRows = new TreeMap<>();
-            for (SimHost node : cluster.nodes()) {
+            for (SimHost node : cluster.members()) {
                 cluster.disks().rows(node, space).forEach((key, row) -> {
                     int slot = Integer.parseInt(key.substring(0, key.indexOf(' ')));
                     Assignment assignment = view.assignment(slot);
@@ -131,7 +132,7 @@ final class Convergence {
 
     private void requireEverywhere(RowSpace space, Map<String, String> allRows) {
         View view = cluster.view();
-        for (SimHost node : cluster.nodes()) {
+        for (SimHost node : cluster.members()) {
             Map<String, String> rows = cluster.disks().rows(node, space);
             allRows.forEach((key, row) -> {
                 int slot = Integer.parseInt(key.substring(0, key.indexOf(' ')));
@@ -155,7 +156,7 @@ final class Convergence {
         StringBuilder diagnosis = new StringBuilder("the view has epoch " + view.epoch() + ", and "
                 + cluster.coordinators().slotsToMove() + " slots remain to be moved");
         int slot = Math.max(0, cluster.replicas().firstOutOfSyncSlot());
-        for (SimHost node : cluster.nodes()) {
+        for (SimHost node : cluster.members()) {
             diagnosis.append("\n    ").append(node.name());
             if (node.running()) {
                 NodeCore core = cluster.core(node);

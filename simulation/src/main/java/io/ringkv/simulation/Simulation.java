@@ -148,6 +148,7 @@ public final class Simulation {
     /** Runs the simulation to its end, and checks the history. */
     public Outcome run() {
         try {
+            faults.prepare();
             cluster.startAll();
             waitFor("the cluster to form", 30 * SECOND, convergence::everySlotServed);
             waitFor(
@@ -249,7 +250,7 @@ public final class Simulation {
     }
 
     private boolean usersAreEverywhere() {
-        return cluster.nodes().stream()
+        return cluster.members().stream()
                 .filter(node -> node.actor() != null)
                 .allMatch(node -> cluster.core(node).usersVersion() > 0);
     }

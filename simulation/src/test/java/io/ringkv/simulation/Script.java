@@ -116,20 +116,13 @@ final class Script {
         Assignment assignment =
                 cluster.view().assignment(Slots.of(key.getBytes(StandardCharsets.UTF_8)));
         List<SimHost> replicaHosts = new ArrayList<>();
-        replicaHosts.add(host(assignment.primary()));
+        replicaHosts.add(cluster.member(assignment.primary()));
         for (Disk voter : assignment.voters()) {
             if (!voter.node().equals(assignment.primary())) {
-                replicaHosts.add(host(voter.node()));
+                replicaHosts.add(cluster.member(voter.node()));
             }
         }
         return replicaHosts;
-    }
-
-    private SimHost host(String name) {
-        return cluster.nodes().stream()
-                .filter(node -> node.name().equals(name))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Returns the wall-clock time that HELLO would put into a session id. */

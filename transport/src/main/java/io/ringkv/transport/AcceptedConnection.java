@@ -13,7 +13,6 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.redis.VerbPermissions;
-import io.ringkv.transport.auth.PasswordRequests;
 import io.ringkv.transport.flow.OrderingBarrier;
 import io.ringkv.transport.flow.Pipeline;
 import io.ringkv.transport.flow.ReadSlice;
@@ -39,7 +38,7 @@ final class AcceptedConnection extends PausableConnection {
     /** Netty's largest read, plus the unread remainder of the previous read. */
     private static final int READ_BYTES_MAX = 128 << 10;
 
-    private final LocalReplies localReplies;
+    private final Connections owner;
     private final ReplyClock clock;
 
     private final boolean loopback;
@@ -49,7 +48,6 @@ final class AcceptedConnection extends PausableConnection {
     private final ProtocolNegotiator negotiator;
     private final OrderingBarrier barrier = new OrderingBarrier();
     private final Admission admission;
-    private final PasswordRequests passwordRequests;
     private final InputBudget.Share inputShare;
     private final Responder responder;
     private final Pipeline pipeline;
@@ -60,7 +58,7 @@ final class AcceptedConnection extends PausableConnection {
     AcceptedConnection(
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
         super(id, owner);
-        this.localReplies = owner.localReplies();
+        this.owner = owner;
         this.clock = owner.turns().clock();
         this.loopback = channel.remoteAddress() instanceof InetSocketAddress from
                 && from.getAddress().isLoopbackAddress();
@@ -69,7 +67,6 @@ final class AcceptedConnection extends PausableConnection {
         this.nodeLimits = nodeLimits;
         this.inputShare = owner.inputBudget().share(this);
         this.admission = new Admission(owner.users());
-        this.passwordRequests = owner.passwordRequests();
         this.negotiator = new ProtocolNegotiator(
                 clusterMode -> owner.newClient(id, channel, clusterMode),
                 admission.login(),
@@ -142,7 +139,7 @@ final class AcceptedConnection extends PausableConnection {
 
     private void closeUnlessServer() {
         if (!isServer && !draining() && !closing()) {
-            turns().input(actor -> refuse(Refusal.of(Connections.tooManyConnections(), true)));
+            turns().input(actor -> refuse(Refusal.of(ConnectionLimit.EXCEEDED, true)));
         }
     }
 
@@ -241,7 +238,7 @@ final class AcceptedConnection extends PausableConnection {
         long sequence = pipeline.arrived(request);
         turns().slice().countBytes(request, pipeline.expectedReplyBytes());
         if (!isServer && admission.rejectsOverLimit(request)) {
-            sendReply(sequence, Connections.tooManyConnections());
+            sendReply(sequence, ConnectionLimit.EXCEEDED);
             closeAfterReplies();
             return;
         }
@@ -249,7 +246,15 @@ final class AcceptedConnection extends PausableConnection {
             servePasswordRequest(sequence, request);
             return;
         }
-        Reply local = localReplies.replyTo(request, loopback || isServer);
+        NodeWideRequests nodeWide = owner.shards().handlerOf(request);
+        if (nodeWide != null) {
+            var unused = nodeWide.execute(request)
+                    .thenAcceptAsync(
+                            reply -> turns().input(any -> sendReply(sequence, reply)),
+                            owner.loop());
+            return;
+        }
+        Reply local = owner.localReplies().replyTo(request, loopback || isServer);
         if (local != null) {
             sendReply(sequence, local);
             if (request.verb() == Verb.QUIT) {
@@ -286,7 +291,7 @@ final class AcceptedConnection extends PausableConnection {
     private void servePasswordRequest(long sequence, Request request) {
         blockReading();
         String host = clientAddress.substring(0, Math.max(0, clientAddress.lastIndexOf(':')));
-        passwordRequests.handle(admission.login(), request, host, next -> {
+        owner.passwordRequests().handle(admission.login(), request, host, next -> {
             unblockReading();
             if (next instanceof Request hashedRequest && !closing()) {
                 turns().input(actor ->

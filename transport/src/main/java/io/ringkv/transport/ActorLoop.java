@@ -1,10 +1,5 @@
 package io.ringkv.transport;
 
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -20,12 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.BindException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,30 +24,35 @@ import java.util.function.LongSupplier;
 
 /**
  * The event loop thread that drives one actor. Every event of the actor passes through it, so the actor needs no lock.
- * This class owns the event loop and the listening sockets; {@link Connections} owns the connections, and {@link Turns}
+ * {@link Listeners} owns the listening sockets, {@link Connections} the connections, and {@link Turns}
  * groups events into turns, which are iterations of the event loop.
  */
 public final class ActorLoop implements AutoCloseable {
-    private static final int BACKLOG = 1024;
-
-    private final Sockets sockets;
     private final IoThread loop;
     private final Turns turns;
     private final Connections connections;
-    private final List<Channel> listening = new CopyOnWriteArrayList<>();
+    private final Listeners listeners;
+    private final ShardGroup shards;
+    private final int shard;
 
     private ActorLoop(
             String name,
+            ShardGroup shards,
+            int shard,
             Limits limits,
             long bytesMax,
             @Nullable LongSupplier stallClock,
             SlowLog slowLog,
             Consumer<Throwable> onFailure) {
-        sockets = Sockets.best();
+        this.shards = shards;
+        this.shard = shard;
+        Sockets sockets = Sockets.best();
         loop = new IoThread(new DefaultThreadFactory(name), sockets.ioHandlers());
         turns = new Turns(loop, onFailure);
         LongSupplier clock = stallClock == null ? turns.clock()::now : stallClock;
-        connections = new Connections(loop, sockets, turns, limits, bytesMax, clock, slowLog);
+        connections =
+                new Connections(loop, sockets, turns, shards, limits, bytesMax, clock, slowLog);
+        listeners = new Listeners(sockets, connections);
     }
 
     /** @param onFailure receives the exception that the actor threw, once; the actor gets no events afterwards */
@@ -67,8 +63,20 @@ public final class ActorLoop implements AutoCloseable {
     /** @param slowAfter {@code SLOWLOG} records requests that take at least this long; zero records every request */
     public static ActorLoop create(
             String name, Limits limits, Duration slowAfter, Consumer<Throwable> onFailure) {
-        long bytesMax = OutputBudget.bytesMax(limits);
-        return new ActorLoop(name, limits, bytesMax, null, new SlowLog(slowAfter), onFailure);
+        return create(name, new ShardGroup(1), 0, limits, slowAfter, onFailure);
+    }
+
+    /** Creates the loop of a shard, which joins its group when it runs. Only the first shard's loop may listen. */
+    public static ActorLoop create(
+            String name,
+            ShardGroup shards,
+            int shard,
+            Limits limits,
+            Duration slowAfter,
+            Consumer<Throwable> onFailure) {
+        long bytesMax = OutputBudget.bytesMax(limits, shards.capacity());
+        return new ActorLoop(
+                name, shards, shard, limits, bytesMax, null, new SlowLog(slowAfter), onFailure);
     }
 
     /**
@@ -80,7 +88,19 @@ public final class ActorLoop implements AutoCloseable {
      */
     static ActorLoop create(long bytesMax, LongSupplier stallClock, Consumer<Throwable> onFailure) {
         SlowLog slowLog = new SlowLog(SlowLog.SLOW_AFTER);
-        return new ActorLoop("test", Limits.DEFAULT, bytesMax, stallClock, slowLog, onFailure);
+        return new ActorLoop(
+                "test",
+                new ShardGroup(1),
+                0,
+                Limits.DEFAULT,
+                bytesMax,
+                stallClock,
+                slowLog,
+                onFailure);
+    }
+
+    Connections connections() {
+        return connections;
     }
 
     /** Returns the network through which the actor sends; for the event loop thread only. */
@@ -94,13 +114,14 @@ public final class ActorLoop implements AutoCloseable {
      */
     public void run(Actor actor) {
         loop.execute(() -> {
+            shards.started(shard, this);
             turns.begin(actor);
             var unused = loop.scheduleAtFixedRate(
                     this::tick,
                     Actor.TICK_PERIOD_NANOS,
                     Actor.TICK_PERIOD_NANOS,
                     TimeUnit.NANOSECONDS);
-            listening.forEach(this::acceptIfRunning);
+            listeners.acceptIfRunning();
         });
     }
 
@@ -130,60 +151,12 @@ public final class ActorLoop implements AutoCloseable {
 
     /** Listens on one more port; 0 picks a free one. Returns the port. */
     public int bind(String host, int port, PortKind kind) throws IOException {
-        ChannelFuture bound = new ServerBootstrap()
-                .group(loop)
-                .channel(sockets.serverChannel())
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                .option(ChannelOption.AUTO_READ, false)
-                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, Connection.WATER_MARK)
-                .childHandler(new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        Sockets.probeWhenIdle(channel);
-                        connections.accept(channel, kind);
-                    }
-                })
-                .bind(host, port)
-                .awaitUninterruptibly();
-        Throwable cause = bound.cause();
-        if (cause != null) {
-            throw cannotListen(host, port, kind.option(), cause);
-        }
-        listening.add(bound.channel());
-        loop.execute(() -> acceptIfRunning(bound.channel()));
-        return portOf(bound.channel());
-    }
-
-    private void acceptIfRunning(Channel server) {
-        if (turns.running()) {
-            server.config().setAutoRead(true);
-        }
-    }
-
-    private static int portOf(Channel server) {
-        return ((InetSocketAddress) server.localAddress()).getPort();
-    }
-
-    private static IOException cannotListen(String host, int port, String option, Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        boolean isInUse = message.contains("in use");
-        boolean isBadAddress = cause instanceof BindException || message.contains("assign");
-        String why = isInUse
-                ? "another process listens there; stop it, or choose another " + option
-                : isBadAddress
-                        ? "this machine has no such address, or it is not allowed (" + message
-                                + "); check --host and " + option
-                        : message;
-        return new IOException("cannot listen on " + host + ":" + port + ": " + why, cause);
+        return listeners.bind(host, port, kind);
     }
 
     /** Returns the first port that the loop listens on, or -1 before {@link #bind}. */
     public int boundPort() {
-        return listening.isEmpty() ? -1 : portOf(listening.get(0));
+        return listeners.firstPort();
     }
 
     /** For tests, on the event loop thread: the bytes of replies that clients have not read. */
@@ -223,6 +196,13 @@ public final class ActorLoop implements AutoCloseable {
         return reply;
     }
 
+    /** Like {@link #submit}, but this shard answers alone, even a request that is {@link NodeWideRequests node-wide}. */
+    public CompletableFuture<Reply> submitToShard(Request request) {
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        execute(actor -> connections.inProcessRequests().submitToShard(actor, request, reply));
+        return reply;
+    }
+
     /** Sends a request on behalf of an HTTP client. The reply is an error if that user lacks the permission. */
     public CompletableFuture<Reply> submit(Request request, HttpCaller caller) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
@@ -243,8 +223,18 @@ public final class ActorLoop implements AutoCloseable {
         execute(actor -> connections.subscriptions().unsubscribe(actor, subscriber));
     }
 
-    /** Returns this loop's metrics; callable from any thread. The caller must set a timeout, as for {@link #submit}. */
+    /** Returns the metrics of all loops of the group; callable from any thread. The caller must set a timeout, as for {@link #submit}. */
     public CompletableFuture<LoopStats> stats() {
+        CompletableFuture<LoopStats> sum = ownStats();
+        for (ActorLoop other : shards.loops()) {
+            if (other.shard != shard) {
+                sum = sum.thenCombine(other.ownStats(), LoopStats::plus);
+            }
+        }
+        return sum;
+    }
+
+    private CompletableFuture<LoopStats> ownStats() {
         CompletableFuture<LoopStats> stats = new CompletableFuture<>();
         execute(actor -> stats.complete(
                 connections.stats(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime())));
@@ -267,10 +257,16 @@ public final class ActorLoop implements AutoCloseable {
         return ended == 0 ? 0 : System.nanoTime() - ended;
     }
 
+    /** Returns the highest {@link #turnAgeNanos} of the loops of the group. */
+    public long longestTurnAgeNanos() {
+        return shards.longestTurnAgeNanos();
+    }
+
     /** Stops the loop and closes every connection. Must not be called on the event loop thread. */
     @Override
     public void close() {
         execute(actor -> turns.stop());
+        shards.stopped(shard);
         loop.stop();
         connections.close();
     }

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * The base class of inbound and outbound connections: the input buffer, the output buffer that is flushed at the end of
  * each event loop turn, and closing. Subclasses implement the protocol.
  */
-abstract class Connection extends ChannelInboundHandlerAdapter {
+abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.Output {
     /** The memory that Netty counts for each pending write, besides its bytes. */
     private static final int ENTRY_BYTES =
             Integer.getInteger("io.netty.transport.outboundBufferEntrySizeOverhead", 96);
@@ -155,7 +155,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         // Only subscribers have output that is encoded late.
     }
 
-    final void flush() {
+    @Override
+    public final void flush() {
         beforeFlush();
         flushScheduled = false;
         ByteBuf bytes = out;
@@ -345,7 +346,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         onChannelClosed();
     }
 
-    private void onChannelClosed() {
+    /** Also called when the channel moves to another event loop. */
+    final void onChannelClosed() {
         terminate(actor -> actor.disconnected(System.nanoTime(), id));
     }
 

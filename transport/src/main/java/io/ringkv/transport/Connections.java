@@ -1,13 +1,7 @@
 package io.ringkv.transport;
 
-import com.sun.management.UnixOperatingSystemMXBean;
-
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.EventLoop;
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -17,7 +11,6 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandMonitor;
@@ -35,7 +28,6 @@ import io.ringkv.transport.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
 
-import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,36 +36,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** All connections of one process, by the ids under which its actor knows them. For the event loop thread only. */
+/** All connections of one event loop, by the ids under which its actor knows them. For the event loop thread only. */
 final class Connections implements Network {
-    /**
-     * Ten thousand for clients, and some for other servers. The limit covers inbound and outbound connections together,
-     * because each costs a file descriptor.
-     */
-    static final int CONNECTIONS_MAX = (int) Math.min(10_240, filesForConnections());
-
-    /**
-     * Above the limit only other servers are accepted, so clients that keep connections open cannot partition a
-     * cluster.
-     */
-    static final int RESERVED_FOR_SERVERS = 256;
-
-    /**
-     * The remaining file descriptors are for the store, the log and libraries. Also, a process may have two loops that
-     * accept connections.
-     */
-    private static long filesForConnections() {
-        long files = ManagementFactory.getOperatingSystemMXBean()
-                        instanceof UnixOperatingSystemMXBean system
-                ? system.getMaxFileDescriptorCount()
-                : Long.MAX_VALUE / 2;
-        return Math.max(64, files / 4 * 3 - 512);
-    }
-
     /** A client's longest line grows when a node forwards it, to three times its length if it is not UTF-8. */
     private static final int FORWARDED_LINE_FACTOR = 4;
 
+    private final EventLoop loop;
     private final Turns turns;
+    private final ShardGroup shards;
+    private final ShardLinks links;
+    private final SiblingClients siblings = new SiblingClients(this, () -> this.nextId++);
     private final Limits limits;
     private final Limits nodeLimits;
     private final Dialer dialer;
@@ -104,13 +76,17 @@ final class Connections implements Network {
             EventLoop loop,
             Sockets sockets,
             Turns turns,
+            ShardGroup shards,
             Limits limits,
             long bytesMax,
             LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
         this.localReplies = new LocalReplies(slowLog, latencies, clientCounts, counts);
+        this.loop = loop;
         this.turns = turns;
+        this.shards = shards;
+        this.links = new ShardLinks(loop, turns, shards, () -> nextId++);
         this.outputBudget = new OutputBudget(bytesMax, stallClock);
         this.mailboxes = new Mailboxes(bytesMax, limits);
         this.inputBudget = new InputBudget(bytesMax, stallClock);
@@ -125,11 +101,23 @@ final class Connections implements Network {
         this.subscriptions =
                 new InProcessSubscriptions(input -> loop.execute(() -> turns.input(input)));
         this.inProcessRequests = new InProcessRequests(
-                nextId++, localReplies, requestTimes("the HTTP port"), passwordRequests);
+                nextId++, localReplies, requestTimes("the HTTP port"), passwordRequests, shards);
     }
 
     Turns turns() {
         return turns;
+    }
+
+    EventLoop loop() {
+        return loop;
+    }
+
+    ShardGroup shards() {
+        return shards;
+    }
+
+    ShardLinks links() {
+        return links;
     }
 
     GlobalInFlightLimit inFlightLimit() {
@@ -226,66 +214,66 @@ final class Connections implements Network {
         return new LoopStats(
                 clients,
                 byId.size() - clients,
-                CONNECTIONS_MAX,
+                ConnectionLimit.MAX,
+                1,
                 cpuNanos,
                 counts.read(),
                 passwordRequests.failures());
     }
 
-    void accept(Channel channel, PortKind port) {
-        int connections = byId.size();
-        int reserve = port == PortKind.MAIN ? RESERVED_FOR_SERVERS : 0;
-        if (connections >= CONNECTIONS_MAX + reserve) {
-            refuse(channel, port);
-            return;
+    /** Returns null if the connection is refused. */
+    @Nullable
+    AcceptedConnection accept(Channel channel, PortKind port) {
+        if (shards.connectionLimit().refuses(channel, port)) {
+            return null;
         }
         AcceptedConnection accepted =
                 new AcceptedConnection(nextId++, this, channel, limits, nodeLimits);
         if (port != PortKind.MAIN) {
             accepted.forceResp(port == PortKind.REDIS_CLUSTER);
         }
-        if (connections >= CONNECTIONS_MAX) {
+        if (!shards.connectionLimit().admitsClients()) {
             accepted.admitServersOnly();
         }
-        byId.put(accepted.id(), accepted);
+        add(accepted);
+        siblings.opened(firstClientId + accepted.id(), accepted.id());
         if (tls != null) {
             channel.pipeline().addLast(tls.newDetector());
         }
         channel.pipeline().addLast(accepted);
+        return accepted;
     }
 
-    private static void refuse(Channel channel, PortKind port) {
-        ByteBuf bytes = channel.alloc().ioBuffer();
-        if (port == PortKind.MAIN) {
-            ReplyEncoder.encode(tooManyConnections(), bytes);
-        } else {
-            ByteBufUtil.writeAscii(bytes, "-ERR max number of clients reached\r\n");
-        }
-        channel.eventLoop()
-                .execute(() ->
-                        channel.writeAndFlush(bytes).addListener(ChannelFutureListener.CLOSE));
-    }
-
-    static Reply tooManyConnections() {
-        return Reply.error(
-                        ErrorCode.OVERLOADED,
-                        "this process has " + CONNECTIONS_MAX
-                                + " connections; close some, or share them")
-                .with("retry-after", "1s");
+    private void add(Connection connection) {
+        byId.put(connection.id(), connection);
+        shards.connectionLimit().add(1);
     }
 
     /** Returns false if the connection was removed before. */
     boolean remove(Connection connection) {
-        return byId.remove(connection.id(), connection);
+        boolean isRemoved = byId.remove(connection.id(), connection);
+        shards.connectionLimit().add(isRemoved ? -1 : 0);
+        siblings.closed(firstClientId + connection.id());
+        return isRemoved;
     }
 
     @Override
     public long connect(String host, int port) {
+        return connectToShard(host, port, OutboundConnection.ANY_SHARD);
+    }
+
+    @Override
+    public long connectToShard(String host, int port, int shard) {
         OutboundConnection outbound =
-                new OutboundConnection(nextId++, this, host, port, nodeLimits);
-        byId.put(outbound.id(), outbound);
+                new OutboundConnection(nextId++, this, host, port, shard, nodeLimits);
+        add(outbound);
         dialer.dial(host, port, outbound);
         return outbound.id();
+    }
+
+    @Override
+    public long connectInProcess(int shard) {
+        return links.connect(shard);
     }
 
     /** Reconnects with TLS after a plaintext connection was rejected. Returns false if this process cannot use TLS. */
@@ -302,6 +290,8 @@ final class Connections implements Network {
     public void request(long connection, Request request) {
         if (byId.get(connection) instanceof OutboundConnection outbound) {
             outbound.request(request);
+        } else {
+            links.request(connection, request);
         }
     }
 
@@ -310,6 +300,7 @@ final class Connections implements Network {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
             accepted.sendReply(sequence, reply);
         } else {
+            links.reply(connection, sequence, reply);
             inProcessRequests.onReply(connection, sequence, reply);
             subscriptions.sendReply(connection, reply);
         }
@@ -319,6 +310,8 @@ final class Connections implements Network {
     public void allowOutOfOrderReplies(long connection) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
             accepted.responder().pipeline().allowOutOfOrderReplies();
+        } else {
+            links.allowOutOfOrderReplies(connection);
         }
     }
 
@@ -327,6 +320,7 @@ final class Connections implements Network {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
             accepted.responder().push(push);
         } else {
+            links.push(connection, push);
             subscriptions.push(connection, push);
         }
     }
@@ -335,7 +329,15 @@ final class Connections implements Network {
     public void deliver(long connection, Message message) {
         if (byId.get(connection) instanceof AcceptedConnection accepted) {
             accepted.responder().deliver(message);
+        } else {
+            siblings.deliver(connection, message);
         }
+    }
+
+    @Override
+    public long connectionOf(long clientId) {
+        long connection = clientId - firstClientId;
+        return client(connection) == null ? siblings.connectionOf(clientId) : connection;
     }
 
     @Override
@@ -373,21 +375,24 @@ final class Connections implements Network {
     public long unsentBytes(long connection) {
         return byId.get(connection) instanceof AcceptedConnection accepted
                 ? accepted.responder().unsentBytes()
-                : subscriptions.unsentBytes(connection);
+                : links.unsentBytes(connection) + subscriptions.unsentBytes(connection);
     }
 
     @Override
     public void close(long connection) {
-        Connection known = byId.remove(connection);
+        Connection known = byId.get(connection);
         if (known != null) {
+            remove(known);
             known.closeByActor();
         } else {
+            links.close(connection);
             subscriptions.close(connection);
         }
     }
 
     /** Frees the remaining resources after the loop has stopped. */
     void close() {
+        links.closeAll();
         passwordWorker.close();
         dialer.close();
     }

@@ -143,7 +143,8 @@ final class Dialer implements AutoCloseable {
             OutboundConnection connection) {
         InetSocketAddress to = remaining.remove();
         order.connecting(to);
-        ChannelFuture connecting = bootstrap.clone().handler(first).connect(to);
+        ChannelFuture connecting =
+                bootstrap.clone().handler(withShard(first, connection.shard())).connect(to);
         connecting.addListener(done -> loop.execute(() -> {
             if (done.isSuccess()) {
                 order.connected(to);
@@ -153,6 +154,18 @@ final class Dialer implements AutoCloseable {
                 tryNext(remaining, host, connection);
             }
         }));
+    }
+
+    private static ChannelHandler withShard(ChannelHandler first, int shard) {
+        if (shard == OutboundConnection.ANY_SHARD) {
+            return first;
+        }
+        return new ChannelInitializer<Channel>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                channel.pipeline().addLast(ShardSelector.requesting(shard), first);
+            }
+        };
     }
 
     private static String describeFailure(@Nullable Throwable cause) {

@@ -27,6 +27,7 @@ final class InProcessRequests {
     private final LocalReplies localReplies;
     private final RequestTimes times;
     private final PasswordRequests passwordRequests;
+    private final ShardGroup shards;
     private final Map<Long, CompletableFuture<Reply>> pending = new HashMap<>();
     private long sequence;
     private Users users = Users.NONE;
@@ -35,7 +36,9 @@ final class InProcessRequests {
             long connection,
             LocalReplies localReplies,
             RequestTimes times,
-            PasswordRequests passwordRequests) {
+            PasswordRequests passwordRequests,
+            ShardGroup shards) {
+        this.shards = shards;
         this.connection = connection;
         this.localReplies = localReplies;
         this.times = times;
@@ -82,6 +85,15 @@ final class InProcessRequests {
     }
 
     void submit(Actor actor, Request request, CompletableFuture<Reply> onReply) {
+        NodeWideRequests nodeWide = shards.handlerOf(request);
+        if (nodeWide == null) {
+            submitToShard(actor, request, onReply);
+        } else {
+            var unused = nodeWide.execute(request).thenAccept(onReply::complete);
+        }
+    }
+
+    void submitToShard(Actor actor, Request request, CompletableFuture<Reply> onReply) {
         Reply local = localReplies.replyTo(request, false);
         if (local != null) {
             onReply.complete(local);

@@ -25,9 +25,12 @@ import java.util.List;
  */
 @ChannelHandler.Sharable // After a reconnect with TLS, the handler is added to a second channel.
 final class OutboundConnection extends Connection {
+    static final int ANY_SHARD = -1;
+
     private final Connections owner;
     private final String host;
     private final int port;
+    private final int shard;
     private final ReplyDecoder decoder;
     /**
      * The requests sent before the first reply, kept for a resend in case the server requires TLS; null after that
@@ -37,12 +40,19 @@ final class OutboundConnection extends Connection {
 
     private boolean actorNotified;
 
-    OutboundConnection(long id, Connections owner, String host, int port, Limits limits) {
+    /** @param shard the index of the shard to ask for; {@link #ANY_SHARD} to ask for none */
+    OutboundConnection(
+            long id, Connections owner, String host, int port, int shard, Limits limits) {
         super(id, owner);
         this.owner = owner;
         this.host = host;
         this.port = port;
+        this.shard = shard;
         decoder = new ReplyDecoder(limits);
+    }
+
+    int shard() {
+        return shard;
     }
 
     @Override

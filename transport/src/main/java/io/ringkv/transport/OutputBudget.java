@@ -47,11 +47,11 @@ final class OutputBudget {
     }
 
     /**
-     * Returns the limit: a fraction of the maximum heap, because direct buffers may take as much memory as the heap. It
+     * Returns the limit for each of these loops: a fraction of the maximum heap, because direct buffers may take as much memory as the heap. It
      * is large enough for at least two values.
      */
-    static long bytesMax(Limits limits) {
-        long share = Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+    static long bytesMax(Limits limits, int loops) {
+        long share = Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / loops / HEAP_DIVISOR);
         return Math.max(share, 2L * limits.valueBytesMax());
     }
 

@@ -18,6 +18,11 @@ import java.util.function.Consumer;
  * events, because its state cannot be trusted.
  */
 final class Turns {
+    /** A connection, whose output is sent at the end of a turn. */
+    interface Output {
+        void flush();
+    }
+
     private final EventLoop loop;
     private final Consumer<Throwable> onFailure;
     private final List<Consumer<Actor>> earlyInputs = new ArrayList<>();
@@ -25,8 +30,8 @@ final class Turns {
     private final ReadSlice slice = new ReadSlice();
     private final Runnable endIteration = this::endIteration;
     private final Runnable resume = this::resume;
-    private List<Connection> written = new ArrayList<>();
-    private List<Connection> flushing = new ArrayList<>();
+    private List<Output> written = new ArrayList<>();
+    private List<Output> flushing = new ArrayList<>();
     private @Nullable Actor actor;
     private boolean inTurn;
     private boolean isEnding;
@@ -93,7 +98,7 @@ final class Turns {
     }
 
     /** Notes that a connection has output to flush at the end of the turn. */
-    void written(Connection connection) {
+    void written(Output connection) {
         written.add(connection);
         openTurn();
     }
@@ -132,7 +137,7 @@ final class Turns {
             fail(failure);
             return;
         }
-        List<Connection> all = written;
+        List<Output> all = written;
         written = flushing;
         flushing = all;
         // A flush may resume reading and so start the next turn, which writes to the other list.

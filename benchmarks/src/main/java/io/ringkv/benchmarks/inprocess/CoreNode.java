@@ -61,6 +61,7 @@ final class CoreNode implements Network, NodeDisk {
     private static NodeConfig config(int number, boolean leases) {
         return new NodeConfig(
                 "n" + number,
+                1,
                 "d" + number,
                 number,
                 0,

@@ -163,8 +163,10 @@ final class Launcher {
         command.addAll(RedisAccess.optionsOf(name));
         File log = log(name).toFile();
         logOffsets.put(name, log.length());
-        Process process = new ProcessBuilder(command)
-                .directory(home.toFile())
+        ProcessBuilder builder = new ProcessBuilder(command);
+        // The servers share the machine's cores already.
+        builder.environment().putIfAbsent("KV_SHARDS", "1");
+        Process process = builder.directory(home.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(nullDevice()))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log))
                 .redirectErrorStream(true)

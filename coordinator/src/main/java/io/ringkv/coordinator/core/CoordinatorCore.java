@@ -155,7 +155,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.recoveries.tick(parts.now);
         parts.maintenance.tick(parts.now);
         parts.formatUpgrade.tickAsLeader(parts.now);
-        parts.proposals.propose(parts.formatUpgrade::upgradeRecords);
+        parts.proposals.propose(
+                () -> parts.formatUpgrade.upgradeRecords(parts.maintenance.waitsForShards()));
         parts.proposals.propose(parts.group::membershipRecords);
         parts.proposals.propose(() -> parts.ringMembership.updateRing(parts.now));
         if (parts.now - viewChangedAt >= MOVE_DELAY_NANOS) {

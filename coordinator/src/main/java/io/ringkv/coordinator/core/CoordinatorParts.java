@@ -99,7 +99,7 @@ final class CoordinatorParts {
         this.accessWarnings = new AccessWarnings(metadata, config.secret());
         this.enforcedUsers = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);
-        Probing probing = new Probing(network, config.secret());
+        Probing probing = new Probing(network, config.secret(), metadata::view);
         this.detector =
                 new FailureDetector(config, nodeStates, probing, metadata::view, this::declareDown);
         this.formatUpgrade = new FormatUpgrade(
@@ -126,7 +126,7 @@ final class CoordinatorParts {
                 accessWarnings);
         this.maintenance = new LeaderMaintenance(
                 config, metadata, nodeStates, membership, proposals::propose, journal);
-        this.ringMembership = new RingMembership(config, metadata, moves);
+        this.ringMembership = new RingMembership(config, metadata, nodeStates, moves);
         CandidateCheck candidateCheck = new CandidateCheck(network, log);
         this.members = new CoordinatorMembers(log, metadata, moves, candidateCheck, journal);
         this.operatorRequests = new OperatorRequests(

@@ -8,7 +8,6 @@ import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
 import io.ringkv.coordinator.core.users.AccessWarnings;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -49,12 +48,11 @@ final class Queries {
     }
 
     Reply handle(Request request) {
-        View view = metadata.view();
+        View view = metadata.view().byNode();
         return switch (request.verb()) {
             case PING -> Reply.pong();
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(view, request.slot());
             case LIST_NODES -> ViewReplies.nodes(view);
-            case GET_VIEW -> ViewReplies.view(view, request.longOption(Option.IF_NEWER, -1));
             case STATUS ->
                 accessWarnings.addedTo(
                         formatUpgrade.addedTo(waitingCoordinators.addedTo(status.status())));

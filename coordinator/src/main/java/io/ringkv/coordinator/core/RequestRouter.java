@@ -2,10 +2,12 @@ package io.ringkv.coordinator.core;
 
 import io.ringkv.coordinator.core.group.CoordinatorGroup;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.UserReplies;
+import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
 /** Dispatches each request to the component that handles it, or forwards it to the leading coordinator. */
@@ -56,10 +58,19 @@ final class RequestRouter {
                                 parts.handshakes.isNode(connection)
                                         || parts.handshakes.isCoordinator(connection)));
             case SUBSCRIBE_VIEW -> {
-                parts.subscribers.add(connection);
+                parts.subscribers.add(connection, parts.handshakes.isNode(connection));
                 parts.network.sendReply(
-                        connection, sequence, ViewReplies.view(parts.metadata.view(), 0));
+                        connection, sequence, ViewReplies.view(viewFor(connection), 0));
             }
+            case GET_VIEW ->
+                parts.network.sendReply(
+                        connection,
+                        sequence,
+                        parts.group.isStarting()
+                                ? CoordinatorGroup.starting()
+                                : ViewReplies.view(
+                                        viewFor(connection),
+                                        request.longOption(Option.IF_NEWER, -1)));
             default ->
                 parts.network.sendReply(
                         connection,
@@ -68,6 +79,11 @@ final class RequestRouter {
                                 ? CoordinatorGroup.starting()
                                 : parts.queries.handle(request));
         }
+    }
+
+    private View viewFor(long connection) {
+        View view = parts.metadata.view();
+        return parts.handshakes.isNode(connection) ? view : view.byNode();
     }
 
     /** Handles a change, or a query about state that only the leader has. */

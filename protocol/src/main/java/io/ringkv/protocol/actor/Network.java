@@ -5,6 +5,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,23 @@ public interface Network {
 
     /** Opens a connection; {@link Actor#connected} or {@link Actor#disconnected} reports the result. */
     long connect(String host, int port);
+
+    /** Opens a connection to a member of this view. The address alone suffices for a node with one shard. */
+    default long connect(Member to, View view) {
+        return to.shard() > 0 || view.shardsOf(to.id()).size() > 1
+                ? connectToShard(to.host(), to.port(), to.shard())
+                : connect(to.host(), to.port());
+    }
+
+    /** Opens a connection to one shard of the node at this address, which must support format 3. */
+    default long connectToShard(String host, int port, int shard) {
+        throw new UnsupportedOperationException("this process connects to no shards");
+    }
+
+    /** Opens a connection to another shard of this process. */
+    default long connectInProcess(int shard) {
+        throw new UnsupportedOperationException("this process has no shards");
+    }
 
     /** Sends a request on a connection that the actor opened. */
     void request(long connection, Request request);
@@ -46,6 +65,15 @@ public interface Network {
     /** Returns the connections of clients. */
     default List<ClientInfo> clients() {
         return List.of();
+    }
+
+    /** Returns the connection on which a client of this process gets messages; -1 if there is no such client. */
+    default long connectionOf(long clientId) {
+        return clients().stream()
+                .filter(client -> client.id() == clientId)
+                .mapToLong(ClientInfo::connection)
+                .findAny()
+                .orElse(-1);
     }
 
     /** Returns null unless this is an open connection of a client. */

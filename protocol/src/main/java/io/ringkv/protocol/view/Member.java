@@ -1,9 +1,11 @@
 package io.ringkv.protocol.view;
 
+import io.ringkv.hashing.Shards;
+
 /**
- * One storage node in a view.
+ * One shard of a storage node in a view. Clients see one member for each node; see {@link View#byNode}.
  *
- * @param id the node id, stable over restarts
+ * @param id stable over restarts; that of the node for its first shard
  * @param dataId identifies the node's data directory, and changes when that is replaced; replica sets refer to it, not
  *     just to the node id
  * @param incarnation identifies one start of the process
@@ -38,6 +40,16 @@ public record Member(
             long lostEpoch,
             boolean suspect) {
         this(id, dataId, incarnation, host, port, zone, weight, state, lostEpoch, suspect, 0);
+    }
+
+    /** Returns the id of the node that this shard belongs to. */
+    public String node() {
+        return Shards.nodeOf(id);
+    }
+
+    /** Returns the index of this shard in its node; 0 for the first. */
+    public int shard() {
+        return Shards.indexOf(id);
     }
 
     public boolean isUp() {

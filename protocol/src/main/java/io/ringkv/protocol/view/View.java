@@ -29,6 +29,9 @@ public final class View {
     /** The text form, created lazily and cached, because many clients may request it and encoding is not cheap. */
     private volatile byte @Nullable [] encoded;
 
+    /** The result of {@link #byNode}, once it is known. */
+    private volatile @Nullable View byNode;
+
     /** Creates a view without coordinators. */
     public View(
             String clusterId,
@@ -180,6 +183,26 @@ public final class View {
             }
         }
         return null;
+    }
+
+    /** Returns the shards of a node that have not been removed. */
+    public List<Member> shardsOf(String node) {
+        return members.stream()
+                .filter(member ->
+                        member.state() != MemberState.REMOVED && member.node().equals(node))
+                .toList();
+    }
+
+    /** Returns this view with one member for each node. Only servers know of shards. */
+    public View byNode() {
+        View known = byNode;
+        if (known == null) {
+            known = members.stream().anyMatch(member -> member.shard() > 0)
+                    ? NodeView.of(this)
+                    : this;
+            byNode = known;
+        }
+        return known;
     }
 
     /** Returns the member that has exactly this disk, or null. The disk's node may be a member with another disk. */

@@ -29,7 +29,8 @@ public final class ViewReplies {
     }
 
     /** {@code LIST_NODES}: one item for each node. */
-    public static Reply nodes(View view) {
+    public static Reply nodes(View ofShards) {
+        View view = ofShards.byNode();
         Reply reply = Reply.ok();
         for (Member m : view.members()) {
             Load load = Load.of(view, m.id());
@@ -70,7 +71,8 @@ public final class ViewReplies {
     }
 
     /** {@code GET_NODES_FOR_KEY}: the primary first, then the replicas in ring order. */
-    public static Reply nodesFor(View view, int slot) {
+    public static Reply nodesFor(View ofShards, int slot) {
+        View view = ofShards.byNode();
         Assignment assignment = view.assignment(slot);
         if (assignment == null && view.formed()) {
             return Reply.error(

@@ -6,7 +6,10 @@ import io.ringkv.protocol.Reply;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** The health of the whole cluster, with reasons, computed from a view. Every process can give this reply. */
 public final class ViewStatus {
@@ -60,13 +63,12 @@ public final class ViewStatus {
                 : reasons.isEmpty() ? "HEALTHY" : "DEGRADED";
         Reply reply = Reply.ok();
         List<Item> items = new ArrayList<>(reasons);
-        for (Member member : view.members()) {
-            if (view.formed() && isNew(view, member, local)) {
-                items.add(Item.of("NOTE")
-                        .with("node", member.id())
-                        .withText("is joining at " + member.address() + ", and has no slots yet"));
-            }
-        }
+        items.addAll(firstOfEachNode(view.members().stream()
+                .filter(member -> view.formed() && isNew(view, member, local))
+                .map(member -> item(
+                        "NOTE",
+                        member,
+                        "is joining at " + member.address() + ", and has no slots yet"))));
         items.addAll(notes(view));
         return reply.withItems(items)
                 .with("health", health)
@@ -112,7 +114,7 @@ public final class ViewStatus {
     }
 
     private static long nodes(View view) {
-        return view.members().stream()
+        return view.byNode().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)
                 .count();
     }
@@ -126,7 +128,7 @@ public final class ViewStatus {
                 reasons.add(Item.of("REASON")
                         .with("forming", "yes")
                         .withText("the cluster has not formed: "
-                                + view.members().size() + " of "
+                                + view.byNode().members().size() + " of "
                                 + view.replicas() + " nodes have registered"));
             }
             return reasons;
@@ -142,22 +144,28 @@ public final class ViewStatus {
                     underReplicated, "these slots have fewer live replicas than they should"));
         }
         reasons.addAll(local.otherReasons());
-        for (Member member : view.members()) {
-            if (member.state() == MemberState.REMOVED || isNew(view, member, local)) {
-                continue;
-            }
-            String localProblem = local.problemOf(member);
-            if (!member.isUp()) {
-                String reason = localProblem == null ? "" : "; " + localProblem;
-                reasons.add(
-                        node(member, "is " + member.state() + " at " + member.address() + reason));
-            } else if (member.suspect()) {
-                reasons.add(node(member, SUSPECT_STORE_REASON));
-            } else if (localProblem != null) {
-                reasons.add(node(member, localProblem));
-            }
-        }
+        reasons.addAll(firstOfEachNode(view.members().stream()
+                .filter(member ->
+                        member.state() != MemberState.REMOVED && !isNew(view, member, local))
+                .flatMap(member -> Stream.ofNullable(problemOf(member, local))
+                        .map(problem -> item("REASON", member, problem)))));
         return reasons;
+    }
+
+    private static @Nullable String problemOf(Member member, LocalKnowledge local) {
+        String localProblem = local.problemOf(member);
+        if (!member.isUp()) {
+            return "is " + member.state() + " at " + member.address()
+                    + (localProblem == null ? "" : "; " + localProblem);
+        }
+        return member.suspect() ? SUSPECT_STORE_REASON : localProblem;
+    }
+
+    /** The shards of a node mostly have the same problem. */
+    private static List<Item> firstOfEachNode(Stream<Item> items) {
+        Map<String, Item> byNode = new LinkedHashMap<>();
+        items.forEach(item -> byNode.putIfAbsent(item.field("node"), item));
+        return List.copyOf(byNode.values());
     }
 
     /** Whether the member is joining without a problem, and no slot depends on it. */
@@ -192,7 +200,9 @@ public final class ViewStatus {
         return Item.of("REASON").with("slots", count).withText(reason);
     }
 
-    private static Item node(Member member, String reason) {
-        return Item.of("REASON").with("node", member.id()).withText(reason);
+    private static Item item(String kind, Member member, String text) {
+        return Item.of(kind)
+                .with("node", member.node())
+                .withText(member.shard() == 0 ? text : "shard " + member.shard() + ": " + text);
     }
 }

@@ -36,6 +36,7 @@ public final class Invariants {
         this.whenBroken = whenBroken;
         this.all = new ArrayList<>(List.of(
                 new OnePrimaryPerTerm(),
+                new OneReplicaPerNode(),
                 new OneContentPerVersion(),
                 new AcknowledgedByMajority(synced),
                 new NoAcknowledgedWriteLost(),

@@ -1,5 +1,6 @@
 package io.ringkv.simulation.client;
 
+import io.ringkv.node.core.backup.Backups;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,7 @@ public final class SimBackup implements ClientActor {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
     private static final long NONE = -1;
 
-    private record NodeAddress(String host, int port) {}
+    private record NodeAddress(String host, int port, int shard) {}
 
     private final World world;
     private final Network network;
@@ -53,6 +55,7 @@ public final class SimBackup implements ClientActor {
     /** The total balance of the {@link SimTransferClient} accounts, by database. */
     private final Map<Integer, Long> sums = new TreeMap<>();
 
+    private NodeAddress current = new NodeAddress("", 0, 0);
     private long connection = NONE;
     private String id = "";
     private long page;
@@ -91,7 +94,7 @@ public final class SimBackup implements ClientActor {
             values.clear();
             sums.clear();
             called = world.now();
-            connect(new NodeAddress(any.name(), any.port()));
+            connect(new NodeAddress(any.name(), any.port(), 0));
         }
         world.after(random.nextLong(PAUSE_NANOS_MAX), () -> backUpUntil(end));
     }
@@ -99,7 +102,8 @@ public final class SimBackup implements ClientActor {
     private void connect(NodeAddress address) {
         deadline = world.now() + TIMEOUT_NANOS;
         page = 0;
-        connection = network.connect(address.host, address.port);
+        current = address;
+        connection = network.connectToShard(address.host, address.port, address.shard);
     }
 
     private void abort() {
@@ -151,7 +155,9 @@ public final class SimBackup implements ClientActor {
             String address = node.word(2);
             int colon = address.lastIndexOf(':');
             remainingNodes.add(new NodeAddress(
-                    address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))));
+                    address.substring(0, colon),
+                    Integer.parseInt(address.substring(colon + 1)),
+                    0));
         }
         nextNode();
     }
@@ -166,7 +172,20 @@ public final class SimBackup implements ClientActor {
         }
     }
 
+    /** A real node reads its shards for the client, outside the core. Here the client does that. */
+    private void addOtherShards(Reply page) {
+        String shards = page.field(Backups.SHARDS);
+        if (shards != null && current.shard == 0) {
+            Arrays.stream(shards.split(",", -1))
+                    .map(Integer::parseInt)
+                    .filter(shard -> shard > 0)
+                    .forEach(shard ->
+                            remainingNodes.add(new NodeAddress(current.host, current.port, shard)));
+        }
+    }
+
     private void readPage(Reply reply) {
+        addOtherShards(reply);
         byte[] block = reply.block();
         int database = (int) reply.longField("db", 0);
         for (ListedKey listedKey : ListedKeys.decode(block == null ? new byte[0] : block)) {

@@ -188,7 +188,7 @@ public final class SimSubscriber implements ClientActor {
 
     private Map<String, Version> primaryVersions() {
         Map<String, Version> primaryVersions = new TreeMap<>();
-        for (SimHost node : cluster.nodes()) {
+        for (SimHost node : cluster.members()) {
             cluster.disks().rows(node, RowSpace.DATA).forEach((slotAndKey, bytes) -> {
                 int space = slotAndKey.indexOf(' ');
                 int slot = Integer.parseInt(slotAndKey.substring(0, space));

@@ -27,7 +27,7 @@ public final class PageAudit {
     /** Returns what is wrong, or not collected yet, in the slots that the nodes are replicas of. */
     public static List<String> problems(SimCluster cluster) {
         List<String> problems = new ArrayList<>();
-        for (SimHost node : cluster.nodes()) {
+        for (SimHost node : cluster.members()) {
             if (node.running()) {
                 new PageAudit()
                         .audit(cluster, node)

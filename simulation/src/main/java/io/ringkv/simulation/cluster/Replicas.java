@@ -95,6 +95,6 @@ public final class Replicas {
     }
 
     private SimHost host(Disk voter) {
-        return cluster.nodes().get(Integer.parseInt(voter.node().substring(1)) - 1);
+        return cluster.member(voter.node());
     }
 }

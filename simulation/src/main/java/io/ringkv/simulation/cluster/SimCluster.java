@@ -1,31 +1,29 @@
 package io.ringkv.simulation.cluster;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.core.config.GossipSettings;
-import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.config.NodePorts;
-import io.ringkv.node.core.config.NodeTiming;
-import io.ringkv.node.core.config.NodeTiming.Housekeeping;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.coordinator.Pulse;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.StoredRow;
 import io.ringkv.simulation.settings.SimSettings;
-import io.ringkv.simulation.world.SimBackground;
 import io.ringkv.simulation.world.SimDisk;
 import io.ringkv.simulation.world.SimDisks;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,10 +32,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The simulated storage nodes and their coordinators. This class starts, pauses, kills and restarts the nodes. */
 public final class SimCluster {
     static final int PORT = 5000;
+    private static final long RETIRE_CHECK_NANOS = 200_000_000L;
 
     /** The weight and the zone that a node is started with. */
     public record Site(int weight, String zone) {
@@ -53,8 +54,12 @@ public final class SimCluster {
     private final SimDisks disks = new SimDisks();
     private final Replicas replicas = new Replicas(this);
     private final List<SimHost> nodes = new ArrayList<>();
-    private final Map<String, SimHost> pulses = new TreeMap<>();
+    private final List<SimHost> members = new ArrayList<>();
+    private final Map<String, SimShard> shards = new TreeMap<>();
+    private final Map<String, Integer> shardCounts = new TreeMap<>();
+    private final Map<String, Integer> nextShardCounts = new TreeMap<>();
     private final Map<String, Site> sites = new TreeMap<>();
+    private final Set<SimHost> stopping = new HashSet<>();
     private final Set<String> full = new TreeSet<>();
     /** The replica mismatches that were found by processes that have since exited. */
     private long mismatchesOfExitedProcesses;
@@ -78,30 +83,38 @@ public final class SimCluster {
 
     /** Adds a machine for one more node, without starting the node. */
     public SimHost addNode() {
-        String name = "n" + (nodes.size() + 1);
-        int driftPpm = settings.cluster().driftPpm();
-        SimHost node = new SimHost(world, name, PORT, driftPpm);
+        SimHost node = shard("n" + (nodes.size() + 1)).host();
         nodes.add(node);
-        pulses.put(name, new SimHost(world, name, name + ".pulse", PORT, driftPpm));
-        network.add(node);
-        node.onTurnEnd(core -> invariants.turnEnded(name, ((NodeCore) core).backlog()));
+        members.add(node);
+        network.distribute(node, () -> servingClients(node));
+        return node;
+    }
+
+    private SimShard shard(String id) {
+        return shards.computeIfAbsent(id, this::createShard);
+    }
+
+    private SimShard createShard(String id) {
+        SimShard shard = new SimShard(world, settings, network, disks, trace, id);
+        SimHost host = shard.host();
+        network.add(host);
+        host.onTurnEnd(core -> invariants.turnEnded(id, ((NodeCore) core).backlog()));
         disks.add(
-                node,
+                host,
                 new SimDisk(
                         world,
-                        node,
+                        host,
                         settings,
                         (slot, key, row, synced) -> invariants.stored(
-                                new StoredRow(disks.voter(node), slot, key, Row.of(row), synced))));
-        disks.of(node).onCorruption(why -> {
-            trace.accept(name + " ends: " + why);
-            kill(node);
-        });
-        node.whenRefused(why -> {
-            trace.accept(name + " ends: " + why.getMessage());
-            kill(node);
-        });
-        return node;
+                                new StoredRow(disks.voter(host), slot, key, Row.of(row), synced))));
+        disks.of(host).onCorruption(why -> exit(host, why.toString()));
+        host.whenRefused(why -> exit(host, String.valueOf(why.getMessage())));
+        return shard;
+    }
+
+    private void exit(SimHost shard, String why) {
+        trace.accept(shard.name() + " ends: " + why);
+        kill(shard);
     }
 
     public SimCoordinators coordinators() {
@@ -116,8 +129,26 @@ public final class SimCluster {
         return replicas;
     }
 
+    /** Returns the first shard of each node. It stands for the process in addresses and in faults. */
     public List<SimHost> nodes() {
         return nodes;
+    }
+
+    /** Returns all shards that have a directory. */
+    public List<SimHost> members() {
+        return members;
+    }
+
+    /** Returns the shard with this id, even if it has been retired. */
+    public SimHost member(String id) {
+        return Objects.requireNonNull(shards.get(id), id).host();
+    }
+
+    /** Returns the shards of the node that a shard belongs to. */
+    public List<SimHost> shardsOf(SimHost node) {
+        return members.stream()
+                .filter(host -> Shards.sameNode(host.name(), node.name()))
+                .toList();
     }
 
     public void startAll() {
@@ -130,64 +161,68 @@ public final class SimCluster {
         sites.put(node.name(), site);
     }
 
+    /** Sets the number of the node's shards for its next start. */
+    public void setShards(SimHost node, int count) {
+        nextShardCounts.put(node.name(), count);
+    }
+
     public void startNode(SimHost node, StoreHealth health) {
-        SimDisk disk = disks.of(node);
-        Site site = sites.getOrDefault(node.name(), Site.DEFAULT);
-        byte[] saved = disk.view();
-        String cluster = saved == null ? "" : ViewCodec.decode(saved).clusterId();
-        NodeConfig config = new NodeConfig(
-                node.name(),
-                disks.dataId(node),
-                incarnation(disk),
-                disk.lastRegistered(),
-                disk.healthAtStart(health),
-                node.name(),
-                node.port(),
-                0,
-                coordinators.all().stream()
-                        .map(coordinator ->
-                                new NodeConfig.Endpoint(coordinator.name(), coordinator.port()))
-                        .toList(),
-                site.zone(),
-                site.weight(),
-                cluster,
-                disk.viewEpoch(),
-                "",
-                settings.cluster().durability(),
-                settings.cluster().leaseNanos() > 0,
-                timing(),
-                settings.cluster().bounds(),
-                settings.cluster().storeLimit(),
-                settings.rules());
-        NodePorts ports = new NodePorts(
-                network.of(node),
-                disk.store(),
-                disk,
-                () -> world.millis()
-                        + (node == nodes.get(0) ? settings.cluster().clockAheadMs() : 0),
-                world.machines().split(),
-                new SimBackground(world, node),
-                what -> trace.accept(node.name() + ": " + what));
-        NodeCore core = NodeCore.create(config, ports);
-        if (saved != null) {
-            core.restore(ViewCodec.decode(saved));
+        int count = nextShardCounts.getOrDefault(node.name(), 1);
+        shardCounts.put(node.name(), count);
+        IntStream.range(1, count)
+                .mapToObj(index -> shard(Shards.id(node.name(), index)).host())
+                .filter(host -> !members.contains(host))
+                .forEach(members::add);
+        SimShard.Start start = new SimShard.Start(
+                count,
+                incarnation(disks.of(node)),
+                sites.getOrDefault(node.name(), Site.DEFAULT),
+                node == nodes.get(0) ? settings.cluster().clockAheadMs() : 0,
+                coordinators.all());
+        for (SimHost host : shardsOf(node)) {
+            shard(host.name()).start(start, health);
+            core(host).diskFull(full.contains(node.name()));
+            if (Shards.indexOf(host.name()) >= count) {
+                retireOnceRemoved(host, host.generation());
+            }
         }
-        core.restore(disk.users());
-        node.boot(core);
-        core.diskFull(full.contains(node.name()));
-        SimHost pulse = pulse(node);
-        pulse.boot(new Pulse(config, network.of(pulse), node::turnAgeNanos, disk::newestView));
     }
 
-    private NodeTiming timing() {
-        NodeTiming defaults = NodeTiming.of(housekeeping(), GossipSettings.DEFAULT);
-        long lease = settings.cluster().leaseNanos();
-        return lease == 0 ? defaults : defaults.withLease(lease);
+    private void retireOnceRemoved(SimHost surplus, long generation) {
+        world.after(RETIRE_CHECK_NANOS, () -> {
+            if (surplus.generation() != generation) {
+                return;
+            }
+            Member self = shard(surplus.name()).self();
+            if (self == null || self.state() != MemberState.REMOVED || stopping.contains(surplus)) {
+                retireOnceRemoved(surplus, generation);
+                return;
+            }
+            trace.accept(surplus.name() + " is retired");
+            mismatchesOfExitedProcesses += core(surplus).mismatchCount();
+            shard(surplus.name()).retire();
+            members.remove(surplus);
+        });
     }
 
-    private Housekeeping housekeeping() {
-        long sessionLife = settings.cluster().sessionLifeNanos();
-        return new Housekeeping(sessionLife, sessionLife / 4, settings.scrubNanos());
+    /** Returns the shards that get the connections to a node's address. */
+    private List<SimHost> servingClients(SimHost node) {
+        return shardsOf(node).stream()
+                .filter(host ->
+                        host == node || isConfiguredAndUp(shard(host.name()).self()))
+                .toList();
+    }
+
+    private boolean isConfiguredAndUp(@Nullable Member self) {
+        return self != null
+                && self.isUp()
+                && self.shard() < shardCounts.getOrDefault(self.node(), 1);
+    }
+
+    /** Whether each node runs just the shards that it is configured with. */
+    public boolean hasNoSurplusShards() {
+        return members.size()
+                == shardCounts.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     /**
@@ -201,27 +236,26 @@ public final class SimCluster {
         return isNewIncarnation ? drawn : disk.lastRegistered();
     }
 
-    private SimHost pulse(SimHost node) {
-        return Objects.requireNonNull(pulses.get(node.name()));
+    private Stream<SimHost> threadsOf(SimHost node) {
+        return shardsOf(node).stream().flatMap(host -> shard(host.name()).threads().stream());
     }
 
     /** {@code SIGSTOP}: pauses every thread of the process. */
     public void pause(SimHost node) {
-        node.pause();
-        pulse(node).pause();
+        threadsOf(node).forEach(SimHost::pause);
     }
 
-    /** Simulates a disk call that blocks. The node's event loop hangs, but its pulse thread keeps running. */
+    /** Simulates a disk call that blocks. The event loop of the node's last shard hangs, but its pulse keeps running. */
     public void hang(SimHost node) {
-        node.pause();
+        List<SimHost> all = shardsOf(node);
+        all.get(all.size() - 1).pause();
     }
 
     public void resume(SimHost node) {
-        node.resume();
-        pulse(node).resume();
+        threadsOf(node).forEach(SimHost::resume);
     }
 
-    /** {@code kill -9}. */
+    /** {@code kill -9}, which ends all shards of the node at once. */
     public void kill(SimHost node) {
         terminate(node, false);
     }
@@ -229,20 +263,20 @@ public final class SimCluster {
     /** Returns how many replica mismatches the nodes have found since the start of the run. */
     public long mismatches() {
         return mismatchesOfExitedProcesses
-                + nodes.stream()
+                + members.stream()
                         .filter(SimHost::running)
                         .mapToLong(node -> core(node).mismatchCount())
                         .sum();
     }
 
     private void terminate(SimHost node, boolean silently) {
-        mismatchesOfExitedProcesses += node.running() ? core(node).mismatchCount() : 0;
-        if (node.running() && core(node).suspectSlotCount() == 0) {
-            disks.of(node).markInSync();
-        }
-        for (SimHost process : List.of(node, pulse(node))) {
-            network.died(process, silently);
-            process.kill();
+        for (SimHost host : shardsOf(node)) {
+            mismatchesOfExitedProcesses += host.running() ? core(host).mismatchCount() : 0;
+            if (host.running() && core(host).suspectSlotCount() == 0) {
+                disks.of(host).markInSync();
+            }
+            shard(host.name()).kill(silently);
+            stopping.remove(host);
         }
     }
 
@@ -263,22 +297,40 @@ public final class SimCluster {
                 stopped.run();
             }
         });
-        node.deliver(actor -> ((NodeCore) actor).shutDown(node.clock(), onExit));
+        stopping.addAll(shardsOf(node));
+        for (SimHost host : shardsOf(node)) {
+            host.deliver(actor -> ((NodeCore) actor).shutDown(host.clock(), () -> {
+                stopping.remove(host);
+                if (shardsOf(node).stream().noneMatch(stopping::contains)) {
+                    onExit.run();
+                }
+            }));
+        }
     }
 
     /** Cuts the machine's power. Unsynced changes are lost, and no other process is notified. */
     public StoreHealth powerCut(SimHost node) {
         terminate(node, true);
-        boolean lost = disks.of(node).powerCut();
+        boolean lost = loseUnsyncedChanges(node);
         trace.accept(node.name() + " loses power" + (lost ? " and its unsynced tail" : ""));
         return settings.cluster().durability() == Durability.FSYNC
                 ? StoreHealth.INTACT
                 : StoreHealth.SUSPECT;
     }
 
+    private boolean loseUnsyncedChanges(SimHost node) {
+        boolean lost = false;
+        for (SimHost host : shardsOf(node)) {
+            lost |= disks.of(host).powerCut();
+        }
+        return lost;
+    }
+
     /** Sets whether a running node has no disk space left, and so rejects the writes of other primaries. */
     public void diskExhausted(SimHost node, boolean isExhausted) {
-        node.deliver(actor -> ((NodeCore) actor).diskExhausted(isExhausted));
+        shardsOf(node)
+                .forEach(host ->
+                        host.deliver(actor -> ((NodeCore) actor).diskExhausted(isExhausted)));
     }
 
     /** Sets whether the disk is nearly full, and notifies the node's process. */
@@ -288,7 +340,7 @@ public final class SimCluster {
         } else {
             full.remove(node.name());
         }
-        node.deliver(actor -> ((NodeCore) actor).diskFull(isFull));
+        shardsOf(node).forEach(host -> host.deliver(actor -> ((NodeCore) actor).diskFull(isFull)));
     }
 
     /**
@@ -301,7 +353,7 @@ public final class SimCluster {
             boolean failed = fails.getAsBoolean();
             if (failed) {
                 terminate(node, false);
-                disks.of(node).powerCut();
+                loseUnsyncedChanges(node);
             }
             return failed;
         });

@@ -82,7 +82,7 @@ final class DiskFaults {
             return false;
         }
         for (SimHost node : cluster.nodes()) {
-            cluster.disks().of(node).syncAll();
+            cluster.shardsOf(node).forEach(shard -> cluster.disks().of(shard).syncAll());
             nodes.restartLater(random, node, cluster.powerCut(node));
         }
         if (random.nextBoolean()) {

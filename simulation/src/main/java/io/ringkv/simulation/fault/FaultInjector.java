@@ -44,6 +44,13 @@ public final class FaultInjector {
         links = new NetworkFaults(world, network, cluster, faultState, nodes);
     }
 
+    /** Call it before the cluster starts. */
+    public void prepare() {
+        if (settings.faults().meanNanos().containsKey(Fault.RESHARD)) {
+            membership.drawShards(world.stream("shards"));
+        }
+    }
+
     public void start() {
         settings.faults().meanNanos().forEach((fault, mean) -> {
             if (mean > 0) {
@@ -95,6 +102,7 @@ public final class FaultInjector {
             case COPIES -> membership.changeReplicas(random);
             case STEER -> membership.interruptRebalance(random);
             case RELOCATE -> membership.relocate(random);
+            case RESHARD -> membership.reshard(random);
             case REMOVE -> membership.remove(random);
             case APPEND ->
                 throw new IllegalStateException(

@@ -55,7 +55,7 @@ final class FaultState {
 
     boolean allInSync() {
         return cluster.replicas().firstOutOfSyncSlot() < 0
-                && cluster.nodes().stream()
+                && cluster.members().stream()
                         .allMatch(node ->
                                 node.running() && cluster.core(node).suspectSlotCount() == 0);
     }

@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
  */
 final class MembershipFaults {
     private static final int EXTRA_NODES_MAX = 2;
+    private static final int SHARDS_MAX = 3;
     private static final long UNDO_DELAY_NANOS_MAX = 15_000_000_000L;
     private static final long RETRY_NANOS = 1_000_000_000L;
     private static final List<String> ZONES = List.of("", "a", "b", "c");
@@ -73,6 +74,22 @@ final class MembershipFaults {
         faultState.trace(node.name() + " will restart with " + site);
         cluster.setSite(node, site);
         return nodes.stop(random, node);
+    }
+
+    void drawShards(SplittableRandom random) {
+        cluster.nodes().forEach(node -> cluster.setShards(node, 1 + random.nextInt(SHARDS_MAX)));
+    }
+
+    boolean reshard(SplittableRandom random) {
+        SimHost node = nodes.randomNode(random);
+        boolean happens = node.running();
+        if (happens) {
+            int shards = 1 + random.nextInt(SHARDS_MAX);
+            faultState.trace(node.name() + " will restart with " + shards + " shards");
+            cluster.setShards(node, shards);
+            nodes.crash(node, randomDuration(random, RETRY_NANOS));
+        }
+        return happens;
     }
 
     /** Sets the replica count to the configured number, or one more. */

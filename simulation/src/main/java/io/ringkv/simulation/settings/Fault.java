@@ -62,7 +62,9 @@ public enum Fault {
     /** One of several coordinators is removed, and added again with an empty directory. */
     COORDINATOR_MEMBERS(8, 40),
     /** A node is removed, by force if its disk is lost, and rejoins with an empty disk. */
-    REMOVE(20, 80);
+    REMOVE(20, 80),
+    /** A node is killed, and returns with another number of shards. In such a run, nodes also begin with several. */
+    RESHARD(8, 40);
 
     final int fromSeconds;
     final int toSeconds;
@@ -86,7 +88,11 @@ public enum Fault {
      * producing the same runs.
      */
     boolean isRare() {
-        return this == APART || this == SPLIT || this == RELOCATE || this == REMOVE;
+        return this == APART
+                || this == SPLIT
+                || this == RELOCATE
+                || this == REMOVE
+                || this == RESHARD;
     }
 
     /** Whether the fault needs several coordinators. */

@@ -18,6 +18,11 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
 
     private static final long SECOND = 1_000_000_000L;
 
+    /** A change of shards moves most slots of a node, which takes long to simulate. */
+    private static final int RESHARD_SLOTS_MAX = 128;
+
+    private static final int RESHARD_NODES_MAX = 4;
+
     /** @param survivesPowerCut whether an acknowledged write survives a power cut of one machine */
     static FaultSettings draw(SplittableRandom random, int replicas, boolean survivesPowerCut) {
         Map<Fault, Long> meanNanos = new EnumMap<>(Fault.class);
@@ -40,13 +45,16 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
     /**
      * Adds the rare faults, each in one of six runs. A disk is lost permanently only if the other disks are a majority.
      */
-    FaultSettings withRare(SplittableRandom random, int replicas) {
+    FaultSettings withRare(SplittableRandom random, ClusterSettings cluster) {
         Map<Fault, Long> extended = new EnumMap<>(Fault.class);
         extended.putAll(meanNanos);
         for (Fault fault : Fault.values()) {
             if (fault.isRare() && random.nextInt(6) == 0) {
                 long mean = random.nextInt(fault.fromSeconds, fault.toSeconds) * SECOND;
-                if (isSurvivable(fault, replicas, true)) {
+                boolean isTooSlow = fault == Fault.RESHARD
+                        && (cluster.slots() > RESHARD_SLOTS_MAX
+                                || cluster.nodes() > RESHARD_NODES_MAX);
+                if (!isTooSlow && isSurvivable(fault, cluster.replicas(), true)) {
                     extended.put(fault, mean);
                 }
             }

@@ -46,7 +46,7 @@ public record SimSettings(
                 separateStream(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
         return disabledRule == null
                 ? drawn.cluster(cluster.withLeases(leaseNanos).withStoreLimit(storeLimit(seed)))
-                        .faults(faults.withRare(separateStream(seed, 3), cluster.replicas()))
+                        .faults(faults.withRare(separateStream(seed, 3), cluster))
                         .coordinators(COORDINATOR_COUNTS[
                                 coordinatorStream(seed).nextInt(COORDINATOR_COUNTS.length)])
                 : new MutationSettings(drawn, random.split()).without(disabledRule);

@@ -1,5 +1,6 @@
 package io.ringkv.simulation.world;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.view.Disk;
@@ -50,10 +51,21 @@ public final class SimDisks {
         of(node).restore(copy.content());
     }
 
-    /** Replaces the disk by an empty one. */
+    /** Replaces the node's disk by an empty one. */
     public void wipe(SimHost node) {
-        of(node).wipe();
-        dataIds.put(node.name(), "w" + ++wiped);
+        disks.keySet().stream()
+                .filter(shard -> Shards.sameNode(shard, node.name()))
+                .forEach(this::wipe);
+    }
+
+    /** Deletes the directory of one shard. */
+    public void wipeShard(SimHost shard) {
+        wipe(shard.name());
+    }
+
+    private void wipe(String shard) {
+        Objects.requireNonNull(disks.get(shard)).wipe();
+        dataIds.put(shard, "w" + ++wiped);
     }
 
     /** Whether the disk has a view, which means that the cluster exists. */

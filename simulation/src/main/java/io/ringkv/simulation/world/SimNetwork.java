@@ -2,6 +2,7 @@ package io.ringkv.simulation.world;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The simulated network: connections between hosts, with the real codec on both ends. A connection delivers its bytes
@@ -44,6 +46,7 @@ public final class SimNetwork {
     private final Map<String, Users> users = new TreeMap<>();
 
     private final Partitions cuts;
+    private final Map<String, Supplier<List<SimHost>>> servingShards = new TreeMap<>();
     private long nextEndpointId = 1;
 
     public SimNetwork(World world, SimSettings settings, Invariants invariants) {
@@ -60,6 +63,11 @@ public final class SimNetwork {
 
     public void add(SimHost host) {
         byAddress.put(host.name() + ":" + host.port(), host);
+    }
+
+    /** Distributes the connections to a node's address among some of its shards, round-robin. */
+    public void distribute(SimHost node, Supplier<List<SimHost>> shards) {
+        servingShards.put(node.name(), shards);
     }
 
     /** Returns the network as one process sees it. */
@@ -176,6 +184,27 @@ public final class SimNetwork {
 
         @Override
         public long connect(String toHost, int port) {
+            List<SimHost> shards = servingShards.getOrDefault(toHost, List::of).get();
+            // The id of a connection grows by two, because it has two ends.
+            return connectTo(
+                    shards.isEmpty()
+                            ? toHost
+                            : shards.get((int) (nextEndpointId / 2 % shards.size()))
+                                    .name(),
+                    port);
+        }
+
+        @Override
+        public long connectToShard(String toHost, int port, int shard) {
+            return connectTo(Shards.id(toHost, shard), port);
+        }
+
+        @Override
+        public long connectInProcess(int shard) {
+            return connectToShard(host.machine(), host.port(), shard);
+        }
+
+        private long connectTo(String toHost, int port) {
             ConnectionEnd local = newEnd(host, true);
             endpoints.put(local.id, local);
             SimHost to = byAddress.get(toHost + ":" + port);

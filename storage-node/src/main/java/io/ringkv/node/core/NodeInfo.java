@@ -83,7 +83,7 @@ final class NodeInfo {
         SlotSet held = laggingSlots.held(views.view());
         int heldInDatabase0 = held.intersection(SlotSet.HASH_SLOTS).size();
         Reply stats = Reply.ok()
-                .with("node", config.id())
+                .with("node", config.node())
                 .with(
                         "phase",
                         StartPhase.of(
@@ -92,7 +92,7 @@ final class NodeInfo {
                                         config.incarnation(),
                                         laggingSlots.in(views.view()))
                                 .name())
-                .withItem(Item.of("node", config.id()))
+                .withItem(Item.of("node", config.node()))
                 .withItem(StatsSource.count("epoch", views.epoch()))
                 .withItem(StatsSource.count("keys", keys))
                 .withItem(StatsSource.count("keys-primary", primaryKeys))
@@ -125,7 +125,7 @@ final class NodeInfo {
                 row == null ? "none" : row.version() + (row.isTombstone() ? " (deleted)" : "");
         return Reply.ok()
                 .withItems(walk(number))
-                .with("node", config.id())
+                .with("node", config.node())
                 .with("slot", number)
                 .with(
                         "role",

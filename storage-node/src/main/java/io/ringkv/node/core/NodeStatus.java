@@ -39,7 +39,7 @@ final class NodeStatus implements ViewStatus.LocalKnowledge {
         String coordinators = coordinator.all().stream()
                 .map(to -> to.host() + ":" + to.port())
                 .collect(Collectors.joining(","));
-        Reply status = ViewStatus.of(views.view(), this).with("answered-by", config.id());
+        Reply status = ViewStatus.of(views.view(), this).with("answered-by", config.node());
         return coordinators.isEmpty() ? status : status.with("coordinator", coordinators);
     }
 
@@ -59,7 +59,7 @@ final class NodeStatus implements ViewStatus.LocalKnowledge {
     public @Nullable String problemOf(Member member) {
         return !member.isUp() || reaches(member)
                 ? null
-                : "does not answer " + config.id() + " at " + member.address();
+                : "does not answer " + config.node() + " at " + member.address();
     }
 
     /** Always 0, since only a coordinator knows about blocked slots. */

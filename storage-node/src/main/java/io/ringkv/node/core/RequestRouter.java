@@ -11,6 +11,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.UserReplies;
 import io.ringkv.protocol.actor.NodesOnly;
+import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
 /** Dispatches each request to the component of the node that handles it. */
@@ -86,14 +87,19 @@ final class RequestRouter {
                         connection,
                         sequence,
                         ViewReplies.view(
-                                        parts.handshakes.isCoordinator(connection)
-                                                ? parts.views.durableView()
-                                                : parts.views.view(),
+                                        viewFor(connection),
                                         request.longOption(Option.IF_NEWER, -1))
-                                .with("node", parts.config.id())
+                                .with("node", parts.config.node())
                                 .with("cluster-port", parts.config.clusterPort()));
             default -> parts.network.sendReply(connection, sequence, simpleReply(request));
         }
+    }
+
+    private View viewFor(long connection) {
+        if (parts.handshakes.isCoordinator(connection)) {
+            return parts.views.durableView();
+        }
+        return isServer(connection) ? parts.views.view() : parts.views.view().byNode();
     }
 
     private void data(long now, long connection, long sequence, Request request) {

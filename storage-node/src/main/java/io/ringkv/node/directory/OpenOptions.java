@@ -1,5 +1,6 @@
 package io.ringkv.node.directory;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.store.StoreKind;
 
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ public record OpenOptions(
         @Nullable StoreKind store) {
 
     public OpenOptions {
-        checkId("node id", nodeId);
+        checkId("node id", nodeId == null ? null : Shards.nodeOf(nodeId));
         checkId("cluster id", clusterId);
     }
 

@@ -28,6 +28,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
 
     private final OpenStore store;
     private final ActorLoop loop;
+    private final Consumer<View> onSaved;
     private final Consumer<Throwable> onFailure;
     private final RecentTimes syncTimes = new RecentTimes();
     private final ScheduledExecutorService diskThread =
@@ -38,8 +39,17 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     /** Only the thread that saves views uses this. */
     private View saved;
 
-    /** @param saved the view on the disk at the start; {@link View#none} if there is none */
-    FileNodeDisk(OpenStore store, ActorLoop loop, View saved, Consumer<Throwable> onFailure) {
+    /**
+     * @param saved the view on the disk at the start; {@link View#none} if there is none
+     * @param onSaved receives each later view, on the thread that has saved it
+     */
+    FileNodeDisk(
+            OpenStore store,
+            ActorLoop loop,
+            View saved,
+            Consumer<View> onSaved,
+            Consumer<Throwable> onFailure) {
+        this.onSaved = onSaved;
         this.store = store;
         this.loop = loop;
         this.newest = saved;
@@ -66,6 +76,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
                 saved = next;
             }
             notifyCore(core -> core.viewSaved(loop.now(), view.epoch()));
+            onSaved.accept(next);
         }));
     }
 

@@ -24,8 +24,7 @@ final class HeapCheck {
      */
     static @Nullable String problem(int valueBytesMax, long storeBytes, long heapBytes) {
         long needed = heapWithoutStore(valueBytesMax) + storeBytes;
-        // Some collectors report less than the configured size, because they keep a part empty.
-        if (heapBytes >= needed - needed / 16) {
+        if (isEnough(heapBytes, needed)) {
             return null;
         }
         return "--max-value-bytes=" + valueBytesMax
@@ -44,11 +43,16 @@ final class HeapCheck {
                 Math.min(heapBytes / 2, heapBytes - heapWithoutStore(valueBytesMax)));
     }
 
-    private static long heapWithoutStore(int valueBytesMax) {
+    /** Some collectors report less than the configured size, because they keep a part empty. */
+    static boolean isEnough(long heapBytes, long needed) {
+        return heapBytes >= needed - needed / 16;
+    }
+
+    static long heapWithoutStore(int valueBytesMax) {
         return BASE_BYTES + (long) COPIES_PER_VALUE * valueBytesMax;
     }
 
-    private static long mib(long bytes) {
+    static long mib(long bytes) {
         return (bytes + MIB - 1) / MIB;
     }
 }

@@ -2,6 +2,7 @@ package io.ringkv.node.server;
 
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.OpenOptions;
+import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Option;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code kv migrate-store}: copies the store of a stopped node to another storage engine. */
@@ -28,7 +31,7 @@ import java.util.concurrent.Callable;
             "Changes the storage engine of a stopped node. Its data is copied, and the old store stays in"
                     + " the data directory until you delete it.",
             "",
-            "If this command is interrupted or killed, the node keeps its old store."
+            "If this command is interrupted or killed, each shard of the node has either its old store or its new one."
         },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
@@ -86,7 +89,7 @@ public final class MigrateStoreCommand implements Callable<Integer> {
         } catch (StoreException e) {
             err.println("kv migrate-store: " + e.getMessage()
                     + (isCopied
-                            ? "; the copy is complete, and the node may start with either store"
+                            ? "; some data was migrated. Repeat the command, or start the node without --store"
                             : "; nothing was changed"));
             return 1;
         }
@@ -101,25 +104,39 @@ public final class MigrateStoreCommand implements Callable<Integer> {
     }
 
     private void migrate(StoreKind wanted) {
-        StoreKind current = DataDirectory.kindIn(dataDir);
-        if (current == null) {
+        if (DataDirectory.kindIn(dataDir) == null) {
             throw refused("there is no store in " + dataDir + "; specify the --data-dir of a node");
         }
-        if (current == wanted) {
+        ShardDirectories shards = new ShardDirectories(dataDir);
+        long rows = 0;
+        List<Path> oldStores = new ArrayList<>();
+        for (int shard : shards.existing()) {
+            StoreKind current = DataDirectory.kindIn(shards.of(shard));
+            if (current != null && current != wanted) {
+                rows += migrate(shards.of(shard), current, wanted, oldStores);
+            }
+        }
+        if (oldStores.isEmpty()) {
             throw refused(dataDir + " has a store of this kind already");
         }
+        out.println("copied " + rows + " rows; start the node with " + wanted.option());
+        oldStores.forEach(old -> out.println(
+                "the old store is in " + old + "; delete it when you no longer need it"));
+    }
+
+    /** Migrates the store of one shard, and returns the number of its rows. */
+    private long migrate(Path shard, StoreKind current, StoreKind wanted, List<Path> oldStores) {
         try (DataDirectory directory =
-                DataDirectory.open(dataDir, new OpenOptions(null, null, false, current))) {
+                DataDirectory.open(shard, new OpenOptions(null, null, false, current))) {
             if (directory.health() != StoreHealth.INTACT) {
                 throw refused("this store may lack its newest writes; start the node with "
                         + current.option() + ", wait until kv status is healthy, and stop it");
             }
             long rows = copy(directory, current, wanted);
             isCopied = true;
-            Path old = directory.switchToCopy();
+            oldStores.add(directory.switchToCopy());
             directory.markCleanStop();
-            out.println("copied " + rows + " rows; start the node with " + wanted.option());
-            out.println("the old store is in " + old + "; delete it when you no longer need it");
+            return rows;
         }
     }
 

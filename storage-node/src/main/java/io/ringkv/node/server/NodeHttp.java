@@ -23,7 +23,7 @@ final class NodeHttp {
 
     static HttpPort open(
             NodeSettings settings,
-            OpenStore opened,
+            NodeMetrics metrics,
             ServerTls tls,
             ActorLoop loop,
             EventsEndpoint events)
@@ -38,7 +38,7 @@ final class NodeHttp {
                         new LoopMetrics("node", loop),
                         new RequestMetrics(loop),
                         new CertificateMetrics(tls),
-                        new NodeMetrics(loop, opened)),
+                        metrics),
                 List.of(
                         new KeyEndpoint(loop, settings.limits().keyBytesMax()),
                         new FollowEndpoint(loop),

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 
 /** The metrics of a storage node: the counters of {@code STATS}, and its disk space. */
 final class NodeMetrics implements MetricSource {
@@ -74,8 +75,11 @@ final class NodeMetrics implements MetricSource {
 
     private final ActorLoop loop;
     private final OpenStore store;
+    private final LongSupplier stalledNanos;
 
-    NodeMetrics(ActorLoop loop, OpenStore store) {
+    /** @param stalledNanos returns the time in slow writes to the stores of all shards */
+    NodeMetrics(ActorLoop loop, OpenStore store, LongSupplier stalledNanos) {
+        this.stalledNanos = stalledNanos;
         this.loop = loop;
         this.store = store;
     }
@@ -130,7 +134,7 @@ final class NodeMetrics implements MetricSource {
         metrics.counter(
                 "store_stall_seconds",
                 "Time in writes to the store that took 50 ms or more. All requests to the node wait meanwhile.",
-                store.stalledNanos() / 1e9);
+                stalledNanos.getAsLong() / 1e9);
         long savedAtMs = counts.getOrDefault("backup-saved-at-ms", 0L);
         if (savedAtMs > 0) {
             metrics.gauge(

@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.GossipSettings;
@@ -67,6 +68,14 @@ public final class NodeOptions {
             paramLabel = "N",
             description = "Share of the data, 1 to 100 (default: ${DEFAULT-VALUE}).")
     private String weight = "1";
+
+    @Option(
+            names = "--shards",
+            paramLabel = "N",
+            description = "Event loops, each with a part of the data, 1 to " + Shards.MAX
+                    + ". A change moves data in the background (default: that of the data directory; for a new"
+                    + " one, 1 on two cores and otherwise nearly one per core).")
+    private @Nullable String shards;
 
     @Option(
             names = "--store",
@@ -158,6 +167,7 @@ public final class NodeOptions {
         int valueBytesMax = valueBytesMax(problems, kind);
         return new NodeSettings(
                 id,
+                shards(problems, kind),
                 listen,
                 redisPorts(problems, listen),
                 coordinators,
@@ -179,6 +189,14 @@ public final class NodeOptions {
                         SCRUB_INTERVAL_NANOS_MIN,
                         "a scrub reads every row; give 1m or more"),
                 gossipSettings(problems));
+    }
+
+    private @Nullable Integer shards(Problems problems, @Nullable StoreKind kind) {
+        Integer count = shards == null ? null : problems.number("--shards", shards, 1, Shards.MAX);
+        if (count != null && count > 1 && (kind == StoreKind.MEMORY || maxStoreBytes != null)) {
+            problems.add("--shards=" + count + " " + ShardCount.ONLY_WITHOUT_LIMIT);
+        }
+        return count;
     }
 
     private int valueBytesMax(Problems problems, @Nullable StoreKind kind) {

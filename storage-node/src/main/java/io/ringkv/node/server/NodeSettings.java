@@ -18,6 +18,7 @@ import java.util.List;
  * The validated options of a node.
  *
  * @param id null to use the directory's id, or a new one
+ * @param shards null for the number in the data directory, or for one that suits the machine in a new directory
  * @param redisPorts the ports that speak only RESP
  * @param store the storage engine; null for that of the data directory, or the log store in a new one. The limit of a
  *     memory store is a part of the heap
@@ -27,6 +28,7 @@ import java.util.List;
  */
 public record NodeSettings(
         @Nullable String id,
+        @Nullable Integer shards,
         Listen listen,
         RedisPorts.Requested redisPorts,
         List<NodeConfig.Endpoint> coordinators,
@@ -53,14 +55,20 @@ public record NodeSettings(
         return store == StoreKind.MEMORY;
     }
 
-    /** Returns the heap excluding a memory store. */
-    long heapBytes() {
-        return Runtime.getRuntime().maxMemory() - (inMemory() ? storeLimit.bytesMax() : 0);
+    /** A limit that was divided among shards would be reached early by one of them, and evict its keys. */
+    boolean allowsShards() {
+        return storeLimit.bytesMax() == Long.MAX_VALUE;
     }
 
-    NodeBounds bounds() {
+    /** Returns the heap for each of these shards, excluding a memory store. */
+    long heapBytes(int running) {
+        return (Runtime.getRuntime().maxMemory() - (inMemory() ? storeLimit.bytesMax() : 0))
+                / running;
+    }
+
+    NodeBounds bounds(int running) {
         NodeBounds bounds =
-                NodeBounds.DEFAULT.scaledTo(limits, heapBytes()).withPageBytes(pageBytes);
+                NodeBounds.DEFAULT.scaledTo(limits, heapBytes(running)).withPageBytes(pageBytes);
         return inMemory() ? bounds.withStoreInMemory(storeReserveBytes()) : bounds;
     }
 }

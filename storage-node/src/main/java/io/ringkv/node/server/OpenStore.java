@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.directory.DataDirectory;
@@ -13,6 +14,7 @@ import io.ringkv.node.store.log.LogStore;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.transport.process.ServerDirectory;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,12 +36,26 @@ final class OpenStore {
         this.store = store;
     }
 
+    /** Opens the store of the first shard. */
     static OpenStore open(NodeSettings settings) {
         ServerDirectory.prepareForNode(settings.listen().dataDir());
+        return open(settings, settings.listen().dataDir(), settings.id(), settings.store());
+    }
+
+    /** Opens the store of a further shard of this node. A new one has the same storage engine as this one. */
+    OpenStore openShard(NodeSettings settings, int shard, Path path) {
+        boolean isNew = DataDirectory.kindIn(path) == null;
+        return open(
+                settings,
+                path,
+                Shards.id(directory.nodeId(), shard),
+                isNew ? directory.kind() : settings.store());
+    }
+
+    private static OpenStore open(
+            NodeSettings settings, Path path, @Nullable String id, @Nullable StoreKind kind) {
         boolean synced = settings.durability() == Durability.FSYNC;
-        DataDirectory directory = DataDirectory.open(
-                settings.listen().dataDir(),
-                new OpenOptions(settings.id(), null, synced, settings.store()));
+        DataDirectory directory = DataDirectory.open(path, new OpenOptions(id, null, synced, kind));
         try {
             KeyValueStore store = directory.kind() == StoreKind.MEMORY
                     ? new MemoryStore(settings.storeLimit().bytesMax())

@@ -99,6 +99,7 @@ public final class TestConfigs {
             StoreLimit limit) {
         return new NodeConfig(
                 "n1",
+                1,
                 "d1",
                 1,
                 previous,

@@ -48,7 +48,8 @@ class FileNodeDiskTest {
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT)) {
             OpenStore opened = new OpenStore(directory, store);
-            try (FileNodeDisk disk = new FileNodeDisk(opened, loop, View.none(), failures::add)) {
+            try (FileNodeDisk disk =
+                    new FileNodeDisk(opened, loop, View.none(), view -> {}, failures::add)) {
                 disk.markSuspectAndExit(corruption);
             }
         } finally {
@@ -70,7 +71,11 @@ class FileNodeDiskTest {
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT);
                 FileNodeDisk disk = new FileNodeDisk(
-                        new OpenStore(directory, store), loop, View.none(), failures::add)) {
+                        new OpenStore(directory, store),
+                        loop,
+                        View.none(),
+                        view -> {},
+                        failures::add)) {
             synchronized (directory) {
                 // The first save may have started already; it waits for the directory's lock.
                 for (long epoch = 1; epoch <= 4; epoch++) {
@@ -98,7 +103,11 @@ class FileNodeDiskTest {
                 RocksDbStore store =
                         RocksDbStore.open(path.resolve("store"), RocksDbConfig.DEFAULT);
                 FileNodeDisk disk = new FileNodeDisk(
-                        new OpenStore(directory, store), loop, View.none(), failures::add)) {
+                        new OpenStore(directory, store),
+                        loop,
+                        View.none(),
+                        view -> {},
+                        failures::add)) {
             Files.move(path.resolve("gone"), path.resolve("elsewhere"));
             synchronized (directory) {
                 disk.saveView(view(1));
@@ -124,7 +133,11 @@ class FileNodeDiskTest {
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT);
                 FileNodeDisk disk = new FileNodeDisk(
-                        new OpenStore(directory, store), loop, View.none(), failures::add)) {
+                        new OpenStore(directory, store),
+                        loop,
+                        View.none(),
+                        view -> {},
+                        failures::add)) {
             disk.submit(() -> awaitLatch(synced));
             disk.saveView(view(1));
             assertThat(listener.saved.poll(10, TimeUnit.SECONDS)).isEqualTo(1);

@@ -25,6 +25,11 @@ public final class ClientCounts {
         received--;
     }
 
+    /** Undoes the count of a connection that another event loop takes over, and counts again. */
+    public void movedAway() {
+        received--;
+    }
+
     public void command() {
         commands++;
     }

@@ -1,5 +1,7 @@
 package io.ringkv.transport.stats;
 
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -9,13 +11,15 @@ import java.util.Map;
  * @param clients open connections of clients
  * @param servers open connections to and from other servers
  * @param connectionsMax the connection limit
- * @param cpuNanos the CPU time of the event loop thread; -1 if the JVM cannot measure it
+ * @param loops how many event loops these are the sums of
+ * @param cpuNanos the CPU time of their threads; negative if the JVM cannot measure it
  * @param failedLogins the number of failed logins, by reason
  */
 public record LoopStats(
         int clients,
         int servers,
         int connectionsMax,
+        int loops,
         long cpuNanos,
         List<CommandStats> commands,
         Map<String, Long> failedLogins) {
@@ -43,5 +47,32 @@ public record LoopStats(
      * @param buckets the latency histogram, by {@link #BOUNDS_MICROS}
      */
     public record CommandStats(
-            String name, Map<String, Long> outcomes, long[] buckets, long nanos) {}
+            String name, Map<String, Long> outcomes, long[] buckets, long nanos) {
+        private CommandStats plus(CommandStats other) {
+            long[] sums = new long[buckets.length];
+            Arrays.setAll(sums, i -> buckets[i] + other.buckets[i]);
+            return new CommandStats(name, sum(outcomes, other.outcomes), sums, nanos + other.nanos);
+        }
+    }
+
+    /** Adds the metrics of another loop of the same process. */
+    public LoopStats plus(LoopStats other) {
+        Map<String, CommandStats> byName = new LinkedHashMap<>();
+        commands.forEach(command -> byName.put(command.name, command));
+        other.commands.forEach(command -> byName.merge(command.name, command, CommandStats::plus));
+        return new LoopStats(
+                clients + other.clients,
+                servers + other.servers,
+                connectionsMax,
+                loops + other.loops,
+                cpuNanos + other.cpuNanos,
+                List.copyOf(byName.values()),
+                sum(failedLogins, other.failedLogins));
+    }
+
+    private static Map<String, Long> sum(Map<String, Long> one, Map<String, Long> other) {
+        Map<String, Long> sum = new LinkedHashMap<>(one);
+        other.forEach((name, count) -> sum.merge(name, count, Long::sum));
+        return sum;
+    }
 }

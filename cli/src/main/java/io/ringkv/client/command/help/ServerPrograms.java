@@ -53,6 +53,7 @@ public final class ServerPrograms {
     private static final String[] NODE_OPTIONS = {
         "--zone=NAME",
         "--weight=N",
+        "--shards=N",
         "--store=log|rocksdb|memory",
         "--durability=os|interval|fsync",
         "--reads=confirm|lease",

@@ -14,21 +14,31 @@ import java.util.Set;
  */
 public final class Subscribers {
     private final Network network;
-    private final Set<Long> connections = new LinkedHashSet<>();
+    private final Set<Long> nodes = new LinkedHashSet<>();
+    private final Set<Long> clients = new LinkedHashSet<>();
 
     public Subscribers(Network network) {
         this.network = network;
     }
 
-    public void add(long connection) {
-        connections.add(connection);
+    /** @param isNode whether it gets the views with their shards */
+    public void add(long connection, boolean isNode) {
+        (isNode ? nodes : clients).add(connection);
     }
 
     public void remove(long connection) {
-        connections.remove(connection);
+        nodes.remove(connection);
+        clients.remove(connection);
     }
 
     public void push(View before, View view) {
+        push(nodes, before, view);
+        if (!clients.isEmpty()) {
+            push(clients, before.byNode(), view.byNode());
+        }
+    }
+
+    private void push(Set<Long> connections, View before, View view) {
         if (!connections.isEmpty()) {
             Push push = Push.of("VIEW")
                     .with("epoch", view.epoch())

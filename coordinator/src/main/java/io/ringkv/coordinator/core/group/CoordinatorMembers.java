@@ -221,7 +221,7 @@ public final class CoordinatorMembers {
         return node != null
                 && node.state() != MemberState.REMOVED
                 && KubernetesNames.isSameHost(node.host(), one.host())
-                && moves.isNeeded(node);
+                && !moves.slotsNeeding(node.id()).isEmpty();
     }
 
     private static Reply refused(String reason) {

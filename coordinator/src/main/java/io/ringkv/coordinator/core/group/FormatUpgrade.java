@@ -66,10 +66,14 @@ public final class FormatUpgrade implements ConnectionOwner {
         }
     }
 
-    /** Returns the record that raises the format, or none. */
-    public List<MetadataRecord> upgradeRecords() {
-        boolean isUpgradePending =
-                metadata.view().format() < Formats.NEWEST && metadata.view().formed();
+    /**
+     * Returns the record that raises the format, or none.
+     *
+     * @param isAboutToForm whether a new cluster waits for no more nodes, which might be older
+     */
+    public List<MetadataRecord> upgradeRecords(boolean isAboutToForm) {
+        boolean isUpgradePending = metadata.view().format() < Formats.NEWEST
+                && (metadata.view().formed() || isAboutToForm);
         return isUpgradePending && outdatedMembers().isEmpty()
                 ? List.of(new MetadataRecord.FormatRaised(Formats.NEWEST))
                 : List.of();

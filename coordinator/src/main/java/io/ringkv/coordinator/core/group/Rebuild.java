@@ -3,14 +3,12 @@ package io.ringkv.coordinator.core.group;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.Majority;
-import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -125,15 +123,19 @@ public final class Rebuild {
     }
 
     private List<String> missing(View newest) {
-        List<String> missing = new ArrayList<>();
-        for (Member member : newest.members()) {
-            if (member.state() != MemberState.REMOVED
-                    && !responded.contains(member.id())
-                    && !lostNodes.contains(member.id())) {
-                missing.add(member.id() + " (" + member.address() + ")");
-            }
-        }
-        return missing;
+        return newest.members().stream()
+                .filter(member -> member.state() != MemberState.REMOVED
+                        && !responded.contains(member.id())
+                        && !lostNodes.contains(member.node())
+                        && !hasNewDisk(member.node()))
+                .map(member -> member.node() + " (" + member.address() + ")")
+                .distinct()
+                .toList();
+    }
+
+    /** The other shards of such a node start only after it is admitted. */
+    private boolean hasNewDisk(String node) {
+        return responded.contains(node) && !views.containsKey(node);
     }
 
     private SlotSet withoutMajority(View newest) {

@@ -3,6 +3,7 @@ package io.ringkv.coordinator.core.group;
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
@@ -15,7 +16,9 @@ import io.ringkv.protocol.view.ViewCodec;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +37,7 @@ public final class RebuildViewCollector implements ConnectionOwner {
     private final String secret;
     private final Consumer<String> journal;
     private final Map<Long, ViewQuery> pending = new TreeMap<>();
+    private final Set<String> nodesWithShards = new TreeSet<>();
     /** The newest users that a node has sent. */
     private Users users = Users.NONE;
 
@@ -54,8 +58,7 @@ public final class RebuildViewCollector implements ConnectionOwner {
         if (pending.values().stream().noneMatch(query -> query.id.equals(id))) {
             int port = Integer.parseInt(request.argument(2));
             pending.put(
-                    network.connect(request.argument(1), port),
-                    new ViewQuery(id, now + TIMEOUT_NANOS));
+                    connect(id, request.argument(1), port), new ViewQuery(id, now + TIMEOUT_NANOS));
         }
         network.sendReply(
                 connection,
@@ -64,6 +67,17 @@ public final class RebuildViewCollector implements ConnectionOwner {
                         ErrorCode.STARTING,
                         "the coordinator is being rebuilt from the views of nodes; " + id
                                 + " is admitted after that"));
+    }
+
+    /** Without a view, only registrations show which nodes have several shards. */
+    private long connect(String id, String host, int port) {
+        int shard = Shards.indexOf(id);
+        if (shard > 0) {
+            nodesWithShards.add(Shards.nodeOf(id));
+        }
+        return nodesWithShards.contains(Shards.nodeOf(id))
+                ? network.connectToShard(host, port, shard)
+                : network.connect(host, port);
     }
 
     @Override

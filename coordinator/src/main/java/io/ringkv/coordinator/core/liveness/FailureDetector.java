@@ -67,7 +67,8 @@ public final class FailureDetector {
             return;
         }
         List<Member> probers = view.get().members().stream()
-                .filter(member -> !member.id().equals(id)
+                .filter(member -> member.shard() == 0
+                        && !member.node().equals(target.node())
                         && member.isUp()
                         && nodeStates.of(member.id()).connection >= 0)
                 .toList();
@@ -173,7 +174,9 @@ public final class FailureDetector {
     private boolean seemsIsolated(List<Member> monitored) {
         boolean anyConnected =
                 monitored.stream().anyMatch(member -> nodeStates.of(member.id()).connection >= 0);
-        return nodeStates.isolated() || anyConnected && monitored.size() > 1;
+        return nodeStates.isolated()
+                || anyConnected
+                        && monitored.stream().map(Member::node).distinct().count() > 1;
     }
 
     private long lastHeard(List<Member> members) {

@@ -37,6 +37,9 @@ public final class NodeStates {
         /** The node's port for Redis Cluster clients; 0 for none. */
         public int clusterPort;
 
+        /** How many shards the node is configured with; 0 if unknown. Only the state of its first shard has this. */
+        public int shards;
+
         /** The version of the users that the node enforces. */
         public long usersVersion;
 
@@ -105,6 +108,16 @@ public final class NodeStates {
         for (Node node : nodes.values()) {
             node.connection = node.lastHeartbeatAt < since ? -1 : node.connection;
         }
+    }
+
+    /** Whether the member's node is known to be configured with this shard. */
+    public boolean isConfigured(Member member) {
+        return member.shard() == 0 || member.shard() < of(member.node()).shards;
+    }
+
+    /** Whether the member's node is known to have given up this shard, which runs only until its data has moved. */
+    public boolean isSurplus(Member member) {
+        return !isConfigured(member) && of(member.node()).shards > 0;
     }
 
     public Node of(String id) {

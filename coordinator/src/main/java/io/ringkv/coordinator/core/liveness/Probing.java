@@ -8,12 +8,14 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Probes nodes over short-lived connections, with one request each: whether a node responds at its advertised address,
@@ -40,9 +42,11 @@ public final class Probing implements ConnectionOwner {
 
     private final Network network;
     private final String secret;
+    private final Supplier<View> view;
     private final Map<Long, PendingProbe> inFlight = new LinkedHashMap<>();
 
-    public Probing(Network network, String secret) {
+    public Probing(Network network, String secret, Supplier<View> view) {
+        this.view = view;
         this.network = network;
         this.secret = secret;
     }
@@ -55,14 +59,14 @@ public final class Probing implements ConnectionOwner {
     /** Checks whether a node responds to this process at its advertised address. */
     public void ping(long now, Member node, BiConsumer<String, ProbeResult> onResult) {
         inFlight.put(
-                network.connect(node.host(), node.port()),
+                network.connect(node, view.get()),
                 new PendingProbe(node.id(), null, node, onResult, now + TIMEOUT_NANOS));
     }
 
     /** Checks whether one node reaches another. */
     void probe(long now, Member via, Member target, BiConsumer<String, ProbeResult> onResult) {
         inFlight.put(
-                network.connect(via.host(), via.port()),
+                network.connect(via, view.get()),
                 new PendingProbe(target.id(), via, target, onResult, now + TIMEOUT_NANOS));
     }
 

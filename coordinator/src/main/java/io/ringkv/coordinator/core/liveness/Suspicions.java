@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 
@@ -31,14 +32,21 @@ final class Suspicions {
         if (now - lastHeartbeatAt <= silenceNanos) {
             return false;
         }
-        int up = 0;
-        int suspecting = 0;
-        for (Member member : view.get().members()) {
-            NodeStates.Node node = nodeStates.of(member.id());
-            up += member.isUp() ? 1 : 0;
-            boolean counts = member.isUp() && now - node.lastHeartbeatAt <= silenceNanos;
-            suspecting += counts && node.suspects.contains(suspect.id()) ? 1 : 0;
-        }
+        long up = view.get().byNode().members().stream().filter(Member::isUp).count();
+        long suspecting = view.get().members().stream()
+                .filter(member -> member.isUp()
+                        && !member.node().equals(suspect.node())
+                        && suspects(now, member, suspect))
+                .map(Member::node)
+                .distinct()
+                .count();
         return suspecting >= Math.max(2, Math.min(SUSPECTORS_ENOUGH, up / 2 + 1));
+    }
+
+    /** Each shard probes only some members, so any shard may report any shard of the suspect's node. */
+    private boolean suspects(long now, Member reporter, Member suspect) {
+        NodeStates.Node node = nodeStates.of(reporter.id());
+        return now - node.lastHeartbeatAt <= silenceNanos
+                && node.suspects.stream().anyMatch(id -> Shards.sameNode(id, suspect.id()));
     }
 }

@@ -7,6 +7,7 @@ import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.MetadataRecord.LossAccepted;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.move.RingMembership;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -20,8 +21,10 @@ import io.ringkv.protocol.view.View;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -54,13 +57,17 @@ public final class ForcedRemoval {
     public Decision remove(long now, Request request) {
         String id = request.argument(0);
         Decision removal = ringMembership.remove(now, id, request.option(Option.DATA_ID));
-        Member member = metadata.view().member(id);
-        if (member == null || removal.records().isEmpty()) {
+        if (removal.records().isEmpty()) {
             return removal;
         }
-        if (member.state() != MemberState.DOWN) {
+        List<Member> shards = metadata.view().shardsOf(id);
+        Optional<MemberState> notDown = shards.stream()
+                .map(Member::state)
+                .filter(state -> state != MemberState.DOWN)
+                .findFirst();
+        if (notDown.isPresent()) {
             return Decision.refused(
-                    id + " is " + member.state() + ": only a node that is DOWN, and never"
+                    id + " is " + notDown.get() + ": only a node that is DOWN, and never"
                             + " comes back, can be removed by force. Without --force its data moves to the"
                             + " others first, and nothing is lost");
         }
@@ -70,39 +77,40 @@ public final class ForcedRemoval {
                     "the epoch is " + epoch + ", not " + request.option(Option.FORCE)
                             + ": the cluster has changed; review the possible loss in a new plan, then repeat the request");
         }
-        return forcedDecision(member, removal);
+        return forcedDecision(shards, removal);
     }
 
-    private Decision forcedDecision(Member member, Decision removal) {
+    private Decision forcedDecision(List<Member> shards, Decision removal) {
         View view = metadata.view();
-        Disk lostDisk = member.disk();
+        List<Disk> lostDisks = shards.stream().map(Member::disk).toList();
         Target target = removal.target(metadata.target());
         List<LossAccepted.ReplacementSlots> replacements = new ReplacementReplicaSets(
-                        view, nodeStates, target, slot -> survivorsWithout(lostDisk, slot))
-                .of(ready(lostDisk));
+                        view, nodeStates, target, slot -> survivorsWithout(lostDisks, slot))
+                .of(ready(lostDisks));
         List<MetadataRecord> records = new ArrayList<>();
-        records.add(new MetadataRecord.MemberRegistered(member.withLostDisk()));
+        shards.forEach(
+                shard -> records.add(new MetadataRecord.MemberRegistered(shard.withLostDisk())));
         records.addAll(removal.records());
         if (!replacements.isEmpty()) {
             records.add(new LossAccepted(replacements));
         }
-        return new Decision(records, buildReply(replacements, waiting(lostDisk, replacements)));
+        return new Decision(records, buildReply(replacements, waiting(lostDisks, replacements)));
     }
 
-    private List<Disk> survivorsWithout(Disk lostDisk, int slot) {
+    private List<Disk> survivorsWithout(List<Disk> lostDisks, int slot) {
         return lostMajorities.survivors(slot).stream()
-                .filter(voter -> !voter.equals(lostDisk))
+                .filter(voter -> !lostDisks.contains(voter))
                 .toList();
     }
 
-    /** Returns the slots that lose their majority with this store and whose other stores are all present. */
-    private SlotSet ready(Disk lostDisk) {
+    /** Returns the slots that lose their majority with these stores and whose other stores are all present. */
+    private SlotSet ready(List<Disk> lostDisks) {
         BitSet ready = new BitSet(SlotSet.SLOTS);
         lostMajorities
-                .slotsWithout(lostDisk)
-                .intersection(slotsCountingOn(lostDisk))
+                .slotsWithout(lostDisks)
+                .intersection(slotsCountingOn(lostDisks))
                 .forEach(slot -> {
-                    if (survivorsWithout(lostDisk, slot).stream()
+                    if (survivorsWithout(lostDisks, slot).stream()
                             .allMatch(voter -> nodeStates.isPresent(metadata.view(), voter))) {
                         ready.set(slot);
                     }
@@ -111,21 +119,22 @@ public final class ForcedRemoval {
     }
 
     /**
-     * Returns the slots that have this disk in a current or prior replica set. Losses of other slots need a separate
+     * Returns the slots that have one of these disks in a current or prior replica set. Losses of other slots need a separate
      * decision.
      */
-    private SlotSet slotsCountingOn(Disk lostDisk) {
-        return metadata.slotsWhere(state ->
-                state.replicaSets().stream().anyMatch(replicaSet -> replicaSet.contains(lostDisk)));
+    private SlotSet slotsCountingOn(List<Disk> lostDisks) {
+        return metadata.slotsWhere(state -> state.replicaSets().stream()
+                .anyMatch(replicaSet -> !Collections.disjoint(replicaSet, lostDisks)));
     }
 
     /** Returns the slots that have no majority present and wait for stores that are down. */
-    private SlotSet waiting(Disk lostDisk, List<LossAccepted.ReplacementSlots> replacements) {
+    private SlotSet waiting(
+            List<Disk> lostDisks, List<LossAccepted.ReplacementSlots> replacements) {
         View view = metadata.view();
         SlotSet waiting = metadata.slotsWhere(state -> state.replicaSets().stream()
                 .anyMatch(replicaSet -> !Majority.of(
                         replicaSet,
-                        voter -> !voter.equals(lostDisk) && nodeStates.isPresent(view, voter))));
+                        voter -> !lostDisks.contains(voter) && nodeStates.isPresent(view, voter))));
         for (LossAccepted.ReplacementSlots replicaSet : replacements) {
             waiting = waiting.without(replicaSet.slots());
         }
@@ -143,7 +152,8 @@ public final class ForcedRemoval {
         int slots = 0;
         for (LossAccepted.ReplacementSlots replicaSet : replacements) {
             String survivors = replicaSet.replacement().survivors().stream()
-                    .map(Disk::node)
+                    .map(survivor -> Shards.nodeOf(survivor.node()))
+                    .distinct()
                     .collect(Collectors.joining(","));
             bySurvivors.merge(
                     survivors.isEmpty() ? "-" : survivors, replicaSet.slots(), SlotSet::union);

@@ -4,6 +4,7 @@ import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord.LossAccepted;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.View;
@@ -73,7 +74,7 @@ public final class LossAcceptance {
                 .slots()
                 .forEach(slot -> lostMajorities.survivors(slot).stream()
                         .filter(voter -> !nodeStates.isPresent(view, voter))
-                        .forEach(voter -> absentNodes.add(voter.node())));
+                        .forEach(voter -> absentNodes.add(Shards.nodeOf(voter.node()))));
         return absentNodes;
     }
 }

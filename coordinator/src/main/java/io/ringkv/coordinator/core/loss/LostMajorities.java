@@ -52,9 +52,9 @@ public final class LostMajorities {
         return slots;
     }
 
-    /** Returns the slots that have lost a majority, or would lose it without this store. */
-    SlotSet slotsWithout(Disk lostDisk) {
-        return slots(voter -> voter.equals(lostDisk) ? null : metadata.view().holder(voter));
+    /** Returns the slots that have lost a majority, or would lose it without these stores. */
+    SlotSet slotsWithout(List<Disk> lostDisks) {
+        return slots(voter -> lostDisks.contains(voter) ? null : metadata.view().holder(voter));
     }
 
     private SlotSet slots(Function<Disk, @Nullable Member> holder) {

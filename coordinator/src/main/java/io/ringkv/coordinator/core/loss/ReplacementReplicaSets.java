@@ -4,6 +4,7 @@ import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.MetadataRecord.LossAccepted;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
@@ -72,7 +73,7 @@ final class ReplacementReplicaSets {
         // The surviving stores may belong to an earlier replica set only. They then serve the slot
         // again, and it moves once more.
         if (!stores.isEmpty() && Collections.disjoint(voters, stores)) {
-            voters = stores;
+            voters = onePerNode(stores);
         }
         String primary = voters.stream()
                 .filter(voter -> stores.isEmpty() || stores.contains(voter))
@@ -83,13 +84,20 @@ final class ReplacementReplicaSets {
         return primary == null ? null : new LossAccepted.ReplacementSet(voters, stores, primary);
     }
 
+    /** Two shards of a node have a store of the slot while it moves between them. */
+    private static List<Disk> onePerNode(List<Disk> stores) {
+        Map<String, Disk> byNode = new LinkedHashMap<>();
+        stores.forEach(store -> byNode.putIfAbsent(Shards.nodeOf(store.node()), store));
+        return List.copyOf(byNode.values());
+    }
+
     private List<Disk> sameNodes(int slot, List<Disk> stores) {
         Assignment assignment = Objects.requireNonNull(view.assignment(slot));
         List<Disk> voters = new ArrayList<>();
         for (Disk voter : assignment.voters()) {
             Member member = view.member(voter.node());
             Disk currentDisk = member == null ? voter : new Disk(voter.node(), member.dataId());
-            if (stores.contains(currentDisk) || !target.leaving().containsKey(currentDisk.node())) {
+            if (stores.contains(currentDisk) || !target.isLeaving(currentDisk.node())) {
                 voters.add(currentDisk);
             }
         }

@@ -6,6 +6,7 @@ import io.ringkv.coordinator.core.liveness.Probing;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.MemberState;
 
 /** Handles {@code HEARTBEAT}: records a node's report, and admits a node that is not UP yet. */
 public final class Heartbeats {
@@ -66,6 +66,10 @@ public final class Heartbeats {
             return;
         }
         HeartbeatReader.read(request, node);
+        if (Membership.isCurrentProcess(metadata.view(), member.id(), member.incarnation())) {
+            nodeStates.of(member.node()).shards =
+                    (int) Math.min(Shards.MAX, request.longOption(Option.SHARDS, 1));
+        }
         Target target = metadata.target();
         network.sendReply(
                 connection,
@@ -76,11 +80,19 @@ public final class Heartbeats {
                         .with("format", Formats.NEWEST)
                         .with("users", metadata.users().version())
                         .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
-                        .with("throttle", target.bytesPerSecond()));
+                        .with("throttle", shareOf(member, target.bytesPerSecond())));
         proposals.propose(() -> membership.onHeartbeat(member.id()));
-        if (member.state() == MemberState.JOINING || member.state() == MemberState.DOWN) {
+        if (membership.awaitsAdmission(member)) {
             admit(now, member, node);
         }
+    }
+
+    /** Divides a node's rate limit among its shards. It rounds up, because 0 means no limit. */
+    private long shareOf(Member shard, long bytesPerSecond) {
+        int shards = bytesPerSecond == 0
+                ? 1
+                : Math.max(1, metadata.view().shardsOf(shard.node()).size());
+        return -Math.floorDiv(-bytesPerSecond, shards);
     }
 
     /** This runs with every heartbeat until the node is UP, because a proposal or a reply may be lost. */

@@ -4,6 +4,7 @@ import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
@@ -30,6 +31,9 @@ public final class LeaderMaintenance {
 
     private static final long HEARTBEAT_NANOS = 500_000_000L;
 
+    /** Shards that join after the first write get their slots by moves, which takes longer. */
+    private static final long SHARDS_WAIT_NANOS = 10_000_000_000L;
+
     private final CoordinatorConfig config;
     private final Metadata metadata;
     private final NodeStates nodeStates;
@@ -37,6 +41,8 @@ public final class LeaderMaintenance {
     private final Consumer<Supplier<List<MetadataRecord>>> propose;
     private final Consumer<String> journal;
     private long formAt = Long.MAX_VALUE;
+    private long dueSince = Long.MAX_VALUE;
+    private boolean waitsForShards;
     private final SlotWaits suspectWaits = new SlotWaits();
     private long slotsCheckedEpoch = -1;
     private long nodesCheckedEpoch = -1;
@@ -64,6 +70,7 @@ public final class LeaderMaintenance {
     /** Resets the timers of an earlier term as leader. */
     public void becameLeader() {
         formAt = Long.MAX_VALUE;
+        dueSince = Long.MAX_VALUE;
         suspectWaits.clear();
     }
 
@@ -165,8 +172,11 @@ public final class LeaderMaintenance {
     private void formIfDue(long now) {
         View view = metadata.view();
         if (!view.formed()) {
-            long up = view.members().stream().filter(member -> member.isUp()).count();
-            if (up >= view.replicas() || now >= formAt && up > 0) {
+            long up = view.byNode().members().stream().filter(Member::isUp).count();
+            boolean isDue = up >= view.replicas() || now >= formAt && up > 0;
+            dueSince = isDue ? Math.min(dueSince, now) : Long.MAX_VALUE;
+            waitsForShards = isDue && now - dueSince < SHARDS_WAIT_NANOS && lacksShards(view);
+            if (isDue && !waitsForShards) {
                 propose.accept(
                         () -> metadata.view().formed() ? List.of() : membership.form(slots()));
             }
@@ -181,6 +191,19 @@ public final class LeaderMaintenance {
         }
     }
 
+    private boolean lacksShards(View view) {
+        return view.byNode().members().stream()
+                .filter(Member::isUp)
+                .anyMatch(node ->
+                        view.shardsOf(node.id()).stream().filter(Member::isUp).count()
+                                < nodeStates.of(node.id()).shards);
+    }
+
+    /** Whether a new cluster has its nodes, and waits for their further shards, which need the newest format. */
+    public boolean waitsForShards() {
+        return waitsForShards;
+    }
+
     /** Returns the slots that the cluster has. Members of the first format support only those of database 0. */
     private SlotSet slots() {
         return metadata.view().format() > Formats.FIRST
@@ -192,7 +215,7 @@ public final class LeaderMaintenance {
         return !metadata.writesSeen() && !nodeStates.anyWrites() && anyNodeHasNoSlots();
     }
 
-    /** Whether a node is UP and has no slots. This is computed once for each view. */
+    /** Whether a node is UP and has no slots, because it is not on the ring yet. This is computed once for each view. */
     private boolean anyNodeHasNoSlots() {
         View view = metadata.view();
         if (nodesCheckedEpoch != view.epoch()) {
@@ -201,9 +224,9 @@ public final class LeaderMaintenance {
             for (View.AssignedSlots assigned : view.assignedSlots()) {
                 assigned.assignment().voters().stream().map(Disk::node).forEach(holders::add);
             }
-            hasNodeWithoutSlots = view.members().stream()
-                    .anyMatch(member ->
-                            member.state() == MemberState.UP && !holders.contains(member.id()));
+            List<Member> up = membership.membersToFormWith();
+            hasNodeWithoutSlots = up.stream().anyMatch(member -> !holders.contains(member.id()))
+                    && !Target.ringMembers(up).equals(metadata.target().members());
         }
         return hasNodeWithoutSlots;
     }

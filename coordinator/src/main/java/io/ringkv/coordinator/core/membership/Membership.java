@@ -8,6 +8,7 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.placement.InitialPlacement;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -125,8 +126,18 @@ public final class Membership {
                             + " is running, start it in an empty data directory; otherwise restore the coordinator's newest directory,"
                             + " and only if that is lost, start the coordinator in an empty one with --rebuild");
         }
+        boolean isFirstShard = Shards.indexOf(id) == 0;
+        if (!isFirstShard
+                && (view.format() < Formats.SHARDS
+                        || !isCurrentProcess(
+                                view, id, request.longOption(Option.INCARNATION, 0)))) {
+            return Reply.error(
+                    ErrorCode.STARTING,
+                    id + " waits until the first shard of its process is admitted");
+        }
         Member known = view.member(id);
         if (known != null
+                && isFirstShard
                 && known.state() == MemberState.REMOVED
                 && known.dataId().equals(request.option(Option.DATA_ID))) {
             return Reply.error(
@@ -174,15 +185,32 @@ public final class Membership {
                 known == null ? 0 : known.clusterPort());
     }
 
+    /** A shard that was removed as surplus returns when its node is configured with it again. */
+    boolean awaitsAdmission(Member member) {
+        return switch (member.state()) {
+            case JOINING, DOWN -> true;
+            case UP, DRAINING -> false;
+            case REMOVED ->
+                nodeStates.isConfigured(member)
+                        && isCurrentProcess(metadata.view(), member.id(), member.incarnation());
+        };
+    }
+
+    /** Whether the first shard of this process is a member. Another process with the same node id must not add shards. */
+    static boolean isCurrentProcess(View view, String shard, long incarnation) {
+        Member first = view.member(Shards.nodeOf(shard));
+        return first != null
+                && first.state() != MemberState.REMOVED
+                && first.incarnation() == incarnation;
+    }
+
     /** Marks a node as UP that sends heartbeats and responds at its address. */
     public List<MetadataRecord> up(String id) {
         Member member = metadata.view().member(id);
-        boolean awaitsAdmission = member != null
-                && (member.state() == MemberState.JOINING || member.state() == MemberState.DOWN);
-        if (!awaitsAdmission) {
+        if (member == null || !awaitsAdmission(member)) {
             return List.of();
         }
-        boolean isLeaving = metadata.target().leaving().containsKey(id);
+        boolean isLeaving = metadata.target().isLeaving(id);
         return List.of(new MetadataRecord.MemberStateChanged(
                 id, isLeaving ? MemberState.DRAINING : MemberState.UP));
     }
@@ -248,11 +276,15 @@ public final class Membership {
                 : new Decision(records, Reply.ok());
     }
 
+    List<Member> membersToFormWith() {
+        return metadata.view().members().stream()
+                .filter(member -> member.state() == MemberState.UP && !nodeStates.isSurplus(member))
+                .toList();
+    }
+
     /** Assigns these slots when the cluster forms, or again while it has no data. */
     public List<MetadataRecord> form(SlotSet slots) {
-        List<Member> up = metadata.view().members().stream()
-                .filter(member -> member.state() == MemberState.UP)
-                .toList();
+        List<Member> up = membersToFormWith();
         Target target = metadata.target()
                 .withReplicas(metadata.view().replicas())
                 .withMembers(Target.ringMembers(up));
@@ -272,7 +304,7 @@ public final class Membership {
         SlotSet missing = slots.without(view.slots());
         List<Member> eligible = view.members().stream()
                 .filter(Member::isUp)
-                .filter(member -> !metadata.target().leaving().containsKey(member.id()))
+                .filter(member -> !metadata.target().isLeaving(member.id()))
                 .toList();
         return missing.isEmpty() || eligible.isEmpty()
                 ? List.of()

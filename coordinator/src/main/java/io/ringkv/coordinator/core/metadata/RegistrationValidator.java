@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.metadata;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Port;
@@ -53,7 +54,8 @@ public final class RegistrationValidator {
         if (request.arguments().size() != 3) {
             return "a node registers with its id, its host and its port";
         }
-        if (!ID_PATTERN.matcher(request.argument(0)).matches()) {
+        String id = request.argument(0);
+        if (!ID_PATTERN.matcher(Shards.nodeOf(id)).matches() || !Shards.hasValidIndex(id)) {
             return "a node id is 1 to 128 letters, digits and . _ : -";
         }
         if (!HOST.matcher(request.argument(1)).matches()) {

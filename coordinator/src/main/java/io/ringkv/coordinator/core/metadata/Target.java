@@ -1,6 +1,7 @@
 package io.ringkv.coordinator.core.metadata;
 
 import io.ringkv.hashing.RingMember;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
  *
  * @param members the members on the ring, by id
  * @param replicas the number of replicas of each slot, if there are enough nodes
- * @param leaving members whose data moves to others
+ * @param leaving nodes whose data moves to others, with all their shards
  * @param bytesPerSecond each node's rate limit for slot transfers to new replicas; 0 for no limit
  */
 public record Target(
@@ -70,12 +71,17 @@ public record Target(
         Map<String, Target.Leaving> leaving = new LinkedHashMap<>();
         view.members().stream()
                 .filter(member -> member.state() == MemberState.DRAINING)
-                .forEach(member -> leaving.put(member.id(), Target.Leaving.DRAINS));
+                .forEach(member -> leaving.put(member.node(), Target.Leaving.DRAINS));
         return new Target(ringMembers(holders), view.replicas(), leaving, Target.Mode.RUNNING, 0);
     }
 
     public boolean isOnRing(String id) {
         return members.stream().anyMatch(member -> member.id().equals(id));
+    }
+
+    /** Whether the node of this shard is leaving. */
+    public boolean isLeaving(String id) {
+        return leaving.containsKey(Shards.nodeOf(id));
     }
 
     public Target withMembers(List<RingMember> newMembers) {
@@ -94,12 +100,12 @@ public record Target(
         return new Target(members, replicas, leaving, mode, rate);
     }
 
-    /** Removes the member from the ring. */
+    /** Removes all shards of the node from the ring. */
     public Target withLeaving(String id, Leaving kind) {
         Map<String, Leaving> more = new TreeMap<>(leaving);
         more.put(id, kind);
         List<RingMember> others = new ArrayList<>(members);
-        others.removeIf(member -> member.id().equals(id));
+        others.removeIf(member -> Shards.sameNode(member.id(), id));
         return new Target(others, replicas, more, mode, bytesPerSecond);
     }
 

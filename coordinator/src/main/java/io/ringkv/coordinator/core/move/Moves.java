@@ -301,8 +301,11 @@ public final class Moves {
                 || state.replicaSets().stream().anyMatch(replicaSet -> replicaSet.contains(disk)));
     }
 
-    public boolean isNeeded(Member member) {
-        return !slotsNeeding(member).isEmpty();
+    /** Returns the slots that still need any shard of this node. */
+    public SlotSet slotsNeeding(String node) {
+        return metadata.view().shardsOf(node).stream()
+                .map(this::slotsNeeding)
+                .reduce(SlotSet.NONE, SlotSet::union);
     }
 
     /** Returns the slots whose replica set does not match the target yet. */

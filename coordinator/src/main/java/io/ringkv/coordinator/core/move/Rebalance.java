@@ -121,8 +121,7 @@ public final class Rebalance {
     }
 
     private int slotsNeeding(String node) {
-        Member member = metadata.view().member(node);
-        return member == null ? 0 : moves.slotsNeeding(member).size();
+        return moves.slotsNeeding(node).size();
     }
 
     private Plan planFor(PlacedSlots placed, long bytesPerSecond) {

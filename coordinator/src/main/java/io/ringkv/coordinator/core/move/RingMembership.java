@@ -1,11 +1,13 @@
 package io.ringkv.coordinator.core.move;
 
+import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.hashing.RingMember;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -18,6 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides which members are on the ring. Joining nodes are added, and nodes that are down for too long are removed.
@@ -38,13 +42,16 @@ public final class RingMembership {
 
     private final CoordinatorConfig config;
     private final Metadata metadata;
+    private final NodeStates nodeStates;
     private final Moves moves;
     private final Map<String, Long> downSince = new TreeMap<>();
     private List<RingMember> wanted = List.of();
     private long wantedSince;
     private long changedSince = NEVER;
 
-    public RingMembership(CoordinatorConfig config, Metadata metadata, Moves moves) {
+    public RingMembership(
+            CoordinatorConfig config, Metadata metadata, NodeStates nodeStates, Moves moves) {
+        this.nodeStates = nodeStates;
         this.config = config;
         this.metadata = metadata;
         this.moves = moves;
@@ -105,7 +112,10 @@ public final class RingMembership {
         List<Member> overdue = new ArrayList<>();
         for (Member member : metadata.view().members()) {
             boolean known = target.isOnRing(member.id());
-            if (target.leaving().containsKey(member.id())
+            boolean isWanted =
+                    known ? !nodeStates.isSurplus(member) : nodeStates.isConfigured(member);
+            if (!isWanted
+                    || target.isLeaving(member.id())
                     || member.state() == MemberState.REMOVED) {
                 continue;
             }
@@ -118,7 +128,7 @@ public final class RingMembership {
             }
         }
         // Nodes that are down stay on the ring if too few other nodes could replace them.
-        if (staying.size() < target.replicas()) {
+        if (countNodes(staying.stream().map(Member::id)) < target.replicas()) {
             staying.addAll(overdue);
         }
         staying.sort(Comparator.comparing(Member::id));
@@ -129,25 +139,43 @@ public final class RingMembership {
         return List.of(new MetadataRecord.TargetSet(target));
     }
 
-    /** Removes leaving members that have no data left. */
+    /** Removes leaving nodes and surplus shards that have no data left. */
     private List<MetadataRecord> removeEmptyMembers() {
         List<MetadataRecord> records = new ArrayList<>();
         Target target = metadata.target();
         for (Map.Entry<String, Target.Leaving> entry : target.leaving().entrySet()) {
             Member member = metadata.view().member(entry.getKey());
             boolean isRemoval = entry.getValue() == Target.Leaving.GOES;
-            if (member == null || isRemoval && !moves.isNeeded(member)) {
+            if (member == null || isRemoval && moves.slotsNeeding(member.id()).isEmpty()) {
                 target = target.withoutLeaving(entry.getKey());
-                if (member != null) {
-                    records.add(new MetadataRecord.MemberStateChanged(
-                            member.id(), MemberState.REMOVED));
-                }
+                records.addAll(changeStates(entry.getKey(), state -> true, MemberState.REMOVED));
+            }
+        }
+        for (Member member : metadata.view().members()) {
+            // The configuration of a joining shard's process may not be known yet.
+            boolean hasJoined =
+                    member.state() != MemberState.JOINING && member.state() != MemberState.REMOVED;
+            if (hasJoined
+                    && nodeStates.isSurplus(member)
+                    && !target.isOnRing(member.id())
+                    && moves.slotsNeeding(member).isEmpty()) {
+                records.add(
+                        new MetadataRecord.MemberStateChanged(member.id(), MemberState.REMOVED));
             }
         }
         if (!target.equals(metadata.target())) {
             records.add(new MetadataRecord.TargetSet(target));
         }
         return records;
+    }
+
+    /** Returns the records that change the state of those shards of a node whose state matches. */
+    private List<MetadataRecord> changeStates(
+            String node, Predicate<MemberState> from, MemberState to) {
+        return metadata.view().shardsOf(node).stream()
+                .filter(shard -> from.test(shard.state()))
+                .<MetadataRecord>map(shard -> new MetadataRecord.MemberStateChanged(shard.id(), to))
+                .toList();
     }
 
     /**
@@ -174,7 +202,7 @@ public final class RingMembership {
     }
 
     private Decision startLeaving(long now, String id, Target.Leaving kind) {
-        Member member = metadata.view().member(id);
+        Member member = metadata.view().byNode().member(id);
         Target target = metadata.target();
         if (kind == Target.Leaving.DRAINS && target.leaving().get(id) == Target.Leaving.GOES) {
             return Decision.refused(id
@@ -193,15 +221,13 @@ public final class RingMembership {
         Target currentTarget = currentTarget(now);
         Target without = currentTarget.withLeaving(id, kind);
         long others = countUp(without);
-        boolean isInUse = moves.isNeeded(member) || currentTarget.isOnRing(id);
+        boolean isInUse = !moves.slotsNeeding(id).isEmpty() || currentTarget.isOnRing(id);
         if (isInUse && others < target.replicas()) {
             return Decision.refused(
                     tooFewNodesMessage(id, others, target.replicas()) + manualMovesHint());
         }
-        List<MetadataRecord> records = new ArrayList<>();
-        if (member.state() == MemberState.UP) {
-            records.add(new MetadataRecord.MemberStateChanged(id, MemberState.DRAINING));
-        }
+        List<MetadataRecord> records =
+                new ArrayList<>(changeStates(id, MemberState.UP::equals, MemberState.DRAINING));
         records.add(new MetadataRecord.TargetSet(without));
         return new Decision(records, Reply.ok());
     }
@@ -222,12 +248,13 @@ public final class RingMembership {
         return config.manualMoves() ? target : target.withMembers(ringMembers(now));
     }
 
-    /** Returns how many members on the ring are UP. */
+    /** Returns how many nodes on the ring are UP. */
     private long countUp(Target target) {
-        return target.members().stream()
-                .map(onRing -> metadata.view().member(onRing.id()))
-                .filter(RingMembership::isUp)
-                .count();
+        return countNodes(withoutDownNodes(target).members().stream().map(RingMember::id));
+    }
+
+    private static long countNodes(Stream<String> shards) {
+        return shards.map(Shards::nodeOf).distinct().count();
     }
 
     private String manualMovesHint() {
@@ -242,12 +269,12 @@ public final class RingMembership {
         if (member == null || !metadata.target().leaving().containsKey(id)) {
             return Decision.refused("node " + id + " is not leaving; nothing was changed");
         }
-        List<MetadataRecord> records = new ArrayList<>();
-        if (member.state() == MemberState.DRAINING) {
-            records.add(new MetadataRecord.MemberStateChanged(id, MemberState.UP));
-        }
+        List<MetadataRecord> records =
+                new ArrayList<>(changeStates(id, MemberState.DRAINING::equals, MemberState.UP));
         List<RingMember> members = new ArrayList<>(metadata.target().members());
-        members.addAll(Target.ringMembers(List.of(member)));
+        members.addAll(Target.ringMembers(metadata.view().shardsOf(id).stream()
+                .filter(shard -> !nodeStates.isSurplus(shard))
+                .toList()));
         members.sort(Comparator.comparing(RingMember::id));
         records.add(new MetadataRecord.TargetSet(
                 metadata.target().withoutLeaving(id).withMembers(members)));

@@ -1,6 +1,7 @@
 package io.ringkv.coordinator.core.placement;
 
 import io.ringkv.hashing.RingMember;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Majority;
 
@@ -22,20 +23,23 @@ public final class PlacementSummary {
     private int failuresTolerated = Integer.MAX_VALUE;
 
     /** @param isDown whether a node cannot serve now */
-    public PlacementSummary(
-            List<RingMember> members, PlacedSlots placed, Predicate<String> isDown) {
-        this.members = members;
+    public PlacementSummary(List<RingMember> shards, PlacedSlots placed, Predicate<String> isDown) {
+        this.members = RingMember.nodesOf(shards);
         members.forEach(member -> {
             zones.put(member.id(), member.zone());
             primaries.put(member.id(), 0);
         });
         long zoneCount = zones.values().stream().distinct().count();
         placed.all().forEach((nodes, slots) -> {
-            long distinct = nodes.stream().map(zones::get).distinct().count();
+            long distinct = nodes.stream()
+                    .map(Shards::nodeOf)
+                    .map(zones::get)
+                    .distinct()
+                    .count();
             slotsInOneZone += distinct < Math.min(zoneCount, nodes.size()) ? slots.size() : 0;
             int upCount = (int) nodes.stream().filter(isDown.negate()).count();
             failuresTolerated = Math.min(failuresTolerated, upCount - Majority.of(nodes.size()));
-            primaries.merge(nodes.get(0), slots.size(), Integer::sum);
+            primaries.merge(Shards.nodeOf(nodes.get(0)), slots.size(), Integer::sum);
         });
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.placement;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
@@ -46,7 +47,7 @@ public final class Plan {
     }
 
     private NodeCounts countsOf(String id) {
-        return countsByNode.computeIfAbsent(id, node -> new NodeCounts());
+        return countsByNode.computeIfAbsent(Shards.nodeOf(id), node -> new NodeCounts());
     }
 
     /** Counts slots with the same assignment. Returns how many new replicas each of them gets. */

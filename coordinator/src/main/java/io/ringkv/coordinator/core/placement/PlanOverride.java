@@ -2,6 +2,7 @@ package io.ringkv.coordinator.core.placement;
 
 import io.ringkv.coordinator.core.metadata.RegistrationValidator;
 import io.ringkv.hashing.RingMember;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 
@@ -30,7 +31,7 @@ public final class PlanOverride {
             return "a plan for another weight or zone names the node and at least one of the two:"
                     + " REBALANCE --node=n2 --weight=2 PLAN";
         }
-        return members.stream().anyMatch(member -> member.id().equals(node))
+        return members.stream().anyMatch(member -> Shards.nodeOf(member.id()).equals(node))
                 ? RegistrationValidator.zoneOrWeightProblem(request)
                 : "there is no node " + node + " on the ring; kv nodes lists all";
     }
@@ -38,7 +39,7 @@ public final class PlanOverride {
     /** Returns the members with the override applied. */
     public static List<RingMember> applyTo(List<RingMember> members, Request request) {
         return members.stream()
-                .map(member -> member.id().equals(request.option(Option.NODE))
+                .map(member -> Shards.nodeOf(member.id()).equals(request.option(Option.NODE))
                         ? overridden(member, request)
                         : member)
                 .toList();

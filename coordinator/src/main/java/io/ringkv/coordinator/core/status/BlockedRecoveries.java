@@ -2,6 +2,7 @@ package io.ringkv.coordinator.core.status;
 
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.SlotHistory;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
@@ -34,7 +35,7 @@ public record BlockedRecoveries(int slots, Set<String> nodes) {
                 slots += missing.isEmpty() ? 0 : 1;
                 missing.stream()
                         .filter(voter -> view.holder(voter) != null)
-                        .map(Disk::node)
+                        .map(voter -> Shards.nodeOf(voter.node()))
                         .forEach(nodes::add);
             }
         }

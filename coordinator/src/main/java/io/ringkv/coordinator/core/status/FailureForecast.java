@@ -4,6 +4,7 @@ import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
@@ -35,7 +36,8 @@ final class FailureForecast {
     List<Item> of(int slot) {
         Set<String> nodes = new LinkedHashSet<>();
         metadata.replicaSets(slot)
-                .forEach(replicaSet -> replicaSet.forEach(voter -> nodes.add(voter.node())));
+                .forEach(replicaSet ->
+                        replicaSet.forEach(voter -> nodes.add(Shards.nodeOf(voter.node()))));
         return nodes.stream().map(node -> without(slot, node)).toList();
     }
 
@@ -45,8 +47,8 @@ final class FailureForecast {
         for (List<Disk> replicaSet : metadata.replicaSets(slot)) {
             List<String> missing = new ArrayList<>();
             for (Disk voter : replicaSet) {
-                if (voter.node().equals(node) || !counts(slot, voter)) {
-                    missing.add(voter.node());
+                if (Shards.sameNode(voter.node(), node) || !counts(slot, voter)) {
+                    missing.add(Shards.nodeOf(voter.node()));
                 }
             }
             int spare = replicaSet.size() - missing.size() - Majority.of(replicaSet.size());
@@ -56,7 +58,8 @@ final class FailureForecast {
         Item item = Item.of("IF_DIES", node);
         return furtherFailures < 0
                 ? item.with("awaits", String.join(",", awaited))
-                : item.with("primary", nextPrimary(slot, node)).with("more", furtherFailures);
+                : item.with("primary", Shards.nodeOf(nextPrimary(slot, node)))
+                        .with("more", furtherFailures);
     }
 
     private boolean counts(int slot, Disk voter) {
@@ -71,10 +74,10 @@ final class FailureForecast {
         return selector
                 .successors(
                         view,
-                        share -> share.assignment().primary().equals(node)
+                        share -> Shards.sameNode(share.assignment().primary(), node)
                                 ? share.slots().intersection(only)
                                 : SlotSet.NONE,
-                        (assignment, id) -> !id.equals(node),
+                        (assignment, id) -> !Shards.sameNode(id, node),
                         false)
                 .stream()
                 .map(record -> (MetadataRecord.PrimariesChanged) record)

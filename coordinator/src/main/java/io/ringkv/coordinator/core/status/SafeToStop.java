@@ -3,6 +3,7 @@ package io.ringkv.coordinator.core.status;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.SlotState;
+import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Disk;
@@ -28,7 +29,7 @@ public final class SafeToStop {
     }
 
     public Reply check(String id) {
-        Member member = metadata.view().member(id);
+        Member member = metadata.view().byNode().member(id);
         if (member == null) {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
@@ -51,7 +52,7 @@ public final class SafeToStop {
         // A replica that is lagging in a slot counts there only after it has caught up.
         SlotSet lagging = SlotSet.NONE;
         for (Member other : metadata.view().members()) {
-            if (!other.id().equals(id)) {
+            if (!other.node().equals(id)) {
                 SlotSet laggingSlots = nodeStates.of(other.id()).laggingSlots;
                 lagging = lagging.union(laggingSlots.intersection(metadata.slotsWhere(
                         state -> involves(state, id) && involves(state, other.id()))));
@@ -62,7 +63,7 @@ public final class SafeToStop {
 
     private boolean hasMajority(List<Disk> replicaSet, String without) {
         List<Disk> remaining = replicaSet.stream()
-                .filter(voter -> !voter.node().equals(without)
+                .filter(voter -> !Shards.sameNode(voter.node(), without)
                         && nodeStates.isPresentAndIntact(metadata.view(), voter))
                 .toList();
         int enough = Majority.of(replicaSet.size());
@@ -78,6 +79,6 @@ public final class SafeToStop {
     }
 
     private static boolean isIn(List<Disk> replicaSet, String id) {
-        return replicaSet.stream().anyMatch(voter -> voter.node().equals(id));
+        return replicaSet.stream().anyMatch(voter -> Shards.sameNode(voter.node(), id));
     }
 }

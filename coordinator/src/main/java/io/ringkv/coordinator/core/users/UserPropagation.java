@@ -78,7 +78,8 @@ public final class UserPropagation {
                 .filter(member -> member.state() != MemberState.REMOVED)
                 .filter(member -> nodeStates.of(member.id()).usersVersion < change.version)
                 .filter(member -> !change.needsAllUp || member.state().isUp())
-                .map(Member::id)
+                .map(Member::node)
+                .distinct()
                 .toList();
     }
 }

@@ -9,6 +9,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class FailureDetectorTest {
     private static final long GRACE = TIMEOUT + 2 * SECOND;
 
     private final ScriptedNetwork network = new ScriptedNetwork();
-    private final Probing probing = new Probing(network, "");
+    private final Probing probing = new Probing(network, "", View::none);
     private final Cluster cluster = Cluster.formed(3, 3);
     private final List<String> down = new ArrayList<>();
     private final FailureDetector detector = new FailureDetector(

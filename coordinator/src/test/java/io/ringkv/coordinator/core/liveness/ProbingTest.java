@@ -10,6 +10,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ class ProbingTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final ScriptedNetwork network = new ScriptedNetwork();
-    private final Probing probing = new Probing(network, "secret");
+    private final Probing probing = new Probing(network, "secret", View::none);
     private final Cluster cluster = Cluster.formed(3, 3);
     private final Member n1 = cluster.member("n1");
     private final Member n2 = cluster.member("n2");

@@ -30,7 +30,10 @@ class ForcedRemovalTest {
                 cluster.metadata,
                 cluster.nodeStates,
                 new RingMembership(
-                        RingMembershipTest.config(false), cluster.metadata, cluster.moves),
+                        RingMembershipTest.config(false),
+                        cluster.metadata,
+                        cluster.nodeStates,
+                        cluster.moves),
                 new LostMajorities(cluster.metadata));
     }
 

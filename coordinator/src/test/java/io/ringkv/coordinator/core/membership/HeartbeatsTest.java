@@ -17,6 +17,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class HeartbeatsTest {
     private final ScriptedNetwork network = new ScriptedNetwork();
     private final ScriptedLog log = new ScriptedLog();
     private final Proposals proposals = new Proposals(cluster.metadata, log, new EpochJump(0));
-    private final Probing probing = new Probing(network, "");
+    private final Probing probing = new Probing(network, "", View::none);
     private final Heartbeats heartbeats = new Heartbeats(
             network,
             cluster.metadata,

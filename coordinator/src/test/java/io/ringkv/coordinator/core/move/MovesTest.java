@@ -279,6 +279,6 @@ class MovesTest {
         cluster.activateAllTerms();
         assertThat(released(outgoing, slot)).isEqualTo(SlotSet.parse("" + slot));
         assertThat(released(N4, slot)).isEqualTo(SlotSet.NONE);
-        assertThat(moves.isNeeded(cluster.member("n4"))).isTrue();
+        assertThat(moves.slotsNeeding("n4").isEmpty()).isFalse();
     }
 }

@@ -24,8 +24,8 @@ import java.util.List;
 /** The plan of a change is computed from the same decision that would apply it. Four nodes, three replicas. */
 class RebalanceTest {
     private final Cluster cluster = Cluster.formed(3, 4);
-    private final RingMembership ringMembership =
-            new RingMembership(RingMembershipTest.config(false), cluster.metadata, cluster.moves);
+    private final RingMembership ringMembership = new RingMembership(
+            RingMembershipTest.config(false), cluster.metadata, cluster.nodeStates, cluster.moves);
     private final Rebalance rebalance = new Rebalance(
             cluster.metadata, cluster.nodeStates, cluster.moves, ringMembership, () -> 0);
 

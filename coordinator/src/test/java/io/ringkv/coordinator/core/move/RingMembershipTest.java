@@ -24,7 +24,8 @@ public class RingMembershipTest {
     private final RingMembership ringMembership = ringMembership(false);
 
     private RingMembership ringMembership(boolean manualMoves) {
-        return new RingMembership(config(manualMoves), cluster.metadata, cluster.moves);
+        return new RingMembership(
+                config(manualMoves), cluster.metadata, cluster.nodeStates, cluster.moves);
     }
 
     public static CoordinatorConfig config(boolean manualMoves) {
@@ -169,7 +170,8 @@ public class RingMembershipTest {
         Cluster two = Cluster.formed(1, 1);
         two.activateAllTerms();
         two.join("n2");
-        RingMembership newCluster = new RingMembership(config(false), two.metadata, two.moves);
+        RingMembership newCluster =
+                new RingMembership(config(false), two.metadata, two.nodeStates, two.moves);
         two.apply(newCluster.drain(0, "n1").records());
         assertThat(two.metadata.target().members())
                 .extracting(RingMember::id)
@@ -207,8 +209,8 @@ public class RingMembershipTest {
     void before_the_cluster_has_formed_nobody_leaves_it() {
         Cluster newCluster = Cluster.created(3);
         newCluster.join("n1");
-        RingMembership early =
-                new RingMembership(config(false), newCluster.metadata, newCluster.moves);
+        RingMembership early = new RingMembership(
+                config(false), newCluster.metadata, newCluster.nodeStates, newCluster.moves);
         for (Decision decision : List.of(early.drain(0, "n1"), early.remove(0, "n1", null))) {
             assertThat(decision.records()).isEmpty();
             assertThat(decision.reply().text()).contains("has not formed yet");

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.backup;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.scan.Primaries;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -116,7 +117,7 @@ final class BackupSnapshotProtocol {
             return;
         }
         if (reply.isError()) {
-            fail(node + ": " + reply.text());
+            fail(Shards.nodeOf(node) + ": " + reply.text());
             return;
         }
         heldMicros = Math.max(heldMicros, reply.longField("held-us", 0));
@@ -145,7 +146,11 @@ final class BackupSnapshotProtocol {
 
     private Reply success() {
         return Reply.ok()
-                .withItems(nodes.stream().map(this::item).toList())
+                .withItems(nodes.stream()
+                        .map(Shards::nodeOf)
+                        .distinct()
+                        .map(this::item)
+                        .toList())
                 .with("backup", id)
                 .with("epoch", view.epoch())
                 .with("at-ms", atMs)

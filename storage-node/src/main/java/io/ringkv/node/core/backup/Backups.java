@@ -30,6 +30,9 @@ import java.util.random.RandomGenerator;
  * consistent point in time, and the client then reads each primary's snapshot.
  */
 public final class Backups implements StatsSource {
+    /** The field of a first page that lists the node's shards with a part of the backup, unless that is only the first. */
+    public static final String SHARDS = "shards";
+
     private static final int PENDING_MAX = 16;
 
     private record PendingBackup(long connection, long sequence, BackupSnapshotProtocol snapshot) {}
@@ -67,8 +70,8 @@ public final class Backups implements StatsSource {
         this.random = random;
         this.users = users;
         readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
-        participant = new SnapshotParticipant(
-                config.rules(), views, roles, rows, data, readBarrier, snapshots);
+        participant =
+                new SnapshotParticipant(config, views, roles, rows, data, readBarrier, snapshots);
         primaries = new Primaries(config, views, peers, participant::request);
     }
 

@@ -42,6 +42,7 @@ final class NodeSnapshot {
 
     private final RowSnapshot rows;
     private final long atMs;
+    private final String shards;
     private boolean hasUnreadRow;
 
     /** The collection in the current row, until all its parts are read. */
@@ -51,7 +52,9 @@ final class NodeSnapshot {
     private long read;
     private Reply lastPage = Reply.ok();
 
-    NodeSnapshot(RowSnapshot rows, long atMs) {
+    /** @param shards the value of {@link Backups#SHARDS} */
+    NodeSnapshot(RowSnapshot rows, long atMs, String shards) {
+        this.shards = shards;
         this.rows = rows;
         this.atMs = atMs;
     }
@@ -80,7 +83,8 @@ final class NodeSnapshot {
         }
         read++;
         try {
-            lastPage = next();
+            lastPage =
+                    page == 0 && !shards.equals("0") ? next().with(Backups.SHARDS, shards) : next();
         } catch (DamagedCollectionException e) {
             lastPage = Reply.error(
                     ErrorCode.COMMAND_FAILED,

@@ -1,8 +1,9 @@
 package io.ringkv.node.core.backup;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * This node's part in a {@link BackupSnapshotProtocol}, for the slots of which it is the primary. Writes are paused for a second at most,
@@ -27,7 +29,7 @@ final class SnapshotParticipant {
     private static final long CONFIRM_TIMEOUT_NANOS = 2_000_000_000L;
     private static final String NONE = "";
 
-    private final Rules rules;
+    private final NodeConfig config;
     private final DurableView views;
     private final PrimaryRoles roles;
     private final Rows rows;
@@ -40,14 +42,14 @@ final class SnapshotParticipant {
     private long pausedAt;
 
     SnapshotParticipant(
-            Rules rules,
+            NodeConfig config,
             DurableView views,
             PrimaryRoles roles,
             Rows rows,
             DataRequests data,
             MultiSlotReadBarrier readBarrier,
             NodeSnapshots snapshots) {
-        this.rules = rules;
+        this.config = config;
         this.views = views;
         this.roles = roles;
         this.rows = rows;
@@ -106,7 +108,7 @@ final class SnapshotParticipant {
     private void pauseWrites(long now, String id) {
         pausedForBackup = id;
         pausedAt = now;
-        if (rules.isEnabled(Rule.B3)) {
+        if (config.rules().isEnabled(Rule.B3)) {
             data.holdWrites();
         }
     }
@@ -124,10 +126,23 @@ final class SnapshotParticipant {
         }
         BitSet primarySlots = new BitSet(SlotSet.SLOTS);
         roles.all().forEach(role -> primarySlots.set(role.slot().number()));
-        snapshots.add(now, id, new NodeSnapshot(rows.snapshot(SlotSet.of(primarySlots)), atMs));
+        snapshots.add(
+                now,
+                id,
+                new NodeSnapshot(rows.snapshot(SlotSet.of(primarySlots)), atMs, primaryShards()));
         Reply frozen = Reply.ok().with("held-us", (now - pausedAt) / 1_000);
         readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
         resumeWrites(now);
+    }
+
+    /** Returns the indexes of this node's shards that take a snapshot, separated by commas. */
+    private String primaryShards() {
+        return views.view().assignedSlots().stream()
+                .map(assigned -> assigned.assignment().primary())
+                .filter(config::isOfThisNode)
+                .distinct()
+                .map(shard -> Integer.toString(Shards.indexOf(shard)))
+                .collect(Collectors.joining(","));
     }
 
     void tick(long now) {

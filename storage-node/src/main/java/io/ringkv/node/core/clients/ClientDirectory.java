@@ -7,6 +7,7 @@ import io.ringkv.node.core.blocking.BlockedClients;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
@@ -36,12 +37,19 @@ final class ClientDirectory {
             ErrorCode.TOO_LARGE,
             "the list of clients is too long; ask each node on its cluster port");
 
+    private final NodeConfig config;
     private final Network network;
     private final DurableView views;
     private final Peers peers;
     private final BlockedClients blocked;
 
-    ClientDirectory(Network network, DurableView views, Peers peers, BlockedClients blocked) {
+    ClientDirectory(
+            NodeConfig config,
+            Network network,
+            DurableView views,
+            Peers peers,
+            BlockedClients blocked) {
+        this.config = config;
         this.network = network;
         this.views = views;
         this.peers = peers;
@@ -55,9 +63,9 @@ final class ClientDirectory {
         Args args = Args.of(request);
         boolean onlyThisNode =
                 request.has(Option.FORWARDED) || views.view().format() < Formats.MESSAGES;
-        List<Peer> others = onlyThisNode
-                ? List.of()
-                : peers.all().stream().filter(Peer::ready).toList();
+        List<Peer> others = peers.all().stream()
+                .filter(peer -> peer.ready() && (!onlyThisNode || config.isOfThisNode(peer.id())))
+                .toList();
         Gather gather = new Gather(others.size() + 1, respond);
         Request forwarded = Request.builder(Verb.CLIENTS)
                 .option(Option.POS, callerId)

@@ -26,7 +26,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.message.KeyEvents;
@@ -82,8 +81,8 @@ public final class ClientServices implements StatsSource {
                 new BlockedClients(config, ports, views, peers, data, waitQueues, replies.ownIds());
         this.trackedKeys = new TrackedKeys(network, roles, config.bounds(), this::invalidateLocal);
         this.caches = new ClientCaches(config, network, views, peers, trackedKeys);
-        this.pubSub = new PubSubRequests(broker, network);
-        this.directory = new ClientDirectory(network, views, peers, blocked);
+        this.pubSub = new PubSubRequests(config, broker, network);
+        this.directory = new ClientDirectory(config, network, views, peers, blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
         data.writes().multiKey().admitWaitersWith(waitQueues);
         data.writes().onKeyChanged(this::keyChanged);
@@ -165,13 +164,8 @@ public final class ClientServices implements StatsSource {
             respond.accept(Reply.ok());
             return;
         }
-        long receiver = options.redirect() == 0
-                ? connection
-                : network.clients().stream()
-                        .filter(client -> client.id() == options.redirect())
-                        .mapToLong(ClientInfo::connection)
-                        .findAny()
-                        .orElse(-1);
+        long receiver =
+                options.redirect() == 0 ? connection : network.connectionOf(options.redirect());
         if (receiver < 0) {
             respond.accept(Reply.error(
                     ErrorCode.COMMAND_FAILED,

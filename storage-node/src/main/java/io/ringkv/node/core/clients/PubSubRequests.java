@@ -3,6 +3,7 @@ package io.ringkv.node.core.clients;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.pubsub.LocalSubscribers;
 import io.ringkv.node.core.pubsub.SubscriptionTable;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Executes the pub/sub commands and {@code MONITOR} for this node's clients. */
@@ -34,12 +36,14 @@ final class PubSubRequests {
     /** {@code PUBSUB CHANNELS} may read this many bytes of its pattern. */
     private static final long MATCH_STEPS_MAX = 50_000_000;
 
+    private final NodeConfig config;
     private final Broker broker;
     private final LocalSubscribers subscribers;
 
     private final Network network;
 
-    PubSubRequests(Broker broker, Network network) {
+    PubSubRequests(NodeConfig config, Broker broker, Network network) {
+        this.config = config;
         this.network = network;
         this.broker = broker;
         this.subscribers = broker.subscribers();
@@ -182,36 +186,37 @@ final class PubSubRequests {
     /** A client in cluster mode asks every node and adds the replies up, so it gets only this node's subscriptions. */
     private void query(Request request, RespWriter out) {
         Args args = Args.of(request);
-        boolean onlyThisNode = request.has(Option.FORWARDED);
+        Predicate<String> members =
+                request.has(Option.FORWARDED) ? config::isOfThisNode : member -> true;
         if (args.name().endsWith("numsub")) {
             out.array(2L * (args.count() - 2));
             for (byte[] channel : args.from(2)) {
                 SubscriptionTable.Subscribers found =
                         broker.table().find(new Topic(kind(args), channel));
                 out.bulk(channel);
-                out.integer(found == null ? 0 : found.count(onlyThisNode));
+                out.integer(found == null ? 0 : found.count(members));
             }
         } else if (args.name().endsWith("numpat")) {
-            out.integer(names(Topic.Kind.PATTERN, onlyThisNode).count());
+            out.integer(names(Topic.Kind.PATTERN, members).count());
         } else {
-            listChannels(args, onlyThisNode, out);
+            listChannels(args, members, out);
         }
     }
 
-    private Stream<byte[]> names(Topic.Kind kind, boolean onlyThisNode) {
+    private Stream<byte[]> names(Topic.Kind kind, Predicate<String> members) {
         return broker.table().all(kind).stream()
-                .filter(each -> each.count(onlyThisNode) > 0)
+                .filter(each -> each.count(members) > 0)
                 .map(each -> each.topic().bytes());
     }
 
-    private void listChannels(Args args, boolean onlyThisNode, RespWriter out) {
+    private void listChannels(Args args, Predicate<String> members, RespWriter out) {
         if (args.count() > 3) {
             out.error("ERR unknown subcommand or wrong number of arguments for '" + args.text(1)
                     + "'. Try PUBSUB HELP.");
             return;
         }
         Glob glob = new Glob(args.count() == 3 ? args.bytes(2) : new byte[] {'*'});
-        List<byte[]> names = names(kind(args), onlyThisNode)
+        List<byte[]> names = names(kind(args), members)
                 .takeWhile(name -> glob.steps() < MATCH_STEPS_MAX)
                 .filter(glob::matches)
                 .toList();

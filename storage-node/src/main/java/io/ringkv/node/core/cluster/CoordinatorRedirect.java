@@ -38,7 +38,7 @@ public final class CoordinatorRedirect {
 
     Reply redirect() {
         NodeConfig.Endpoint to = coordinator.get();
-        String message = "this is node " + config.id() + " and not a coordinator";
+        String message = "this is node " + config.node() + " and not a coordinator";
         return to == null
                 ? Reply.error(ErrorCode.NOT_LEADER, message + "; it does not know one yet")
                 : Reply.error(ErrorCode.NOT_LEADER, message + "; ask the one at this address")

@@ -119,7 +119,7 @@ public final class Handshakes {
         Limits limits = config.bounds().limits();
         return Reply.ok()
                 .with("proto", "1")
-                .with("node", config.id())
+                .with("node", config.node())
                 .with("cluster", views.view().clusterId())
                 .with("epoch", views.epoch())
                 .with(

@@ -139,7 +139,10 @@ public final class Peers implements DurableView.Listener, StatsSource {
                     && retryAt.getOrDefault(member.id(), 0L) <= now) {
                 retryAt.put(member.id(), now + config.timing().reconnectNanos());
                 Peer peer = of(member.id());
-                peer.connecting(network.connect(member.host(), member.port()));
+                peer.connecting(
+                        config.isOfThisNode(member.id())
+                                ? network.connectInProcess(member.shard())
+                                : network.connect(member, views.view()));
                 peer.markReceived(now);
                 byConnection.put(peer.connection(), peer);
             }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.config;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.view.Disk;
 
@@ -8,8 +9,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * The validated configuration of one node process.
+ * The validated configuration of one shard of a node.
  *
+ * @param id the id of the shard; see {@link Shards}
+ * @param shards how many shards the node is configured with; the data of any further ones moves away
  * @param clusterPort the port for Redis Cluster clients; 0 for none
  * @param incarnation unique id of this run of the process
  * @param previous the incarnation that last registered with this disk, 0 for none; a coordinator that knows a later one
@@ -23,6 +26,7 @@ import java.util.List;
  */
 public record NodeConfig(
         String id,
+        int shards,
         String dataId,
         long incarnation,
         long previous,
@@ -70,6 +74,7 @@ public record NodeConfig(
     public NodeConfig withHealth(StoreHealth newHealth) {
         return new NodeConfig(
                 id,
+                shards,
                 dataId,
                 incarnation,
                 previous,
@@ -91,7 +96,17 @@ public record NodeConfig(
                 rules);
     }
 
-    /** Returns the disk of this process. */
+    /** Returns the id by which clients and operators know this process. */
+    public String node() {
+        return Shards.nodeOf(id);
+    }
+
+    /** Whether a member is a shard of this process. */
+    public boolean isOfThisNode(String member) {
+        return Shards.sameNode(id, member);
+    }
+
+    /** Returns the disk of this shard. */
     public Disk disk() {
         return new Disk(id, dataId);
     }

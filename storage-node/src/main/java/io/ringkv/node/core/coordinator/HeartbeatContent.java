@@ -28,7 +28,7 @@ public final class HeartbeatContent {
     private LongSupplier users = () -> 0;
     private long reportedWrites;
     private boolean leaving;
-    private boolean coordinatorSupportsFormats;
+    private long coordinatorFormat;
 
     public HeartbeatContent(NodeConfig config, DurableView views, Supplier<Health> health) {
         this.config = config;
@@ -63,7 +63,7 @@ public final class HeartbeatContent {
 
     /** Learns from a reply to a registration or a heartbeat which options the coordinator accepts. */
     void onCoordinatorReply(Reply reply) {
-        coordinatorSupportsFormats = reply.field("format") != null;
+        coordinatorFormat = reply.longField("format", 0);
     }
 
     boolean hasUnreportedFirstWrite() {
@@ -80,11 +80,14 @@ public final class HeartbeatContent {
                 .option(Option.EPOCH, views.epoch())
                 .option(Option.WRITES, state.writes)
                 .option(Option.STORE, state.suspectScope.word());
-        if (coordinatorSupportsFormats) {
+        if (coordinatorFormat > 0) {
             // A coordinator of version 0.1.0 would refuse the options.
             heartbeat.option(Option.FORMAT, Formats.NEWEST);
             heartbeat.option(Option.CLUSTER_PORT, config.clusterPort());
             heartbeat.option(Option.USERS, Math.max(0, users.getAsLong()));
+        }
+        if (config.shards() > 1 && coordinatorFormat >= Formats.SHARDS) {
+            heartbeat.option(Option.SHARDS, config.shards());
         }
         if (leaving || state.diskFull) {
             heartbeat.option(Option.SICK, leaving ? "leaving" : "disk-full");

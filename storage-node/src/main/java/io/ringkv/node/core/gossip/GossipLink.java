@@ -1,5 +1,6 @@
 package io.ringkv.node.core.gossip;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
@@ -70,8 +71,10 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
     public Reply handle(long at, boolean fromNode, Request request) {
         if (request.value() == null) {
             return Reply.ok()
-                    .withItems(gossip.items(at))
-                    .with("node", config.id())
+                    .withItems(gossip.items(at).stream()
+                            .filter(item -> Shards.indexOf(item.word(0)) == 0)
+                            .toList())
+                    .with("node", config.node())
                     .with("epoch", views.epoch());
         }
         if (!fromNode) {
@@ -152,7 +155,12 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
         public void reply(Reply reply) {
             // The reply arrived after the last tick. With that tick's time, the peer's clock would
             // seem ahead.
-            clock.onNodeClock(peers.of(node).lastReceivedAt(), node, reply.longField("clock", 0));
+            if (!config.isOfThisNode(node)) {
+                clock.onNodeClock(
+                        peers.of(node).lastReceivedAt(),
+                        Shards.nodeOf(node),
+                        reply.longField("clock", 0));
+            }
             gossip.onReply(now, message(reply));
         }
 

@@ -167,7 +167,7 @@ public final class Broker implements Peers.Listener, StatsSource {
         Set<MessageStream> streams = new LinkedHashSet<>(2);
         long receivers = 0;
         for (SubscriptionTable.Subscribers each : matching) {
-            receivers += each.count(false);
+            receivers += each.count(member -> true);
             for (String node : each.countsByNode.keySet()) {
                 MessageStream stream = links.to(node);
                 if (stream != null && stream.bytes() > config.bounds().messageBytes()) {

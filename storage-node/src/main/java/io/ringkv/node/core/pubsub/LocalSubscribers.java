@@ -98,8 +98,8 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
     }
 
     @Override
-    public void received(Message message) {
-        deliver(message, table.matching(message), true);
+    public void received(Message message, boolean isFromOtherNode) {
+        deliver(message, table.matching(message), isFromOtherNode);
     }
 
     void deliver(

@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 final class MessageLinks {
     /** Takes what other nodes send. */
     interface Receiver {
-        void received(Message message);
+        void received(Message message, boolean isFromOtherNode);
 
         /** The subscribers of this node may have missed messages. */
         void gap(String reason);
@@ -93,7 +93,7 @@ final class MessageLinks {
 
         @Override
         public void message(Message message) {
-            receiver.received(message);
+            receiver.received(message, !config.isOfThisNode(peer.id()));
         }
 
         /** Returns whether the peer needed invalidations, which this node will no longer create. */
@@ -173,8 +173,10 @@ final class MessageLinks {
             if (number != 1 || from.superseded()) {
                 return UNKNOWN_STREAM;
             }
-            // A peer that has taken this node for dead has accepted subscriptions without telling it.
-            boolean wasTakenForDead = frame.has(Option.RESEND) && from.incarnation() == link.inIncarnation;
+            // A peer that has taken this node for dead has accepted subscriptions without telling
+            // it.
+            boolean wasTakenForDead =
+                    frame.has(Option.RESEND) && from.incarnation() == link.inIncarnation;
             if (wasTakenForDead && publications != link.publicationsAtFrame) {
                 reportGap(from.node());
             }
@@ -212,11 +214,14 @@ final class MessageLinks {
         List<Member> others = views.view().members().stream()
                 .filter(member -> !member.id().equals(config.id()))
                 .toList();
-        long up = others.stream().filter(Member::isUp).count();
-        long connected = others.stream()
-                .filter(member -> member.isUp() && peers.of(member.id()).ready())
-                .count();
-        boolean hasMajority = connected + 1 >= Majority.of((int) up + 1);
+        // Only nodes count, or one with many shards would be a majority by itself.
+        List<Member> upNodes = others.stream()
+                .filter(member ->
+                        member.isUp() && member.shard() == 0 && !config.isOfThisNode(member.id()))
+                .toList();
+        long connected =
+                upNodes.stream().filter(member -> peers.of(member.id()).ready()).count();
+        boolean hasMajority = connected + 1 >= Majority.of(upNodes.size() + 1);
         majorityAt = hasMajority ? now : Math.min(now, majorityAt);
         others.forEach(member -> link(member.id()));
         List<Runnable> completions = new ArrayList<>();

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The subscriptions of the whole cluster: for each topic, this node's connections and the other nodes' counts. */
 public final class SubscriptionTable {
@@ -47,11 +48,11 @@ public final class SubscriptionTable {
             return topic;
         }
 
-        /** Returns the number of subscribers on this node, or in the cluster. */
-        public long count(boolean onlyThisNode) {
+        /** Returns the number of subscribers here and on these other members. */
+        public long count(Predicate<String> members) {
             long count = connections.size();
-            for (int remote : countsByNode.values()) {
-                count += onlyThisNode ? 0 : remote;
+            for (Map.Entry<String, Integer> remote : countsByNode.entrySet()) {
+                count += members.test(remote.getKey()) ? remote.getValue() : 0;
             }
             return count;
         }
@@ -219,7 +220,7 @@ public final class SubscriptionTable {
     /** Returns the number of subscriptions in the cluster that match the message. */
     public long receivers(Message message) {
         return matching(message).stream()
-                .mapToLong(subscribers -> subscribers.count(false))
+                .mapToLong(subscribers -> subscribers.count(member -> true))
                 .sum();
     }
 }

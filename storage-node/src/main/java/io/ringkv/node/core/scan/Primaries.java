@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The nodes that are primaries of slots, including this node, and a uniform way to send a request to each. */
 public final class Primaries {
@@ -84,8 +85,11 @@ public final class Primaries {
         return assignment == null ? List.of() : List.of(assignment.primary());
     }
 
-    List<String> self() {
-        return List.of(config.id());
+    /** Returns this shard, and the other shards of this node that are primaries. */
+    List<String> ofThisNode() {
+        return Stream.concat(Stream.of(config.id()), all().stream().filter(config::isOfThisNode))
+                .distinct()
+                .toList();
     }
 
     /** @param onReply receives the reply, or an error if the node cannot be reached */

@@ -26,7 +26,7 @@ final class ScatterGatherCount extends ScatterGatherRequest {
         if (slot >= 0) {
             return primaries.of(slot);
         }
-        return request.has(Option.OWN) ? primaries.self() : primaries.all();
+        return request.has(Option.OWN) ? primaries.ofThisNode() : primaries.all();
     }
 
     @Override

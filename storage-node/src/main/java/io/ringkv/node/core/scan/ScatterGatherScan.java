@@ -82,7 +82,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
             return primaries.of(CursorNumbers.slotOf(unresolvedCursor));
         }
         if (request.has(Option.OWN)) {
-            return primaries.self();
+            return primaries.ofThisNode();
         }
         return query.slot() < 0 ? primaries.all() : primaries.of(query.slot());
     }

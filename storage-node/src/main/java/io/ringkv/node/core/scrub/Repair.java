@@ -52,6 +52,14 @@ public final class Repair implements StatsSource {
         scrub.tick(now);
     }
 
+    /** Returns the refusal of {@code REPAIR START} while an earlier one runs. */
+    public static Reply stillRuns(long scrub) {
+        return Reply.error(
+                ErrorCode.BAD_ARGUMENT,
+                "sweep " + scrub
+                        + " of this node was started and still runs; REPAIR STATUS shows its progress");
+    }
+
     /** Handles {@code REPAIR STATUS} and {@code REPAIR START}. */
     public Reply handle(long now, Request request) {
         Reply reply = switch (request.argument(0).toUpperCase(Locale.ROOT)) {

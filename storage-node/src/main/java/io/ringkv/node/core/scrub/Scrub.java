@@ -60,10 +60,7 @@ final class Scrub implements SlotChecks.CheckSource {
     /** Handles {@code REPAIR START}. */
     Reply startNow(long now) {
         if (running && atFullSpeed) {
-            return Reply.error(
-                    ErrorCode.BAD_ARGUMENT,
-                    "sweep " + tally.number()
-                            + " of this node was started and still runs; REPAIR STATUS shows its progress");
+            return Repair.stillRuns(tally.number());
         }
         if (mismatches.localRowsCorrupt()) {
             return Reply.error(ErrorCode.STORE_ERROR, "this node's stored rows are corrupt");

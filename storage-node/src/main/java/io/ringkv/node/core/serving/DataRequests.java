@@ -17,7 +17,6 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.ScriptTable;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.scrub.ReadRepairQueue;
-import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.LongOperations;
@@ -44,7 +43,6 @@ import java.util.List;
  */
 public final class DataRequests implements StatsSource {
     private final NodeConfig config;
-    private final SlotTable slots;
     private final RoleTable roles;
     private final AccessTimes accessTimes;
     private final DurableView views;
@@ -60,6 +58,7 @@ public final class DataRequests implements StatsSource {
     private final Redirects redirects;
     private final RequestAdmission admission;
     private final LocalReads localReads;
+    private final ReplicaReads replicaReads;
     private final WaitTimeouts waitTimeouts;
     private final ScriptTable scriptTable;
     /** The time of the last retry. Operations that are queued again between two retries count as waiting since then. */
@@ -84,7 +83,6 @@ public final class DataRequests implements StatsSource {
             ReadRepairQueue readRepairQueue,
             UncommittedMessages messages) {
         this.config = config;
-        this.slots = slots;
         this.roles = roles;
         this.accessTimes = accessTimes;
         this.views = views;
@@ -116,6 +114,8 @@ public final class DataRequests implements StatsSource {
         this.admission = new RequestAdmission(config, views, replies, scriptTable, redirects);
         this.localReads = new LocalReads(
                 config, rows, writes, reads, replies, admission, readRepairQueue, clock);
+        this.replicaReads = new ReplicaReads(
+                config, slots, localReads, views, peers, replies, restartedReads::add);
         this.waitTimeouts = new WaitTimeouts(views, roles, longOperations, replies);
     }
 
@@ -262,8 +262,7 @@ public final class DataRequests implements StatsSource {
         if (operation.level() == Operation.Level.ONE
                 && !readsChunk
                 && !operation.isWrite()
-                && hasLiveReplica(slots.get(operation.slot()), assignment)
-                && localReads.readAsReplica(now, operation)) {
+                && replicaReads.tryRead(now, operation, assignment)) {
             return;
         }
         if (operation.forwarded() && !isPrimaryHere) {
@@ -306,17 +305,6 @@ public final class DataRequests implements StatsSource {
         }
     }
 
-    /**
-     * Whether this node has a replica that still receives every write. The replica of a slot that has moved away does
-     * not.
-     */
-    private boolean hasLiveReplica(Slot slot, Assignment assignment) {
-        return assignment.voter(config.id()) != null
-                && slot.syncedTerm() > 0
-                && !slot.transferring()
-                && !slot.suspect();
-    }
-
     private void execute(long now, Operation operation, PrimaryRole role) {
         accessTimes.recordAccess(now, operation.key());
         if (operation.isWrite()) {
@@ -332,8 +320,7 @@ public final class DataRequests implements StatsSource {
      */
     private void forwardOrRedirect(long now, Operation operation, Assignment assignment) {
         Peer primary = peers.get(assignment.primary());
-        boolean isPrimaryHere = assignment.primary().equals(config.id());
-        if (isPrimaryHere || primary == null || !primary.ready()) {
+        if (primary == null || !primary.ready() || assignment.primary().equals(config.id())) {
             held.add(now, operation);
         } else if (redirects.canRedirect(operation, assignment)
                 && propagatedTerms.hasPropagated(now, assignment.term())) {

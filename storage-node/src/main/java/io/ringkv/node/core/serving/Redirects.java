@@ -1,5 +1,6 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.request.Operation;
@@ -41,14 +42,14 @@ final class Redirects {
         return operation.followsRedirection()
                 && primary != null
                 && primary.clusterPort() != 0
-                && !primary.id().equals(config.id());
+                && !config.isOfThisNode(primary.id());
     }
 
     void redirect(Operation operation, Assignment assignment) {
         Member member = views.view().member(assignment.primary());
         Reply notPrimary = Reply.error(
                         ErrorCode.NOT_PRIMARY, "another node serves this key; ask it")
-                .with("node", assignment.primary())
+                .with("node", Shards.nodeOf(assignment.primary()))
                 .with("addr", member == null ? "" : member.address())
                 .with("epoch", views.epoch());
         replies.complete(

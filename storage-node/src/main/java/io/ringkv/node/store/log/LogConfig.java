@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 
 import java.lang.management.ManagementFactory;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The sizes of a log store.
@@ -12,6 +13,7 @@ import java.lang.management.ManagementFactory;
  * @param segmentBytesMax size of a segment of a large store
  * @param segmentsMin compaction starts only at this number of segments
  * @param indexBytesMax direct memory up to which puts may grow the index; deletes may grow it to twice that
+ * @param indexBytes the memory of the indexes of all open stores that share that limit
  * @param zeroFillBytes how many zeros are written ahead of small batches; 0 for none
  */
 public record LogConfig(
@@ -19,7 +21,11 @@ public record LogConfig(
         long segmentBytesMax,
         int segmentsMin,
         long indexBytesMax,
+        AtomicLong indexBytes,
         int zeroFillBytes) {
+    /** The shards of a node have one limit, because their indexes differ in size while slots move between them. */
+    private static final AtomicLong INDEX_BYTES_OF_PROCESS = new AtomicLong();
+
     private static final int ZERO_FILL_BYTES = 256 << 10;
 
     private static final int TARGET_SEGMENTS = 64;
@@ -43,13 +49,18 @@ public record LogConfig(
 
     public LogConfig(
             long segmentBytesMin, long segmentBytesMax, int segmentsMin, long indexBytesMax) {
-        this(segmentBytesMin, segmentBytesMax, segmentsMin, indexBytesMax, 0);
+        this(segmentBytesMin, segmentBytesMax, segmentsMin, indexBytesMax, new AtomicLong(), 0);
     }
 
     /** Returns this configuration for a store that is synced after nearly every batch. */
     public LogConfig forFrequentSyncs() {
         return new LogConfig(
-                segmentBytesMin, segmentBytesMax, segmentsMin, indexBytesMax, ZERO_FILL_BYTES);
+                segmentBytesMin,
+                segmentBytesMax,
+                segmentsMin,
+                indexBytesMax,
+                indexBytes,
+                ZERO_FILL_BYTES);
     }
 
     /**
@@ -67,7 +78,9 @@ public record LogConfig(
                 16L << 20,
                 256L << 20,
                 SEGMENTS_MIN,
-                Math.min(index, INDEX_BYTES_PER_HEAP_BYTE * Runtime.getRuntime().maxMemory()));
+                Math.min(index, INDEX_BYTES_PER_HEAP_BYTE * Runtime.getRuntime().maxMemory()),
+                INDEX_BYTES_OF_PROCESS,
+                0);
     }
 
     /** Without an explicit limit, the JVM reports 0 and uses the maximum heap size. */

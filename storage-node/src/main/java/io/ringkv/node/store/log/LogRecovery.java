@@ -1,5 +1,6 @@
 package io.ringkv.node.store.log;
 
+import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.log.index.PageMemory;
@@ -31,7 +32,7 @@ final class LogRecovery {
 
     final StoreGuard guard;
     final LogConfig config;
-    final PageMemory memory = new PageMemory();
+    final PageMemory memory;
     final Segments segments = new Segments();
     final long storeId;
     final LogState logState;
@@ -43,7 +44,8 @@ final class LogRecovery {
     final SerialIoExecutor background;
     final SegmentPreallocator preallocator;
 
-    private LogRecovery(Path directory, LogFiles files, LogConfig config, Executor executor)
+    private LogRecovery(
+            Path directory, LogFiles files, LogConfig config, PageMemory memory, Executor executor)
             throws IOException {
         this.guard = new StoreGuard(directory);
         this.config = config;
@@ -51,6 +53,7 @@ final class LogRecovery {
         this.background = new SerialIoExecutor(executor);
         this.preallocator = new SegmentPreallocator(files, segments, background);
         this.storeId = StoreId.readOrCreate(files, guard);
+        this.memory = memory;
         this.logState = new LogState(memory, segments, storeId);
         this.replay = new Replay(files, segments, logState, guard, storeId);
         IndexFile saved = IndexFile.open(files, guard, storeId);
@@ -78,11 +81,16 @@ final class LogRecovery {
 
     /** @param executor runs slow work, one task at a time */
     static LogStore open(Path directory, LogFiles files, LogConfig config, Executor executor) {
+        PageMemory memory = new PageMemory(config.indexBytes());
         try {
             Files.createDirectories(directory);
-            return new LogStore(new LogRecovery(directory, files, config, executor));
+            return new LogStore(new LogRecovery(directory, files, config, memory, executor));
         } catch (IOException e) {
+            memory.abandon();
             throw StoreErrors.of("open the store", directory, e);
+        } catch (StoreException e) {
+            memory.abandon();
+            throw e;
         }
     }
 

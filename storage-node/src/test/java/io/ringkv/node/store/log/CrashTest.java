@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keys are rewritten and deleted until segments have been cleaned and indexes saved. A crash just before any file
@@ -34,7 +35,8 @@ import java.util.TreeMap;
  */
 class CrashTest {
     private static final LogConfig TINY = new LogConfig(2_000, 8_000, 2, 64 << 20);
-    private static final LogConfig ZERO_FILLED = new LogConfig(2_000, 8_000, 2, 64 << 20, 4_096);
+    private static final LogConfig ZERO_FILLED =
+            new LogConfig(2_000, 8_000, 2, 64 << 20, new AtomicLong(), 4_096);
     private static final int WRITES = 700;
     private static final int KEYS = 60;
     private static final int SLOTS = 10;

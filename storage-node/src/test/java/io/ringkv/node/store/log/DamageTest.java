@@ -138,6 +138,17 @@ class DamageTest {
     }
 
     @Test
+    void a_corrupt_store_leaves_the_limit_of_the_index_to_its_replacement() {
+        crashWithOneSegment();
+        copy(original, damaged);
+        truncate(segment(), syncedBytes / 2);
+        LogConfig shared = new LogConfig(1 << 20, 1 << 20, 2, 64 << 20);
+
+        assertThatThrownBy(() -> open(damaged, shared)).isInstanceOf(StoreException.class);
+        assertThat(shared.indexBytes()).hasValue(0);
+    }
+
+    @Test
     void a_bit_flipped_in_the_log_is_corrupt_or_leaves_a_prefix_and_a_suspect_store() {
         crashWithOneSegment();
         int length = size(segment());

@@ -5,6 +5,7 @@ import io.ringkv.node.port.StoreException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Off-heap memory, in pages of 512 bytes to 32 KiB. A page's size is a power of two, and its number is its address in
@@ -28,10 +29,21 @@ public final class PageMemory {
     private ByteBuffer[] slabs = new ByteBuffer[16];
     private int slabCount;
     private long usedBytes;
+    private final AtomicLong sharedBytes;
+
+    public PageMemory() {
+        this(new AtomicLong());
+    }
+
+    /** @param sharedBytes counts the used pages too, with those of the other stores that share a limit */
+    public PageMemory(AtomicLong sharedBytes) {
+        this.sharedBytes = sharedBytes;
+    }
 
     /** Returns a page with undefined content. */
     public int allocatePage(int bytes) {
         usedBytes += bytes;
+        sharedBytes.addAndGet(bytes);
         int wanted = classOf(bytes);
         for (int larger = wanted; larger < CLASSES; larger++) {
             if (freeCounts[larger] > 0) {
@@ -44,7 +56,13 @@ public final class PageMemory {
 
     public void freePage(int page, int bytes) {
         usedBytes -= bytes;
+        sharedBytes.addAndGet(-bytes);
         addToFreeList(page, classOf(bytes));
+    }
+
+    /** Takes all pages out of the shared count. Call it once, when the store is not used any more. */
+    public void abandon() {
+        sharedBytes.addAndGet(-usedBytes);
     }
 
     /** Returns the memory that has the page at {@link #offset}. */

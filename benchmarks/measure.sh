@@ -1,0 +1,10 @@
+# Functions for the benchmarks that compare servers. The caller sets "work" to a temporary directory.
+
+# Prints the user and system time of these processes, in clock ticks.
+ticks() {
+    local pid
+    for pid in $1; do sed 's/.*) //' "/proc/$pid/stat"; done | awk '{sum += $12 + $13} END {print sum}'
+}
+
+# Arguments: a file in "work" with one line for each run, and a column.
+median() { cut -d ' ' -f "$2" "$work/$1" | sort -n | awk '{v[NR] = $1} END {print v[int((NR + 1) / 2)]}'; }

@@ -1,0 +1,125 @@
+package io.ringkv.node.core.serving;
+
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.slot.Slot;
+import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.Disk;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
+import java.util.function.Consumer;
+
+/**
+ * Serves reads at level {@code one} from this node's replica, whichever of its shards has it. Such reads need no other
+ * node, and may overtake earlier writes.
+ */
+final class ReplicaReads {
+    private static final long REFUSAL_NANOS = 1_000_000_000L;
+
+    private final NodeConfig config;
+    private final SlotTable slots;
+    private final LocalReads localReads;
+    private final DurableView views;
+    private final Peers peers;
+    private final OperationReplies replies;
+    private final Consumer<Operation> restart;
+
+    /** The slots for which another shard has recently refused a read, such as while its replica catches up. */
+    private final BitSet refused = new BitSet();
+
+    private long refusalsExpireAt;
+
+    /** @param restart routes a read again */
+    ReplicaReads(
+            NodeConfig config,
+            SlotTable slots,
+            LocalReads localReads,
+            DurableView views,
+            Peers peers,
+            OperationReplies replies,
+            Consumer<Operation> restart) {
+        this.config = config;
+        this.slots = slots;
+        this.localReads = localReads;
+        this.views = views;
+        this.peers = peers;
+        this.replies = replies;
+        this.restart = restart;
+    }
+
+    /** Returns false if the read has to go to the primary. */
+    boolean tryRead(long now, Operation read, Assignment assignment) {
+        if (assignment.voter(config.id()) != null) {
+            return isLive(slots.get(read.slot())) && localReads.readAsReplica(now, read);
+        }
+        Peer shard = read.forwarded() ? null : otherShard(assignment);
+        if (shard == null || !shard.ready() || isRefused(now, read.slot())) {
+            return false;
+        }
+        shard.sendRequest(
+                read.request().toBuilder()
+                        .option(Option.FORWARDED)
+                        .option(
+                                Option.TIMEOUT,
+                                Math.max(1, (read.deadline() - now) / 1_000_000) + "ms")
+                        .option(Option.EPOCH, views.epoch())
+                        .build(),
+                new Relay(read));
+        return true;
+    }
+
+    private static boolean isLive(Slot slot) {
+        return slot.syncedTerm() > 0 && !slot.transferring() && !slot.suspect();
+    }
+
+    /** Returns the shard of this node that is a voter, unless it is the primary, which gets the read anyway. */
+    private @Nullable Peer otherShard(Assignment assignment) {
+        for (Disk voter : assignment.voters()) {
+            if (config.isOfThisNode(voter.node()) && !voter.node().equals(assignment.primary())) {
+                return peers.get(voter.node());
+            }
+        }
+        return null;
+    }
+
+    private boolean isRefused(long now, int slot) {
+        if (refused.isEmpty() || now - refusalsExpireAt > 0) {
+            refused.clear();
+            refusalsExpireAt = now + REFUSAL_NANOS;
+        }
+        return refused.get(slot);
+    }
+
+    private final class Relay implements Peer.ReplyHandler {
+        private final Operation read;
+
+        Relay(Operation read) {
+            this.read = read;
+        }
+
+        @Override
+        public void reply(Reply reply) {
+            if (reply.isError(ErrorCode.NOT_PRIMARY)) {
+                lost();
+            } else {
+                replies.complete(read, reply);
+            }
+        }
+
+        @Override
+        public void lost() {
+            refused.set(read.slot());
+            restart.accept(read);
+        }
+    }
+}

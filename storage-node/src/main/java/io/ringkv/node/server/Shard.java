@@ -1,0 +1,194 @@
+package io.ringkv.node.server;
+
+import io.ringkv.node.core.NodeCore;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.NodeTiming;
+import io.ringkv.node.core.config.NodeTiming.Housekeeping;
+import io.ringkv.node.core.config.RefusedByCluster;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.coordinator.Pulse;
+import io.ringkv.node.directory.DataDirectory;
+import io.ringkv.node.directory.SavedView;
+import io.ringkv.node.port.Journal;
+import io.ringkv.node.port.StoreException;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.view.View;
+import io.ringkv.protocol.view.ViewCodec;
+import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.ShardGroup;
+import io.ringkv.transport.process.Address;
+import io.ringkv.transport.process.DataDirectoryGuard;
+import io.ringkv.transport.process.ServerMain;
+import io.ringkv.transport.tls.ServerTls;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** Wires up one shard of a node: its store, core, event loop and disk threads. */
+final class Shard {
+    /**
+     * What the shards of a process have in common, once it listens.
+     *
+     * @param incarnation identifies this run of the process
+     */
+    record Host(
+            NodeSettings settings,
+            ShardCount count,
+            ServerTls tls,
+            Address advertised,
+            int clusterPort,
+            long incarnation,
+            Journal journal) {}
+
+    /**
+     * A shard whose store is open, and whose event loop has no actor yet.
+     *
+     * @param onFailure stops the process
+     */
+    record Opened(
+            OpenStore store,
+            ActorLoop loop,
+            DataDirectoryGuard guard,
+            Consumer<Throwable> onFailure) {
+        static Opened of(
+                NodeSettings settings,
+                ShardGroup group,
+                int index,
+                OpenStore store,
+                Path directory,
+                Consumer<Throwable> onFailure) {
+            DataDirectoryGuard guard = DataDirectoryGuard.of(directory);
+            Consumer<Throwable> failed =
+                    failure -> onFailure.accept(explained(failure, store, guard));
+            ActorLoop loop = ActorLoop.create(
+                    "node", group, index, settings.limits(), settings.listen().slowAfter(), failed);
+            return new Opened(store, loop, guard, failed);
+        }
+    }
+
+    private final OpenStore store;
+    private final ActorLoop loop;
+    private final ActorLoop pulseLoop;
+    private final NodeCore core;
+    private final NodeConfig config;
+    private final FileNodeDisk disk;
+    private final BackgroundThreads background;
+    private final DiskWatch diskWatch;
+
+    /**
+     * Reads the whole store once.
+     *
+     * @param onView receives each view once it is saved, on a thread of this shard
+     */
+    Shard(Host host, Opened opened, Consumer<View> onView) {
+        NodeSettings settings = host.settings;
+        store = opened.store;
+        loop = opened.loop;
+        View saved = store.directory()
+                .savedView()
+                .map(view -> ViewCodec.decode(view.bytes()))
+                .orElse(View.none());
+        disk = new FileNodeDisk(store, loop, saved, onView, opened.onFailure);
+        background = new BackgroundThreads(loop, settings.heapBytes(host.count.running()));
+        // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
+        // which has another data id.
+        core = store.createCore(opening -> NodeCore.create(
+                config(host, opened.store.directory()),
+                new NodePorts(
+                        loop.network(),
+                        opening,
+                        disk,
+                        System::currentTimeMillis,
+                        new SplittableRandom(new SecureRandom().nextLong()),
+                        background,
+                        host.journal)));
+        config = config(host, store.directory());
+        if (saved.epoch() > 0) {
+            core.restore(saved);
+        }
+        // Releases up to 0.2.0 saved no users file while the cluster had no users.
+        core.restore(store.directory()
+                .savedUsers()
+                .map(Users::decode)
+                .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
+        diskWatch = new DiskWatch(store, loop, disk, opened.guard, settings.storeReserveBytes());
+        pulseLoop = ActorLoop.create("pulse", settings.limits(), opened.onFailure);
+        loop.useTls(host.tls);
+        pulseLoop.useTls(host.tls);
+    }
+
+    private static NodeConfig config(Host host, DataDirectory directory) {
+        NodeSettings settings = host.settings;
+        String cluster = directory.clusterId();
+        return new NodeConfig(
+                directory.nodeId(),
+                host.count.configured(),
+                directory.dataId(),
+                host.incarnation,
+                directory.lastRegistered(),
+                directory.health(),
+                host.advertised.host(),
+                host.advertised.port(),
+                host.clusterPort,
+                settings.coordinators(),
+                settings.zone(),
+                settings.weight(),
+                cluster == null ? "" : cluster,
+                directory.savedView().map(SavedView::epoch).orElse(0L),
+                settings.listen().secret(),
+                settings.durability(),
+                settings.leases(),
+                NodeTiming.of(
+                        Housekeeping.DEFAULT.withScrubInterval(settings.scrubIntervalNanos()),
+                        settings.gossip()),
+                settings.bounds(host.count.running()),
+                settings.storeLimit(),
+                Rules.ALL);
+    }
+
+    /**
+     * Returns the error to report. If the data directory was removed or replaced, that is the real cause of a store
+     * failure.
+     */
+    private static Throwable explained(
+            Throwable failure, OpenStore openStore, DataDirectoryGuard directoryGuard) {
+        if (failure instanceof StoreException storeFailure) {
+            Throwable explained = directoryGuard.rootCause(failure);
+            if (explained instanceof ServerMain.OperatorError) {
+                return explained;
+            }
+            openStore.markSuspectAfter(storeFailure);
+        }
+        return failure instanceof StoreException || failure instanceof RefusedByCluster
+                ? new ServerMain.OperatorError(String.valueOf(failure.getMessage()), failure)
+                : failure;
+    }
+
+    void start() {
+        loop.run(core);
+        pulseLoop.run(new Pulse(config, pulseLoop.network(), loop::turnAgeNanos, disk::newestView));
+        diskWatch.start();
+    }
+
+    long stalledNanos() {
+        return store.stalledNanos();
+    }
+
+    /** @param onFinished runs once this shard has handed off its slots, or has given up */
+    void beginShutdown(Runnable onFinished) {
+        loop.execute(actor -> core.shutDown(loop.now(), onFinished));
+    }
+
+    /** The loop does the last writes, so the sync after it covers everything. */
+    void close() {
+        diskWatch.close();
+        pulseLoop.close();
+        loop.close();
+        background.close();
+        disk.close();
+        store.closeCleanly();
+    }
+}

@@ -1,0 +1,116 @@
+package io.ringkv.node.server;
+
+import io.ringkv.protocol.Fields;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Line;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.transport.stats.SlowLog;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Merges the replies of a node's shards into the reply of the node. A number is added up unless it is listed here. */
+final class ShardReplies {
+    /** Properties of the process or of the cluster, which every shard reports in full. */
+    private static final Set<String> SAME = Set.of(
+            "node",
+            "password",
+            "version",
+            "pid",
+            "clock",
+            "processors",
+            "heap-max",
+            "files-max",
+            "store-bytes-max",
+            "channels",
+            "patterns",
+            "shard-channels");
+
+    private static final Set<String> HIGHEST =
+            Set.of("sweep", "seconds-since", "backup-saved-at-ms", "gossip-suspects");
+
+    /** A node is in the first of these states that any of its shards is in. */
+    private static final List<String> STATES = List.of("JOINING", "SYNCING", "running", "full");
+
+    private ShardReplies() {}
+
+    /** @param replies that of the first shard first */
+    static Reply merge(Request request, List<Reply> replies) {
+        for (Reply reply : replies) {
+            if (reply.isError()) {
+                return reply;
+            }
+        }
+        return switch (request.verb()) {
+            case SLOWLOG -> newestRequests(request, replies);
+            case EXPLAIN ->
+                Collections.max(
+                        replies,
+                        Comparator.comparingLong(reply -> reply.longField("synced-term", 0)));
+            default -> replies.stream().reduce(ShardReplies::add).orElseThrow();
+        };
+    }
+
+    private static Reply newestRequests(Request request, List<Reply> replies) {
+        long wanted = request.argumentCount() == 0
+                ? SlowLog.REQUESTS_MAX
+                : Long.parseLong(request.argument(0));
+        return replies.get(0)
+                .withItems(replies.stream()
+                        .flatMap(reply -> reply.items().stream())
+                        .sorted(Comparator.comparingLong((Item item) -> item.longField("at-ms", 0))
+                                .reversed())
+                        .limit(Math.min(wanted, SlowLog.REQUESTS_MAX))
+                        .toList());
+    }
+
+    private static Reply add(Reply one, Reply other) {
+        Map<String, Item> items = new LinkedHashMap<>();
+        one.items().forEach(item -> items.put(item.word(0), item));
+        other.items().forEach(item -> items.merge(item.word(0), item, ShardReplies::add));
+        return new Reply(
+                null, List.copyOf(items.values()), withFieldsOf(one.line(), other.fields()));
+    }
+
+    /** An item is a name with a value, or a name with fields. */
+    private static Item add(Item one, Item other) {
+        return one.words().size() == 2
+                ? Item.of(one.word(0), add(one.word(0), one.word(1), other.word(1)))
+                : new Item(withFieldsOf(one.line(), other.fields()));
+    }
+
+    private static Line withFieldsOf(Line line, Fields other) {
+        Fields sum = line.fields();
+        for (int i = 0; i < other.size(); i++) {
+            String name = other.name(i);
+            String own = line.fields().get(name);
+            sum = sum.with(name, own == null ? other.value(i) : add(name, own, other.value(i)));
+        }
+        return new Line(line.words(), sum, line.text(), null);
+    }
+
+    private static String add(String name, String one, String other) {
+        if (SAME.contains(name)) {
+            return one;
+        }
+        if (!one.matches("[0-9]{1,18}") || !other.matches("[0-9]{1,18}")) {
+            return STATES.stream()
+                    .filter(state -> state.equals(one) || state.equals(other))
+                    .findFirst()
+                    .orElse(one);
+        }
+        long first = Long.parseLong(one);
+        long second = Long.parseLong(other);
+        if (name.equals("epoch")) {
+            return Long.toString(Math.min(first, second));
+        }
+        // Percentiles cannot be added, so the node reports those of its slowest shard.
+        boolean isHighest = HIGHEST.contains(name) || name.matches(".*(p50|p99|max)-us");
+        return Long.toString(isHighest ? Math.max(first, second) : first + second);
+    }
+}
