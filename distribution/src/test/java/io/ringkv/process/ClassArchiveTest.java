@@ -69,5 +69,23 @@ class ClassArchiveTest {
                 .as("the archive is synced before it is renamed")
                 .anyMatch(name -> name.matches(".*\\.jsa\\.[0-9]+"))
                 .noneMatch(name -> name.endsWith(".jsa"));
+        assertThat(flagsOfANode("")).contains(cached(".jsa"));
+        assertThat(flagsOfANode("-XX:+IgnoreUnrecognizedVMOptions -XX:AOTMode=off"))
+                .as("the JVM would refuse the archive together with an AOT option")
+                .contains("SharedArchiveFile")
+                .doesNotContain(cached(".jsa"));
+    }
+
+    private String flagsOfANode(String options) {
+        return Tool.run(
+                        home,
+                        "",
+                        "env",
+                        "KV_JAVA_OPTS=-XX:+PrintFlagsFinal " + options,
+                        "sh",
+                        "bin/kv",
+                        "node",
+                        "--help")
+                .err();
     }
 }
