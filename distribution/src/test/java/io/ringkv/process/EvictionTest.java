@@ -2,7 +2,6 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -24,21 +23,16 @@ class EvictionTest {
     private static final int VALUES = 1_400;
 
     private static Reply put(Wire wire, String key) throws IOException {
-        return wire.call(Request.builder(Verb.PUT)
-                .key(key.getBytes(StandardCharsets.US_ASCII))
-                .value(new byte[VALUE_BYTES])
-                .build());
+        return Transient.call(
+                wire,
+                Request.builder(Verb.PUT)
+                        .key(key.getBytes(StandardCharsets.US_ASCII))
+                        .value(new byte[VALUE_BYTES])
+                        .build());
     }
 
-    private static long stat(RealServer node, String name) throws IOException {
-        try (Wire wire = node.wire()) {
-            for (Item item : wire.call("STATS").items()) {
-                if (item.line().words().get(0).equals(name)) {
-                    return Long.parseLong(item.line().words().get(1));
-                }
-            }
-        }
-        throw new AssertionError("STATS has no " + name);
+    private static boolean isNearLimit(long bytes) {
+        return bytes >= LIMIT / 2 && bytes <= LIMIT + LIMIT / 20;
     }
 
     @ParameterizedTest
@@ -52,12 +46,20 @@ class EvictionTest {
             assertThat(put(wire, "often").isOk()).isTrue();
             for (int i = 0; i < VALUES; i++) {
                 assertThat(put(wire, "k" + i).toString()).startsWith("OK");
-                assertThat(wire.call("GET often").toString()).as("after " + i).startsWith("VALUE");
+                assertThat(Transient.call(wire, "GET often").toString())
+                        .as("after " + i)
+                        .startsWith("VALUE");
             }
+            long evicted = 0;
             for (RealServer node : cluster.nodes()) {
-                assertThat(stat(node, "store-bytes")).isBetween(LIMIT / 2, LIMIT + LIMIT / 20);
-                assertThat(stat(node, "evicted")).isPositive();
+                Await.until(
+                        node.name() + " is near its limit",
+                        Tool.TIMEOUT,
+                        () -> isNearLimit(node.counter("store-bytes")));
+                evicted += node.counter("evicted");
             }
+            // Only primaries evict, and a node that has stalled may be the primary of nothing.
+            assertThat(evicted).isGreaterThan(VALUES - LIMIT / VALUE_BYTES - VALUES / 20);
             assertThat(wire.call("GET k0").block()).isNull();
             assertThat(wire.call("GET k" + (VALUES - 1)).block()).hasSize(VALUE_BYTES);
         }

@@ -37,10 +37,12 @@ class SmallHeapTest {
     }
 
     private static Reply put(Wire wire, int key) throws IOException {
-        return wire.call(Request.builder(Verb.PUT)
-                .key(("k" + key).getBytes(java.nio.charset.StandardCharsets.US_ASCII))
-                .value(new byte[VALUE_BYTES])
-                .build());
+        return Transient.call(
+                wire,
+                Request.builder(Verb.PUT)
+                        .key(("k" + key).getBytes(java.nio.charset.StandardCharsets.US_ASCII))
+                        .value(new byte[VALUE_BYTES])
+                        .build());
     }
 
     private static int putUntilFull(Wire wire) throws IOException {

@@ -1,7 +1,9 @@
 package io.ringkv.process;
 
 import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +23,11 @@ final class Transient extends IOException {
     @FunctionalInterface
     interface Attempt {
         void run() throws IOException;
+    }
+
+    @FunctionalInterface
+    private interface Exchange {
+        Reply reply() throws IOException;
     }
 
     private Transient(String reply) {
@@ -51,16 +58,25 @@ final class Transient extends IOException {
 
     /** Sends an idempotent request until its reply is not a transient error. */
     static Reply call(Wire wire, String line) throws IOException {
+        return call(() -> wire.call(line));
+    }
+
+    static Reply call(Wire wire, Request request) throws IOException {
+        return call(() -> wire.call(request));
+    }
+
+    private static Reply call(Exchange exchange) throws IOException {
         long deadline = System.nanoTime() + Tool.TIMEOUT.toNanos();
-        Reply reply = wire.call(line);
+        Reply reply = exchange.reply();
         while (isTransient(reply) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(PAUSE_NANOS);
-            reply = wire.call(line);
+            reply = exchange.reply();
         }
         return reply;
     }
 
     private static boolean isTransient(Reply reply) {
-        return reply.errorClass() == ErrorClass.RETRY || reply.errorClass() == ErrorClass.UNKNOWN;
+        return reply.errorClass() == ErrorClass.UNKNOWN
+                || reply.errorClass() == ErrorClass.RETRY && !reply.isError(ErrorCode.DISK_FULL);
     }
 }
