@@ -2,6 +2,8 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.hashing.Slots;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,7 +119,7 @@ class ShardsTest {
                                 .mapToDouble(line ->
                                         Double.parseDouble(line.substring(line.indexOf(' '))))
                                 .sum()
-                        == 16_384);
+                        == Slots.ALL);
         List<RespWire> wires = connect(node.port() + 10_000);
         for (RespWire wire : wires) {
             wire.call("CLIENT", "SETNAME", "mine");

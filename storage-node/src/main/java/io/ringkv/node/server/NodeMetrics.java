@@ -102,7 +102,8 @@ final class NodeMetrics implements MetricSource {
     }
 
     private Metrics metrics(Map<String, Long> counts) {
-        long held = counts.getOrDefault("slots-held", 0L);
+        long held =
+                counts.getOrDefault("slots-held", 0L) + counts.getOrDefault("databases-held", 0L);
         long primary = counts.getOrDefault("slots-primary", 0L);
         Metrics metrics = new Metrics()
                 .gauge(
