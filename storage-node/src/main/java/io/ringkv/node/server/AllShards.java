@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Makes a node with several shards answer as one: it asks every shard, and merges their replies. */
+/** Handles the requests for a whole node: it sends each to every shard, and merges their replies. */
 final class AllShards implements NodeWideRequests {
     private static final long TIMEOUT_SECONDS = 4;
     private static final Reply NO_REPLY = Reply.error(
