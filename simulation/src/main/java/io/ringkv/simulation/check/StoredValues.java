@@ -26,6 +26,9 @@ public final class StoredValues extends Invariant {
 
     private final Map<String, Integer> slots = new TreeMap<>();
 
+    /** Versions that are known to be committed, by slot. */
+    private final Map<Integer, Set<Version>> acknowledged = new TreeMap<>();
+
     @Override
     void stored(StoredRow stored) {
         String name = stored.name();
@@ -48,6 +51,16 @@ public final class StoredValues extends Invariant {
         }
     }
 
+    @Override
+    void replied(CompletedRequest replied) {
+        AcknowledgedWrites.Write write = replied.lastAcknowledged();
+        if (write != null) {
+            acknowledged
+                    .computeIfAbsent(replied.request().slot(), slot -> new TreeSet<>())
+                    .add(write.version());
+        }
+    }
+
     /** Returns the keys that ever had a value. */
     public Collection<String> keys() {
         return valuesByKey.keySet();
@@ -67,18 +80,32 @@ public final class StoredValues extends Invariant {
         Map<Version, Stored> deleted = new TreeMap<>();
         NavigableMap<Version, Stored> versions = valuesByKey.getOrDefault(key, new TreeMap<>());
         for (Version tombstone : tombstones.getOrDefault(key, Set.of())) {
-            Map.Entry<Version, Stored> before = versions.lowerEntry(tombstone);
-            if (before != null) {
-                deleted.put(before.getKey(), before.getValue());
+            deleted.putAll(possiblyReplacedBy(key, tombstone));
+        }
+        for (Version version : versions.keySet()) {
+            Version before = versions.lowerKey(version);
+            if (before != null && hasGapBetween(key, before, version)) {
+                deleted.putAll(possiblyReplacedBy(key, version));
             }
         }
-        versions.forEach((version, value) -> {
-            Map.Entry<Version, Stored> before = versions.lowerEntry(version);
-            if (before != null && hasGapBetween(key, before.getKey(), version)) {
-                deleted.put(before.getKey(), before.getValue());
-            }
-        });
         return deleted.values();
+    }
+
+    /** A new term may have dropped the versions of older terms that were never acknowledged. */
+    private Map<Version, Stored> possiblyReplacedBy(String key, Version newer) {
+        Set<Version> committed = acknowledged.getOrDefault(slots.getOrDefault(key, 0), Set.of());
+        Map<Version, Stored> replaced = new TreeMap<>();
+        for (Map.Entry<Version, Stored> older : valuesByKey
+                .getOrDefault(key, new TreeMap<>())
+                .headMap(newer, false)
+                .descendingMap()
+                .entrySet()) {
+            replaced.put(older.getKey(), older.getValue());
+            if (older.getKey().term() == newer.term() || committed.contains(older.getKey())) {
+                break;
+            }
+        }
+        return replaced;
     }
 
     /**

@@ -116,7 +116,7 @@ public final class FaultInjector {
         faultState.stop();
         cluster.nodes().forEach(node -> cluster.disks().of(node).failSync(() -> false));
         membership.settle();
-        network.cuts().healAll();
+        network.heal();
         cluster.nodes().forEach(cluster::resume);
         cluster.coordinators().all().forEach(SimHost::resume);
         for (SimHost node : cluster.nodes()) {

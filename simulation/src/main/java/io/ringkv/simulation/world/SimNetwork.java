@@ -48,6 +48,7 @@ public final class SimNetwork {
     private final Partitions cuts;
     private final Map<String, Supplier<List<SimHost>>> servingShards = new TreeMap<>();
     private long nextEndpointId = 1;
+    private boolean isHealed;
 
     public SimNetwork(World world, SimSettings settings, Invariants invariants) {
         this.invariants = invariants;
@@ -118,6 +119,15 @@ public final class SimNetwork {
         }
     }
 
+    /**
+     * Heals all cuts. A slow link also stops stalling for longer than the peers' timeout, because each broken connection
+     * restarts a staged slot transfer.
+     */
+    public void heal() {
+        isHealed = true;
+        cuts.healAll();
+    }
+
     /** Breaks a random connection. */
     public void breakRandomConnection(SplittableRandom random) {
         if (!endpoints.isEmpty()) {
@@ -145,8 +155,8 @@ public final class SimNetwork {
         long base = world.network().nextLong(network.delayNanosMax());
         boolean lost = world.network().nextInt(100) < network.lostPercent();
         long retransmitDelay = lost ? world.network().nextLong(network.delayNanosMax() * 20) : 0;
-        boolean slow = isSlow(one) || isSlow(other);
-        return (20_000 + base + retransmitDelay) * (slow ? network.slowFactor() : 1);
+        long factor = isSlow(one) || isSlow(other) ? network.slowFactor() : 1;
+        return (20_000 + base) * factor + retransmitDelay * (isHealed ? 1 : factor);
     }
 
     private boolean isSlow(SimHost host) {
