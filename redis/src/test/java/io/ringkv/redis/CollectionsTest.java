@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.tree.PageId;
@@ -61,6 +62,18 @@ class CollectionsTest {
             assertThat(store.pagesRead() - read).as(each).isLessThanOrEqualTo(pagesMax);
             assertThat(store.pagesWritten() - written).as(each).isLessThanOrEqualTo(pagesMax);
         }
+    }
+
+    @Test
+    void setting_a_field_to_its_value_writes_no_page_but_counts_as_a_change() throws RespException {
+        fill("HSET k", "field:# value", 1_000);
+        int written = store.pagesWritten();
+        Row head = store.find(MapKeyStore.words("k").get(0));
+
+        assertThat(run("HSET k field:7 value").text()).isEqualTo("0");
+
+        assertThat(store.pagesWritten()).isEqualTo(written);
+        assertThat(store.find(MapKeyStore.words("k").get(0))).isNotSameAs(head);
     }
 
     /** The node moves a command off its event loop, or stops it, by the work that the command accounts for. */

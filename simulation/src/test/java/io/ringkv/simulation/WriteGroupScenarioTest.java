@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -55,6 +56,17 @@ class WriteGroupScenarioTest {
         assertThat(script.cluster().core(primary).position(SLOT) - before).isLessThan(160);
         assertThat(script.redis(replica, "LRANGE " + KEY + " 0 -1"))
                 .isEqualTo(numbers("", 320).toString());
+    }
+
+    @Test
+    void groups_grow_while_each_fits_into_a_time_slice() {
+        script.redis(primary, "SET " + KEY + " 0");
+        long before = script.cluster().core(primary).position(SLOT);
+
+        assertThat(pipeline(replica, Collections.nCopies(2_000, "INCR " + KEY)))
+                .isEqualTo(numbers("", 2_000));
+
+        assertThat(script.cluster().core(primary).position(SLOT) - before).isLessThan(2_000 / 32);
     }
 
     @Test

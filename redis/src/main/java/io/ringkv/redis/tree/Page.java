@@ -123,6 +123,10 @@ public final class Page {
         return slice(valueAt(index), offsets[index + 1]);
     }
 
+    boolean hasValue(int index, byte[] value) {
+        return Arrays.equals(bytes, valueAt(index), offsets[index + 1], value, 0, value.length);
+    }
+
     Entry entry(int index) {
         return new Entry(key(index), value(index));
     }

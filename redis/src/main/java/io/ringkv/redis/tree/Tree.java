@@ -192,6 +192,11 @@ public final class Tree {
     }
 
     private void setValue(TreePath path, byte[] value) {
+        if (path.leaf().hasValue(path.index(), value)) {
+            // The head is still written, because the command counts as a change for WATCH.
+            isChanged = true;
+            return;
+        }
         pages.reserve(value.length);
         int length = path.leaf().length();
         path.leaf().setValue(path.index(), value);

@@ -19,9 +19,17 @@ import java.util.function.ToIntFunction;
 final class PrefetchBatch {
     private static final int BATCH_MAX = 32;
 
+    /** Writes to one collection share more of its pages in a larger group. */
+    private static final int GROUP_MAX = 256;
+
     private final RoleTable roles;
     private final Rows rows;
     private final List<Operation> batch = new ArrayList<>(BATCH_MAX);
+
+    /** The slot of the last batch if that was one group, and so has fitted into one time slice; else -1. */
+    private int groupSlot = -1;
+
+    private int groupMax;
 
     /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
@@ -35,7 +43,7 @@ final class PrefetchBatch {
     /** Adds an operation. Returns whether the batch has space for another one. */
     boolean add(Operation operation) {
         batch.add(operation);
-        return batch.size() < BATCH_MAX;
+        return batch.size() < (operation.slot() == groupSlot ? groupMax : BATCH_MAX);
     }
 
     boolean isEmpty() {
@@ -53,12 +61,16 @@ final class PrefetchBatch {
             prefetch();
         }
         int groupEnd = 0;
+        groupSlot = -1;
         for (int next = 0; next < batch.size(); ) {
             groupEnd = next < groupEnd ? groupEnd : WriteGroups.endOfGroup(batch, next);
             int executed =
                     groupEnd - next > 1 ? group.applyAsInt(batch.subList(next, groupEnd)) : 0;
             if (executed == 0) {
                 single.accept(batch.get(next));
+            } else if (executed == batch.size()) {
+                groupSlot = batch.get(0).slot();
+                groupMax = Math.max(BATCH_MAX, Math.min(GROUP_MAX, 2 * executed));
             }
             next += Math.max(1, executed);
         }
