@@ -2,6 +2,8 @@ package io.ringkv.transport;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.netty.util.collection.LongObjectHashMap;
+import io.netty.util.collection.LongObjectMap;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -28,9 +30,7 @@ import io.ringkv.transport.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -57,7 +57,7 @@ final class Connections implements Network {
     private final LocalReplies localReplies;
     private final OutputBudget outputBudget;
     private final InputBudget inputBudget;
-    private final Map<Long, Connection> byId = new HashMap<>();
+    private final LongObjectMap<Connection> byId = new LongObjectHashMap<>();
     private final Mailboxes mailboxes;
     private final CommandMonitor monitor = new CommandMonitor(System::currentTimeMillis);
 
@@ -251,7 +251,7 @@ final class Connections implements Network {
 
     /** Returns false if the connection was removed before. */
     boolean remove(Connection connection) {
-        boolean isRemoved = byId.remove(connection.id(), connection);
+        boolean isRemoved = byId.remove(connection.id()) != null;
         shards.connectionLimit().add(isRemoved ? -1 : 0);
         siblings.closed(firstClientId + connection.id());
         return isRemoved;

@@ -4,8 +4,11 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
@@ -33,8 +36,10 @@ final class DataCommands {
             new SlotFanOut(args, merge, session).send();
             return;
         }
-        Request request =
-                args.command().merge() == null ? request(args, session) : call(args, session);
+        Request verb = merge == null && !session.isPreparingExec()
+                ? asVerb(args.command(), args.words())
+                : null;
+        Request request = verb != null ? verb : call(args, session);
         if (!args.writes()
                 && merge == null
                 && request.verb() == Verb.CALL
@@ -69,19 +74,24 @@ final class DataCommands {
         client.blocked(true);
     }
 
+    /** Returns the request for the part of a command that is in one slot. */
+    static Request request(Command command, List<byte[]> words, Session session)
+            throws RespException {
+        Request verb = asVerb(command, words);
+        return verb != null ? verb : call(new Args(command, words), session);
+    }
+
     /**
-     * Returns the request for a command whose keys are in one slot. Reading or writing one string without options takes the
-     * short path: the verbs {@code GET} and {@code PUT}, which need no executor.
+     * Reading or writing one string without options takes the short path: the verbs {@code GET} and {@code PUT}, which
+     * need no executor. Returns null for anything else.
      */
-    static Request request(Args args, Session session) throws RespException {
-        if (args.count() > 3 || session.isPreparingExec()) {
-            return call(args, session);
-        }
-        return switch (args.name()) {
+    private static @Nullable Request asVerb(Command command, List<byte[]> words) {
+        return switch (command.name()) {
             case "get", "mget" ->
-                args.count() == 2 ? Request.of(Verb.GET, args.bytes(1), null) : call(args, session);
-            case "set", "mset" -> Request.of(Verb.PUT, args.bytes(1), args.bytes(2));
-            default -> call(args, session);
+                words.size() == 2 ? Request.of(Verb.GET, words.get(1), null) : null;
+            case "set", "mset" ->
+                words.size() == 3 ? Request.of(Verb.PUT, words.get(1), words.get(2)) : null;
+            default -> null;
         };
     }
 

@@ -14,13 +14,14 @@ import io.ringkv.redis.wire.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /** Splits a command such as {@code MGET} or {@code DEL} into one command for each slot of its keys, and merges the replies. */
 final class SlotFanOut {
+    private static final int NONE = -1;
+
     private final Declaration.Merge merge;
     private final Session session;
     private final List<Request> requests = new ArrayList<>();
@@ -32,24 +33,39 @@ final class SlotFanOut {
         this.merge = merge;
         this.session = session;
         this.requestOfKey = new int[args.keys().size()];
+        int[] nextInSlot = linkBySlot(args.keys());
+        Arrays.fill(requestOfKey, NONE);
         int step = args.command().keySpecs().get(0).step();
-        Map<Integer, Integer> partOfSlot = new LinkedHashMap<>();
-        List<List<byte[]>> parts = new ArrayList<>();
-        for (int key = 0; key < requestOfKey.length; key++) {
-            int part =
-                    partOfSlot.computeIfAbsent(Slots.of(args.keys().get(key)), any -> parts.size());
-            if (part == parts.size()) {
-                parts.add(new ArrayList<>(1 + step));
-                parts.get(part).add(args.bytes(0));
+        for (int first = 0; first < requestOfKey.length; first++) {
+            if (requestOfKey[first] != NONE) {
+                continue;
             }
-            for (int i = 1; i <= step; i++) {
-                parts.get(part).add(args.bytes(key * step + i));
+            List<byte[]> words = new ArrayList<>(1 + step);
+            words.add(args.bytes(0));
+            for (int key = first; key != NONE; key = nextInSlot[key]) {
+                requestOfKey[key] = requests.size();
+                for (int i = 1; i <= step; i++) {
+                    words.add(args.bytes(key * step + i));
+                }
             }
-            requestOfKey[key] = part;
+            requests.add(DataCommands.request(args.command(), words, session));
         }
-        for (List<byte[]> words : parts) {
-            requests.add(DataCommands.request(new Args(args.command(), words), session));
+    }
+
+    /** Returns, for each key, the index of the next key in the same slot. */
+    private static int[] linkBySlot(List<byte[]> keys) {
+        long[] sorted = new long[keys.size()];
+        for (int key = 0; key < sorted.length; key++) {
+            sorted[key] = (long) Slots.of(keys.get(key)) << Integer.SIZE | key;
         }
+        Arrays.sort(sorted);
+        int[] next = new int[sorted.length];
+        for (int i = 0; i < sorted.length; i++) {
+            boolean continues =
+                    i + 1 < sorted.length && (sorted[i] ^ sorted[i + 1]) >>> Integer.SIZE == 0;
+            next[(int) sorted[i]] = continues ? (int) sorted[i + 1] : NONE;
+        }
+        return next;
     }
 
     void send() throws RespException {

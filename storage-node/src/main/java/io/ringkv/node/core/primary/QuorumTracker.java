@@ -13,6 +13,7 @@ final class QuorumTracker {
     static final long NOTHING = -1;
 
     private static final String[] ACKS_OF_THREE = {"0/3", "1/3", "2/3", "3/3"};
+    private static final String[] ACKS_OF_ONE = {"0/1", "1/1"};
 
     private final long[] matchSequence;
 
@@ -69,9 +70,11 @@ final class QuorumTracker {
 
     /** Returns the {@code acks} field of a reply for this sequence, such as {@code 2/3}. */
     String acks(long sequence) {
-        return matchSequence.length == 3
-                ? ACKS_OF_THREE[count(sequence)]
-                : count(sequence) + "/" + matchSequence.length;
+        return switch (matchSequence.length) {
+            case 1 -> ACKS_OF_ONE[count(sequence)];
+            case 3 -> ACKS_OF_THREE[count(sequence)];
+            default -> count(sequence) + "/" + matchSequence.length;
+        };
     }
 
     int voters() {

@@ -68,7 +68,8 @@ public final class ScriptTable implements Peers.Listener {
         if (request.verb() == Verb.EVAL) {
             return withSource(request);
         }
-        if (request.parts().stream().noneMatch(part -> part.verb() == Verb.EVAL)) {
+        if (request.parts().isEmpty()
+                || request.parts().stream().noneMatch(part -> part.verb() == Verb.EVAL)) {
             return request;
         }
         List<Request> parts = new ArrayList<>();

@@ -2,8 +2,8 @@ package io.ringkv.node.core.slot;
 
 import io.ringkv.protocol.view.SlotSet;
 
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.function.IntConsumer;
 
 /** Tracks the numbers of the slots that have changed, until a consumer takes them. */
 public final class DirtySlots {
@@ -35,12 +35,13 @@ public final class DirtySlots {
         return taken;
     }
 
-    /** Passes each slot with an unsaved state to the consumer, once. */
-    void takeUnsaved(IntConsumer consumer) {
-        for (int i = 0; i < count; i++) {
-            unsaved.clear(unsavedList[i]);
-            consumer.accept(unsavedList[i]);
+    /** Returns the slots with an unsaved state, and counts them as saved. */
+    int[] takeUnsaved() {
+        int[] taken = Arrays.copyOf(unsavedList, count);
+        for (int slot : taken) {
+            unsaved.clear(slot);
         }
         count = 0;
+        return taken;
     }
 }

@@ -22,6 +22,10 @@ final class SlotStates {
     private final byte[] buffer = new byte[SlotState.BYTES_MAX];
     private boolean isComplete;
 
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchSink;
+
     SlotStates(Slot[] slots, DirtySlots changes) {
         this.slots = slots;
         this.changes = changes;
@@ -62,13 +66,17 @@ final class SlotStates {
 
     /** Adds the states of all slots that have changed since the last batch. */
     void addTo(StoreBatch batch) {
-        changes.takeUnsaved(i -> {
+        int[] unsaved = changes.takeUnsaved();
+        for (int i : unsaved) {
+            prefetchSink += slots[i].prefetch();
+        }
+        for (int i : unsaved) {
             if (slots[i].isEmpty()) {
                 batch.delete(RowSpace.SLOT, i, STATE_KEY);
             } else {
                 batch.put(RowSpace.SLOT, i, STATE_KEY, slots[i].state().encode(buffer));
             }
-        });
+        }
         if (!isComplete) {
             isComplete = true;
             batch.put(RowSpace.SLOT, 0, COMPLETE_KEY, NO_ROW);

@@ -37,11 +37,9 @@ final class SlotLog {
     /** The stream entry of each record of an operation but the last; its acknowledgement alone commits nothing. */
     private static final Peer.StreamEntry NON_FINAL_RECORD = streamPosition -> {};
 
-    private record LocalWrite(PrimaryRole role, long sequence) {
-        void stored() {
-            role.storedLocally(sequence);
-        }
-    }
+    private static final int PREFETCHED_WRITES = 32;
+
+    private record LocalWrite(PrimaryRole role, long sequence) {}
 
     /** An operation in flight to one follower. */
     private record WriteEntry(Follower follower, long sequence) implements Peer.StreamEntry {
@@ -65,6 +63,10 @@ final class SlotLog {
     private AppendListener onKeyChanged = (role, key, row) -> {};
     private long pagesWritten;
 
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchSink;
+
     SlotLog(Rows rows, DurableView views, RequestIds requestIds) {
         this.rows = rows;
         this.views = views;
@@ -80,7 +82,20 @@ final class SlotLog {
         if (!writtenThisTurn.isEmpty()) {
             List<LocalWrite> written = writtenThisTurn;
             writtenThisTurn = new ArrayList<>(written.size());
-            durableEffects.afterTurn(() -> written.forEach(LocalWrite::stored));
+            durableEffects.afterTurn(() -> stored(written));
+        }
+    }
+
+    /** The roles of a large turn have left the CPU cache by now, and in a short loop their misses overlap. */
+    private void stored(List<LocalWrite> written) {
+        for (int from = 0; from < written.size(); from += PREFETCHED_WRITES) {
+            int to = Math.min(written.size(), from + PREFETCHED_WRITES);
+            for (int i = from; i < to; i++) {
+                prefetchSink += written.get(i).role.prefetchForReply();
+            }
+            for (int i = from; i < to; i++) {
+                written.get(i).role.storedLocally(written.get(i).sequence);
+            }
         }
     }
 

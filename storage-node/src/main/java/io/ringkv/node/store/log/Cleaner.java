@@ -108,7 +108,7 @@ final class Cleaner {
         }
         for (long left = bytes; left > 0; ) {
             int read = walk == null ? copyBatch(from, batches) : copyByIndex(from, walk);
-            if (read < 0) {
+            if (read < 0 || from.liveBytes == 0) {
                 moveRows();
                 stop();
                 return from;
@@ -180,7 +180,11 @@ final class Cleaner {
         byte[] batchData = batches.data();
         int batch = batches.batch();
         int record = batch + Records.BATCH_HEADER_BYTES;
+        int prefetched = 0;
         while (record < batch + length) {
+            if (record >= prefetched) {
+                prefetched = logState.prefetch.from(batchData, record, batch + length, false);
+            }
             int size = Records.size(batchData, record);
             long location = RowLocation.of(from.handle, batches.offset() + record - batch, size);
             if ((Records.changes(batchData, record) & Records.PUT) != 0

@@ -157,7 +157,7 @@ final class LogMaintenance {
     /** Emptied segments wait for a new index, and a long log would make the next start slow. */
     private boolean needsIndexSave() {
         long live = segments.liveBytes();
-        long threshold = live / 4;
+
         if (isEager()
                 && emptiedSegmentsAwaitSave()
                 && !cleaner.isCleaning()
@@ -167,8 +167,10 @@ final class LogMaintenance {
         if (ticksSinceWrite > IDLE_TICKS) {
             return written - writtenAtLastSave > Math.max(segmentBytes(), live / 32);
         }
-        return segments.emptiedBytes() > Math.max(segmentBytes(), threshold)
-                || written - writtenAtLastSave > Math.max(4 * segmentBytes(), threshold);
+        // The index of small rows is as large as they are, so frequent saves would double the
+        // writes.
+        return Math.max(segments.emptiedBytes(), written - writtenAtLastSave)
+                > Math.max(4 * segmentBytes(), live / 4);
     }
 
     private boolean emptiedSegmentsAwaitSave() {

@@ -17,11 +17,12 @@ import io.ringkv.node.store.log.segment.Segments;
 final class LogState {
     final SlotIndex index;
     final SlotOrders orders;
+    final Prefetch prefetch;
     final SlotRows slotRows = new SlotRows();
     private final Segments segments;
     private final OrderedKeys[] keyList = new OrderedKeys[Slots.DATABASES];
     private final KeyRef key;
-    private final Prefetch prefetch;
+
     private boolean isReplaying = true;
 
     LogState(PageMemory memory, Segments segments, long seed) {
@@ -49,7 +50,7 @@ final class LogState {
         int prefetched = 0;
         for (int record = batch + Records.BATCH_HEADER_BYTES; record < end; ) {
             if (record >= prefetched) {
-                prefetched = prefetch.from(data, record, end);
+                prefetched = prefetch.from(data, record, end, true);
             }
             int size = Records.size(data, record);
             if (Records.space(data, record) == SlotRows.SPACE) {

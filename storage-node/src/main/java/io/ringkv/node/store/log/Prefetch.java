@@ -5,7 +5,7 @@ import io.ringkv.node.store.log.index.SlotIndex;
 import io.ringkv.node.store.log.segment.Records;
 
 /**
- * Loads what the next records will change into the CPU cache. Applied one by one, each record has two or three cache
+ * Loads the index entries of the next records into the CPU cache. Applied one by one, each record has two or three cache
  * misses. In these short loops no read depends on the previous one, so many misses overlap.
  */
 final class Prefetch {
@@ -15,6 +15,7 @@ final class Prefetch {
     private final SlotRows slotRows;
     private final KeyRef key;
     private final int[] slots = new int[RECORDS];
+    private final int[] keyLengths = new int[RECORDS];
     private final long[] hashes = new long[RECORDS];
     private final int[] pages = new int[RECORDS];
 
@@ -28,16 +29,21 @@ final class Prefetch {
         this.key = new KeyRef(seed);
     }
 
-    /** Prefetches for some of these records. Returns the offset of the first record that is not covered. */
-    int from(byte[] data, int first, int end) {
+    /**
+     * Prefetches for some of these records. Returns the offset of the first record that is not covered.
+     *
+     * @param withSlotRows whether the caller also uses the records of {@link SlotRows}
+     */
+    int from(byte[] data, int first, int end, boolean withSlotRows) {
         int keys = 0;
         int record = first;
         for (int i = 0; i < RECORDS && record < end; i++) {
-            if (Records.space(data, record) == SlotRows.SPACE) {
-                sink += slotRows.prefetch(Records.slot(data, record));
-            } else {
+            if (Records.space(data, record) != SlotRows.SPACE) {
                 slots[keys] = key.set(data, record).slot;
+                keyLengths[keys] = key.length;
                 hashes[keys++] = key.hash;
+            } else if (withSlotRows) {
+                sink += slotRows.prefetch(Records.slot(data, record));
             }
             record += Records.size(data, record);
         }
@@ -45,7 +51,10 @@ final class Prefetch {
             pages[i] = index.pageNumber(slots[i], hashes[i]);
         }
         for (int i = 0; i < keys; i++) {
-            sink += index.prefetch(pages[i]);
+            sink += index.prefetchHeader(pages[i]);
+        }
+        for (int i = 0; i < keys; i++) {
+            sink += index.prefetchEntry(pages[i], hashes[i], keyLengths[i]);
         }
         return record;
     }

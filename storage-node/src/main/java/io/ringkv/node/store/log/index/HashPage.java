@@ -96,12 +96,8 @@ public final class HashPage {
     /** Returns the entry's number, or -1 if the page lacks the key. */
     int find(KeyRef key) {
         int count = count();
-        long wanted = (key.hash & 0xff) * EACH_BYTE;
         for (int first = 0; first < count; first += Long.BYTES) {
-            // SWAR search: an equal byte becomes zero, and a zero byte is found by its borrow.
-            long differences = bytes.getLong(start + TAGS_AT + first) ^ wanted;
-            long equal = differences - EACH_BYTE & ~differences & HIGH_BITS;
-            for (; equal != 0; equal &= equal - 1) {
+            for (long equal = equalTags(first, key.hash); equal != 0; equal &= equal - 1) {
                 int i = first + (Long.numberOfTrailingZeros(equal) >>> 3);
                 if (i < count && matches(entry(i), key)) {
                     return i;
@@ -109,6 +105,27 @@ public final class HashPage {
             }
         }
         return -1;
+    }
+
+    /** Loads the first entry whose tag fits the hash into the CPU cache. The result is meaningless. */
+    int prefetch(long hash, int keyLength) {
+        int count = count();
+        for (int first = 0; first < count; first += Long.BYTES) {
+            long equal = equalTags(first, hash);
+            int i = first + (Long.numberOfTrailingZeros(equal) >>> 3);
+            if (equal != 0 && i < count) {
+                int entry = entry(i);
+                int last = Math.min(entry + KEY_AT + keyLength, start + size()) - 1;
+                return bytes.get(entry) + bytes.get(last);
+            }
+        }
+        return 0;
+    }
+
+    /** Compares eight tags at once (SWAR): an equal byte becomes zero, and a zero byte is found by its borrow. */
+    private long equalTags(int first, long hash) {
+        long differences = bytes.getLong(start + TAGS_AT + first) ^ (hash & 0xff) * EACH_BYTE;
+        return differences - EACH_BYTE & ~differences & HIGH_BITS;
     }
 
     private boolean matches(int entry, KeyRef key) {

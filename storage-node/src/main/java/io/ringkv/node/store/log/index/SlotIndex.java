@@ -162,18 +162,19 @@ public final class SlotIndex {
         return directory == null ? -1 : directory[position(directory, hash)];
     }
 
-    /**
-     * Loads a page's header into the CPU cache, and the area where the smallest pages have their first entries. The
-     * result is meaningless.
-     */
-    public int prefetch(int number) {
+    /** Loads the start of a page into the CPU cache. The result is meaningless. */
+    public int prefetchHeader(int number) {
         if (number < 0) {
             return 0;
         }
         ByteBuffer slab = memory.slab(number);
         int start = PageMemory.offset(number);
-        int last = start + PageMemory.PAGE_BYTES_MIN - 1;
-        return slab.get(start) + slab.get(last) + slab.get(last - CACHE_LINE_BYTES);
+        return slab.get(start) + slab.get(start + CACHE_LINE_BYTES);
+    }
+
+    /** Loads the probable entry of a key into the CPU cache, once its page's header is there. */
+    public int prefetchEntry(int number, long hash, int keyLength) {
+        return number < 0 ? 0 : page.at(number).prefetch(hash, keyLength);
     }
 
     /** Sets the source of the pages that are loaded lazily. */
