@@ -8,6 +8,7 @@ import { Queue, Worker } from "bullmq";
 import { AbstractConnector } from "ioredis";
 import { HOST, Server, WORK, awaitReplicas, cli, ringkvCluster, until, valkeyServers } from "./servers.mjs";
 
+const DATABASE = Number(process.env.DATABASE ?? 1);
 const CONCURRENCY = 50;
 const RETRY_MS = 50;
 const DOWN_AFTER_MS = 500;
@@ -27,7 +28,8 @@ async function ringkv() {
     title: "RingKV, three nodes",
     servers: cluster.servers,
     connection: { Connector: NextNode },
-    primary: cluster.primaryOfDatabase1,
+    // The primary of database 15 is the transaction manager.
+    primary: () => cluster.primaryOfDatabase(DATABASE || 15),
     async restart(node) {
       node.start();
       await cluster.awaitHealthy();
@@ -90,7 +92,7 @@ async function valkey() {
 }
 
 async function measure(system) {
-  const connection = { ...system.connection, db: 1, maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS };
+  const connection = { ...system.connection, db: DATABASE, maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS };
   const errors = new Map();
   function note({ message }) {
     const kind = message.replace(/\d+/g, "N");

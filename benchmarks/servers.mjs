@@ -1,4 +1,4 @@
-// Starts and stops the servers of job-queue.mjs and messages.mjs. Their data and logs go to the directory $WORK.
+// Starts and stops the servers of the benchmarks in JavaScript. Their data and logs go to the directory $WORK.
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, openSync, readFileSync } from "node:fs";
@@ -79,8 +79,8 @@ export async function ringkvCluster() {
   const cluster = {
     servers: [coordinator, ...nodes],
     nodes,
-    async primaryOfDatabase1() {
-      const [name] = (await ask("GET_NODES_FOR_KEY --db=1 key")).match(/\bn\d\b/);
+    async primaryOfDatabase(database) {
+      const [name] = (await ask(`GET_NODES_FOR_KEY --db=${database} key`)).match(/\bn\d\b/);
       return nodes.find((node) => node.name === name);
     },
     async awaitHealthy() {

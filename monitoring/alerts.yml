@@ -75,6 +75,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Requests to {{ $labels.instance }} waited {{ $value | humanizeDuration }} for slots without a primary."
+      - alert: RingkvSlotsLocked
+        expr: ringkv_oldest_slot_lock_seconds > 30
+        labels: {severity: critical}
+        annotations:
+          summary: "A cross-slot transaction blocks slots of {{ $labels.instance }}. Check database 15 and the coordinators with kv status."
       - alert: RingkvDiskFills
         expr: >-
           ringkv_disk_free_bytes < 0.15 * ringkv_disk_size_bytes

@@ -139,6 +139,19 @@ tests:
         exp_samples:
           - labels: '{alertname="RingkvReplicasOutOfSync"}'
             value: 1
+  - name: RingkvSlotsLocked
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_oldest_slot_lock_seconds{instance="a"}'
+        values: '0+60x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvSlotsLocked"}'
+            value: 1
   - name: RingkvSlowDisk
     interval: 1m
     input_series:

@@ -18,7 +18,7 @@ TRANSIENT = re.compile(r"\b(TRYAGAIN|CLUSTERDOWN|UNKNOWN) ")
 
 
 def url(port):
-    return f"redis://127.0.0.1:{port}/1"
+    return f"redis://127.0.0.1:{port}"
 
 
 def perform(job):

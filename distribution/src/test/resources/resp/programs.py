@@ -34,17 +34,6 @@ def together(clients, work):
     return [error for error in THREADS.map(one, clients) if error]
 
 
-def refused_for_its_slots(write):
-    """In database 0 a transaction has the keys of one slot. The error tells what helps."""
-    try:
-        write()
-        sys.exit("a transaction over several slots was not refused")
-    except redis.ResponseError as error:
-        if is_interruption(error):
-            raise
-        check(str(error).startswith("CROSSSLOT ") and "{tag}" in str(error), True)
-
-
 class Lock:
     owners = itertools.count(1)
     newest = 0
@@ -120,7 +109,7 @@ class Counters:
 class Django:
     def __init__(self, ports):
         options = {"SOCKET_TIMEOUT": 10}
-        address = f"redis://127.0.0.1:{ports[0]}/1"
+        address = f"redis://127.0.0.1:{ports[0]}"
         self.cache = RedisCache(address, {"TIMEOUT": 5000, "OPTIONS": options})
 
     def round(self, key):
@@ -158,8 +147,7 @@ class Laravel:
     """
 
     def __init__(self, ports):
-        self.client = connect(ports[0], 1)
-        self.database0 = connect(ports[0])
+        self.client = connect(ports[0])
 
     def round(self, key):
         client = self.client
@@ -173,8 +161,6 @@ class Laravel:
         some = ["a:" + key, "b:" + key]
         self.put_many(client, some)
         check(client.mget(some), some)
-        refused_for_its_slots(lambda: self.put_many(self.database0, some))
-        check(self.database0.mget(some), [None, None])
         check(client.setex(key, 5000, key), True)
 
     def put_many(self, client, keys):

@@ -14,7 +14,7 @@ class Job
   end
 end
 
-def redis_at(port) = { url: "redis://127.0.0.1:#{port}/1", network_timeout: 60 }
+def redis_at(port) = { url: "redis://127.0.0.1:#{port}", network_timeout: 60 }
 
 Redis.silence_deprecations = true
 Sidekiq.configure_server { |config| config.redis = redis_at(ENV.fetch("WORKER_PORT")) }

@@ -27,7 +27,7 @@ process.on("unhandledRejection", (error) => {
 });
 
 async function serve(port, key) {
-  const publisher = new Redis({ host: "127.0.0.1", port: Number(port), db: 1 });
+  const publisher = new Redis({ host: "127.0.0.1", port: Number(port) });
   const subscriber = publisher.duplicate().on("close", () => disturb("a subscriber was disconnected"));
   const http = createServer().listen(0, "127.0.0.1");
   const io = new Server(http, { adapter: createAdapter(publisher, subscriber, { key }), pingTimeout: TIMEOUT_MS });

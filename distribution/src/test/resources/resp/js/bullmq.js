@@ -6,7 +6,7 @@ import { Queue, Worker } from "bullmq";
 
 const JOBS_PER_ROUND = 3;
 const [stop, producerPort, workerPort] = process.argv.slice(2);
-const at = (port) => ({ host: "127.0.0.1", port: Number(port), db: 1 });
+const at = (port) => ({ host: "127.0.0.1", port: Number(port) });
 
 const ran = new Set();
 const queue = new Queue("mail", { connection: at(producerPort) });

@@ -11,8 +11,7 @@ import java.util.List;
 
 /**
  * Requests that are executed atomically: no other client sees a partial result, and if one request is refused or its
- * condition fails, nothing is written. In database 0, their keys must share a {@code {tag}}, such as {@code
- * {user:1}name} and {@code {user:1}mail}.
+ * condition fails, nothing is written. In database 0, a batch is faster if its keys share a {@code {tag}}, such as {@code {user:1}name} and {@code {user:1}mail}; otherwise its writes report no version.
  */
 public final class Batch {
     private final List<Request> requests = new ArrayList<>();

@@ -1,5 +1,7 @@
 package io.ringkv.process;
 
+import io.ringkv.hashing.Slots;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -11,14 +13,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Job queues, broadcasts, sessions and locks share one database, and keep working while its primary is killed. Producers
+ * Job queues, broadcasts, sessions and locks run in database 0 with their default key names, and keep working while the transaction manager is killed. Producers
  * connect to one surviving node, and consumers to the other.
  */
 @Tag("process")
 @Tag("machine")
 class JobQueuesTest extends SharedClusterTestBase {
     /** The scripts use it too. */
-    private static final int DATABASE = 1;
+    private static final int DATABASE = 0;
 
     private static final int ROUNDS = 5;
 
@@ -41,8 +43,9 @@ class JobQueuesTest extends SharedClusterTestBase {
     }
 
     @Test
-    void programsOfOneDatabaseSurviveItsPrimary() throws Exception {
-        RealServer primary = cluster.primaryOf("--db=" + DATABASE + " key");
+    void programsSurviveTheTransactionManager() throws Exception {
+        RealServer primary =
+                cluster.primaryOf("--db=" + Slots.databaseOf(Slots.TRANSACTION_LOG) + " key");
         List<Integer> survivors =
                 cluster.others(primary).stream().map(RealServer::port).toList();
         int producers = survivors.get(0);

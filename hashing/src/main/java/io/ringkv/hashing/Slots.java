@@ -16,6 +16,9 @@ public final class Slots {
     /** The number of slots of all databases. */
     public static final int ALL = COUNT + DATABASES - 1;
 
+    /** The slot that also holds the transaction log. Database 15 is the one that applications use least. */
+    public static final int TRANSACTION_LOG = ALL - 1;
+
     private static final int POLYNOMIAL = 0x1021;
     private static final char[] TABLE = table();
 

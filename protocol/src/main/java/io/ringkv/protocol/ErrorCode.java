@@ -23,7 +23,7 @@ public enum ErrorCode {
     NOT_A_NUMBER(ErrorClass.FATAL),
     /** The result would be too large for a number or a value. */
     OUT_OF_RANGE(ErrorClass.FATAL),
-    /** The keys of one operation belong to several slots. */
+    /** The keys of one operation belong to several slots, and its client or the cluster cannot have that. */
     CROSS_SLOT(ErrorClass.FATAL),
     /** No script has this SHA1 digest. */
     NO_SCRIPT(ErrorClass.FATAL),

@@ -11,7 +11,7 @@ public final class Formats {
 
     /**
      * The newest format that this build supports. Format 2 adds key expiry, counters, APPEND, key scans, multi-key
-     * operations, databases and users. Format 3 adds collections, shards and ACL rules that name any Redis command, and forwards Redis commands
+     * operations, databases and users. Format 3 adds collections, shards, cross-slot transactions and ACL rules that name any Redis command, and forwards Redis commands
      * unchanged to their primary.
      */
     public static final int NEWEST = 3;
@@ -24,6 +24,9 @@ public final class Formats {
 
     /** The first format whose nodes may have several shards. */
     public static final int SHARDS = 3;
+
+    /** The first format whose members take part in cross-slot transactions. */
+    public static final int TRANSACTIONS = 3;
 
     private Formats() {}
 

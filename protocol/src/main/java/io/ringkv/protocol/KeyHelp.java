@@ -54,7 +54,7 @@ final class KeyHelp {
 
     static final VerbHelp COPY = new VerbHelp(
             "COPY" + WRITE_OPTIONS + " key to",
-            "Copies the value and the expiry of a key to another key in the same slot.",
+            "Copies the value and the expiry of a key to another key.",
             "COPY {user:1}mail {user:1}old",
             "OK v=17.815 acks=2/3");
 
@@ -67,7 +67,7 @@ final class KeyHelp {
     static final VerbHelp BATCH = new VerbHelp(
             "BATCH --count=n [--each] [--level=one|quorum|all] [--timeout=2s]"
                     + " [--request-id=id [--settled=n]], and n requests on the next lines",
-            "Executes all requests atomically, or none of them; in database 0 their keys share a {tag}."
+            "Executes all requests atomically, or none of them; faster if their keys share a {tag}."
                     + " With --each, a failed request does not abort the others.",
             "BATCH --count=2\nINCR {cart:1}items\nEXPIRE --ttl=1h {cart:1}items",
             "* OK v=17.816 value=1\n* OK v=17.816\nOK acks=2/3");
@@ -112,6 +112,12 @@ final class KeyHelp {
             "CANCEL_WAIT --pos=waiter",
             "Removes a node's blocked client from the wait queues of a primary.",
             "CANCEL_WAIT --pos=7",
+            "OK");
+
+    static final VerbHelp TRANSACTION = new VerbHelp(
+            "TRANSACTION --version=batch --length=n (LOCK | PREPARE | VALIDATE | COMMIT | ABORT | OUTCOME)",
+            "Carries a step of the two-phase commit of cross-slot transactions between nodes.",
+            "TRANSACTION --version=7.1 --length=0 ABORT\n",
             "OK");
 
     static final VerbHelp TRACK = new VerbHelp(

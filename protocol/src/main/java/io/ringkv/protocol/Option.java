@@ -126,7 +126,11 @@ public enum Option {
     /** The receiver may have missed messages before this stream. */
     GAP(OptionKind.FLAG),
     /** The sender lacks the receiver's stream of messages, and needs a new one. */
-    RESEND(OptionKind.FLAG);
+    RESEND(OptionKind.FLAG),
+    /** The request runs as a cross-slot transaction. Between nodes, the text names the client's connection. */
+    CROSS_SLOT(OptionKind.MARK),
+    /** A cross-slot transaction stores its reply under the node's request id, even if it writes nothing. */
+    STORE_ID(OptionKind.FLAG);
 
     private static final NameTable<Option> NAMES = new NameTable<>();
 

@@ -78,11 +78,14 @@ final class OptionSet {
             of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, IF, REQUEST_ID, SETTLED);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);
     static final OptionSet DELETE = WRITE.and(Option.GET);
+    static final OptionSet COPY = WRITE.and(Option.ID_OF_NODE, Option.CROSS_SLOT, Option.STORE_ID);
     static final OptionSet INCR = WRITE.and(BY);
     static final OptionSet APPEND = WRITE.and(AT);
     static final OptionSet EXPIRE = WRITE.and(TTL, UNTIL, HAS, Option.GET);
     static final OptionSet BATCH = of(
             Option.ID_OF_NODE,
+            Option.CROSS_SLOT,
+            Option.STORE_ID,
             COUNT,
             Option.EACH,
             DB,
@@ -95,6 +98,8 @@ final class OptionSet {
             SETTLED);
     static final OptionSet EVAL = of(
             Option.ID_OF_NODE,
+            Option.CROSS_SLOT,
+            Option.STORE_ID,
             Option.READ_ONLY,
             Option.RESP,
             Option.RIGHTS,
@@ -108,6 +113,8 @@ final class OptionSet {
             SETTLED);
     static final OptionSet CALL = of(
             Option.ID_OF_NODE,
+            Option.CROSS_SLOT,
+            Option.STORE_ID,
             Option.WAITER,
             Option.TICKET,
             Option.RESP,

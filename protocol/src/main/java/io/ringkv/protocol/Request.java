@@ -133,7 +133,7 @@ public final class Request implements Inbound {
         return Slots.of(database(), key());
     }
 
-    /** Returns all keys of a data request, including those of a batch. A script may use other keys in the same slot. */
+    /** Returns all keys of a data request, including those of a batch. A script may use other keys too. */
     public List<byte[]> keys() {
         if (parts.isEmpty()) {
             return invocation == null ? arguments() : invocation.keys();

@@ -75,8 +75,8 @@ public enum Verb {
     TOUCH(CLIENT, STORAGE, WRITES, Shape.KEY, OptionSet.WRITE, LATER),
     INCR(CLIENT, STORAGE, WRITES, Shape.KEY, OptionSet.INCR, NOW),
     APPEND(CLIENT, STORAGE, WRITES, Shape.KEY_VALUE, OptionSet.APPEND, NOW),
-    COPY(CLIENT, STORAGE, WRITES, Shape.keyAndWords(2, 2), OptionSet.WRITE, NOW),
-    RENAME(CLIENT, STORAGE, WRITES, Shape.keyAndWords(2, 2), OptionSet.WRITE, NOW),
+    COPY(CLIENT, STORAGE, WRITES, Shape.keyAndWords(2, 2), OptionSet.COPY, NOW),
+    RENAME(CLIENT, STORAGE, WRITES, Shape.keyAndWords(2, 2), OptionSet.COPY, NOW),
     BATCH(CLIENT, STORAGE, WRITES, Shape.words(0, 0), OptionSet.BATCH, NOW),
     EVAL(CLIENT, STORAGE, WRITES, Shape.KEY_BLOCK, OptionSet.EVAL, NOW),
     SCRIPT(CLIENT, STORAGE, OTHER, Shape.message(1_000), OptionSet.NONE, NOW),
@@ -113,7 +113,9 @@ public enum Verb {
     MESSAGES(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.MESSAGES, NOW),
     CANCEL_WAIT(NODE, STORAGE, OTHER, Shape.words(0, 0), OptionSet.PEER, NOW),
     TRACK(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.KEY_LOCATION, NOW),
-    CLIENTS(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW);
+    CLIENTS(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
+    TRANSACTION(
+            NODE, STORAGE, OTHER, new Shape(1, 1, false, false, true, true), OptionSet.PEER, NOW);
 
     /** Who may send a verb. NODE needs a connection that opened with {@code HELLO --role=node} and the secret. */
     public enum Role {

@@ -246,6 +246,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case SET_CONFIG -> KeyHelp.SET_CONFIG;
             case MESSAGES -> KeyHelp.MESSAGES;
             case CANCEL_WAIT -> KeyHelp.CANCEL_WAIT;
+            case TRANSACTION -> KeyHelp.TRANSACTION;
             case TRACK -> KeyHelp.TRACK;
             case CLIENTS -> KeyHelp.CLIENTS;
             case WATCH -> KeyHelp.WATCH;

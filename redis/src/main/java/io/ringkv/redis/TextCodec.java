@@ -150,8 +150,18 @@ public final class TextCodec implements ClientCodec {
         client.received(request);
         Reply refusal = VerbPermissions.refusal(login, request);
         return refusal == null
-                ? login.withPermissions(request).in(client.database())
+                ? marked(login.withPermissions(request).in(client.database()))
                 : refusal(request, refusal);
+    }
+
+    /** Marks a verb with keys in several slots, so that its connection keeps it in order with other requests. */
+    private static Request marked(Request request) {
+        boolean crossesSlots = request.verb() != Verb.CALL
+                && request.verb().supports(Option.CROSS_SLOT)
+                && !request.has(Option.CROSS_SLOT)
+                && request.hasKey()
+                && !request.isIn(request.slot());
+        return crossesSlots ? request.toBuilder().option(Option.CROSS_SLOT).build() : request;
     }
 
     private static Refusal refusal(Request request, Reply error) {
@@ -185,7 +195,10 @@ public final class TextCodec implements ClientCodec {
 
     /** A blocking command waits on this node, unless it is the attempt of another node. */
     private static boolean goesToPrimary(Args args, Request call, int database) {
-        return args.isInOneSlot(database) && (!args.blocks() || call.has(Option.WAITER));
+        boolean staysInSlot = args.isInOneSlot(database)
+                && (call.has(Option.FORWARDED) || !args.usesOtherSlots(database));
+        return call.has(Option.WAITER)
+                || !args.blocks() && (call.has(Option.CROSS_SLOT) || staysInSlot);
     }
 
     /** Runs a command with the database and the RESP version from its options, then restores the connection's own. */

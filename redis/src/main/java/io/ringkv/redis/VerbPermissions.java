@@ -185,7 +185,8 @@ public final class VerbPermissions {
                     MESSAGES,
                     CANCEL_WAIT,
                     TRACK,
-                    CLIENTS -> null;
+                    CLIENTS,
+                    TRANSACTION -> null;
         };
     }
 }

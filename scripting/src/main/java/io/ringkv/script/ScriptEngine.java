@@ -160,6 +160,11 @@ public final class ScriptEngine {
         });
     }
 
+    /** Sets the state of math.random, so that a script can be run again with the same result. */
+    public void seedRandom(long seed) {
+        random.restart(seed);
+    }
+
     /** @param name what error replies call the script */
     private byte[] execute(
             String name,

@@ -212,10 +212,18 @@ public final class Simulation {
         requireCollectionsIntact();
         MessagingClients messaging = workload.messaging();
         if (messaging != null) {
-            List<String> violations = messaging.finish(convergence.boundNanos());
-            safetyViolated |= !violations.isEmpty();
-            problems.addAll(violations);
+            addViolations(messaging.finish(convergence.boundNanos()));
         }
+        TransactionClients transactions = workload.transactions();
+        if (transactions != null) {
+            addViolations(transactions.finish(convergence.boundNanos()));
+            auditPages();
+        }
+    }
+
+    private void addViolations(List<String> violations) {
+        safetyViolated |= !violations.isEmpty();
+        problems.addAll(violations);
     }
 
     private void requireCollectionsIntact() {
@@ -225,13 +233,15 @@ public final class Simulation {
         }
         client.move(0);
         waitFor("the last check of the collections", 20 * SECOND, client::idle);
+        auditPages();
+    }
+
+    private void auditPages() {
         long until = world.now() + convergence.boundNanos();
         while (!PageAudit.problems(cluster).isEmpty() && world.now() < until) {
             world.runUntil(world.now() + SECOND);
         }
-        List<String> pageProblems = PageAudit.problems(cluster);
-        safetyViolated |= !pageProblems.isEmpty();
-        problems.addAll(pageProblems);
+        addViolations(PageAudit.problems(cluster));
     }
 
     /** Requires that a change of the user list reaches every node. */

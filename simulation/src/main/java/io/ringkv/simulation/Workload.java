@@ -52,6 +52,7 @@ final class Workload {
     private final @Nullable SimCounterPair counterPair;
     private final @Nullable SimCollectionClient collections;
     private final @Nullable MessagingClients messaging;
+    private final @Nullable TransactionClients transactions;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
 
@@ -117,9 +118,15 @@ final class Workload {
         messaging = evicts || !settings.usesMessages()
                 ? null
                 : new MessagingClients(world, network, cluster);
+        transactions = evicts || !settings.usesTransactions()
+                ? null
+                : new TransactionClients(world, settings, network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
+        if (transactions != null) {
+            backup.alsoPassTo(transactions::backedUp);
+        }
         backupHost.boot(backup);
         int database = world.stream("databases").nextInt(2);
         SimHost subscriberHost =
@@ -170,6 +177,11 @@ final class Workload {
         return messaging;
     }
 
+    @Nullable
+    TransactionClients transactions() {
+        return transactions;
+    }
+
     List<SimClient> clients() {
         return clients;
     }
@@ -198,6 +210,9 @@ final class Workload {
         if (messaging != null) {
             messaging.runUntil(end);
         }
+        if (transactions != null) {
+            transactions.runUntil(end);
+        }
         backup.backUpUntil(end);
     }
 
@@ -225,6 +240,7 @@ final class Workload {
                 && scanner.idle()
                 && expirer.idle()
                 && locker.idle()
+                && (transactions == null || transactions.idle())
                 && (collections == null || collections.idle())
                 && (counterPair == null || counterPair.idle())
                 && transferClients.stream().allMatch(SimTransferClient::idle);

@@ -49,6 +49,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "write",
                             "maintenance",
                             "serving",
+                            "transaction",
                             "blocking",
                             "clients",
                             "scan",

@@ -61,7 +61,7 @@ final class BackupSchedules {
                 .build();
     }
 
-    private static Map<String, String> read(Script script, Reply backup) {
+    static Map<String, String> read(Script script, Reply backup) {
         Map<String, String> values = new TreeMap<>();
         for (Item nodeItem : backup.items()) {
             SimHost node = script.cluster().nodes().stream()

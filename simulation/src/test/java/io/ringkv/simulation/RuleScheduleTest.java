@@ -93,6 +93,12 @@ class RuleScheduleTest {
             case P3 -> MessagingSchedules.theAcknowledgementOfAMessageIsLost(fixture);
             case P4 -> MessagingSchedules.aScriptPublishesAndIsNeverCommitted(fixture);
             case G7 -> MultiKeySchedules.aWatchedKeyChanges(fixture);
+            case X1 -> new TransactionSchedules(fixture.script).aLockExpiresBeforeTheIntent();
+            case X3 ->
+                new TransactionSchedules(fixture.script).aKeyIsReadBeforeItsIntentIsResolved();
+            case X4 -> new TransactionSchedules(fixture.script).allNodesLosePower();
+            case X7 -> new TransactionSchedules(fixture.script).aScriptReadsAnUndeclaredKey();
+            case X11 -> new TransactionSchedules(fixture.script).aBackupStartsDuringTransactions();
         }
         int differing = fixture.cluster().replicas().differingSlot();
         if (differing >= 0) {

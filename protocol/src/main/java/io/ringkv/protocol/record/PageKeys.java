@@ -3,7 +3,8 @@ package io.ringkv.protocol.record;
 import java.util.Arrays;
 
 /**
- * The keys of a slot's internal rows: the pages of collections, and the garbage lists that name pages to be deleted.
+ * The keys of a slot's internal rows: the pages of collections, the garbage lists that name pages to be deleted, and the
+ * intents and decisions of cross-slot transactions.
  * No client can use a key with their prefix.
  *
  * <pre>
@@ -19,6 +20,8 @@ public final class PageKeys {
     private static final byte[] PREFIX = {(byte) 0xff, 'R', 'K', 'V', 'p', 'a', 'g', 'e'};
     private static final byte GARBAGE = 0;
     private static final byte PAGE = 1;
+    private static final byte INTENT = 2;
+    private static final byte DECISION = 3;
 
     private PageKeys() {}
 
@@ -29,7 +32,29 @@ public final class PageKeys {
     }
 
     public static boolean isGarbageList(byte[] key) {
-        return isReserved(key) && key.length > PREFIX.length && key[PREFIX.length] == GARBAGE;
+        return hasKind(key, GARBAGE);
+    }
+
+    public static boolean isIntent(byte[] key) {
+        return hasKind(key, INTENT);
+    }
+
+    public static boolean isDecision(byte[] key) {
+        return hasKind(key, DECISION);
+    }
+
+    private static boolean hasKind(byte[] key, byte kind) {
+        return isReserved(key) && key.length > PREFIX.length && key[PREFIX.length] == kind;
+    }
+
+    /** Returns the key of the slot's only intent. */
+    public static byte[] intent(int slot) {
+        return key(INTENT, slot, new byte[0]);
+    }
+
+    /** Returns the key under which the transaction log has the last committed batch of a slot. */
+    public static byte[] decision(int slot) {
+        return key(DECISION, slot, new byte[0]);
     }
 
     public static byte[] page(int slot, byte[] id) {
@@ -47,7 +72,7 @@ public final class PageKeys {
 
     /** Returns the key after which a scan continues to skip the internal rows, once it has met this reserved key. */
     public static byte[] skipFrom(byte[] reserved) {
-        byte[] end = key((byte) (PAGE + 1), 0, new byte[0]);
+        byte[] end = key((byte) (DECISION + 1), 0, new byte[0]);
         return Arrays.compareUnsigned(reserved, end) > 0 ? reserved : end;
     }
 

@@ -199,6 +199,11 @@ public final class Args implements Invocation {
         return keys.size() <= 1 || isIn(Slots.of(database, keys.get(0)));
     }
 
+    /** Whether the command uses another database, or keys of other slots that it does not name. */
+    public boolean usesOtherSlots(int database) {
+        return command.usesOtherSlots(this, database);
+    }
+
     /** Returns why the user may not run the command, or null if it is allowed. */
     public @Nullable Denial denial(User user) {
         if (!user.may(command.acl())) {

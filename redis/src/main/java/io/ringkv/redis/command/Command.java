@@ -147,7 +147,7 @@ public final class Command {
         return keys;
     }
 
-    /** Returns null if all keys must be in one slot. */
+    /** Returns null if the command is never split by slot. */
     public Declaration.@Nullable Merge merge() {
         return declared.merge;
     }
@@ -168,6 +168,10 @@ public final class Command {
 
     Declaration.Channels channels() {
         return declared.channels;
+    }
+
+    boolean usesOtherSlots(Args args, int database) {
+        return declared.usesOtherSlots.test(args, database);
     }
 
     boolean readsPatterns() {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * Declares a command. Routing, permissions, {@code COMMAND}, help, completion and metrics are derived from the declaration.
@@ -52,6 +53,7 @@ public final class Declaration {
     String summary = "";
     Parser parser = args -> {};
     boolean readsPatterns;
+    BiPredicate<Args, Integer> usesOtherSlots = (args, database) -> false;
 
     @Nullable
     Merge merge;
@@ -141,6 +143,12 @@ public final class Declaration {
     /** Declares that an argument with a {@code *} makes the command read keys that it does not name. */
     public Declaration readsPatterns() {
         readsPatterns = true;
+        return this;
+    }
+
+    /** Declares when, in a given database, the command uses slots besides those of the keys that it names. */
+    public Declaration usesOtherSlots(BiPredicate<Args, Integer> condition) {
+        usesOtherSlots = condition;
         return this;
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -12,11 +13,27 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The rows of one slot, as one operation sees them. Expired keys are absent. Changes are visible to the rest of the
+ * The rows of one slot, or of several in a cross-slot transaction, as one operation sees them. Expired keys are absent. Changes are visible to the rest of the
  * operation at once, and are stored and replicated atomically when it finishes.
  */
 public interface KeyStore extends PageStore {
+    /** Returns the slot of the operation's first key, or one of the same database. */
     int slot();
+
+    /** Whether the operation may use this key. A store may instead stop the operation, to run it across slots. */
+    default boolean reaches(byte[] key) {
+        return Slots.has(slot(), key);
+    }
+
+    /** Returns the keys of another database, or null if the operation may not use them. May stop it like {@link #reaches}. */
+    default @Nullable KeyStore inDatabase(int database) {
+        return null;
+    }
+
+    /** Returns the pages of the key's slot. */
+    default PageStore pagesOf(byte[] key) {
+        return this;
+    }
 
     /** Returns the time in milliseconds since 1970. It does not advance during an operation. */
     long nowMs();
@@ -31,7 +48,7 @@ public interface KeyStore extends PageStore {
     Row find(byte[] key);
 
     /** Passes on each key of the database with this prefix once, and maybe some that no longer exist. Not for database 0. */
-    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action);
+    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) throws RespException;
 
     /**
      * Replaces the key's value, and frees the pages of the old one. An expiry time in the past deletes the key.

@@ -13,6 +13,7 @@ import io.ringkv.redis.collection.StreamValue;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.tree.PageStore;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,9 @@ public final class Keyspace {
     private final Map<ByteBuffer, Opened> opened = new LinkedHashMap<>(4);
     private @Nullable Opened replacement;
     private @Nullable PageBuffer pages;
+
+    /** The buffer of each slot in a cross-slot transaction. */
+    private @Nullable Map<PageStore, PageBuffer> pagesBySlot;
 
     private String event;
 
@@ -81,8 +85,21 @@ public final class Keyspace {
     }
 
     /** Whether the command can reach a key that is not among its arguments. */
-    public boolean isInSlot(byte[] key) {
-        return Slots.has(store.slot(), key);
+    public boolean reaches(byte[] key) {
+        return store.reaches(key);
+    }
+
+    /** Returns a database, whose changes the caller must {@link #commit} unless it is this one. */
+    public Keyspace inDatabase(int number) throws RespException {
+        if (number == database()) {
+            return this;
+        }
+        KeyStore other = store.inDatabase(number);
+        if (other == null) {
+            throw new RespException(
+                    "CROSSSLOT another database cannot be written from here; nothing was applied");
+        }
+        return new Keyspace(other);
     }
 
     /** Returns the time in milliseconds since 1970. It does not advance during an operation. */
@@ -110,7 +127,7 @@ public final class Keyspace {
     }
 
     /** See {@link KeyStore#forEachPossibleKey}. */
-    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) {
+    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) throws RespException {
         store.forEachPossibleKey(prefix, action);
     }
 
@@ -145,7 +162,9 @@ public final class Keyspace {
     /** Estimates the size of an existing key's value. */
     public long estimateBytes(byte[] key) {
         Row row = existing(key);
-        return row.hasPages() ? new Head(pages(), row.value()).estimateBytes() : row.valueBytes();
+        return row.hasPages()
+                ? new Head(pages(key), row.value()).estimateBytes()
+                : row.valueBytes();
     }
 
     /** Replaces whatever the key holds by a string. An expiry time in the past deletes it. */
@@ -179,30 +198,48 @@ public final class Keyspace {
         store.addEvent(KeyEvents.GENERIC, KeyEvents.ofExpiry(expiryMs, nowMs()), key);
     }
 
-    /** Replaces the destination with the value and the expiry time of an existing key. */
-    public void copy(byte[] source, byte[] destination) {
-        Row row = existing(source);
+    /** Replaces the destination with the value and the expiry time of an existing key of this or another database. */
+    public void copy(Keyspace from, byte[] source, byte[] destination) {
+        store.addEvent(KeyEvents.GENERIC, "copy_to", destination);
+        putCopy(from, source, destination);
+    }
+
+    private void putCopy(Keyspace from, byte[] source, byte[] destination) {
+        Row row = from.existing(source);
         StoredValue value = StoredValue.of(row);
         event = "";
-        store.addEvent(KeyEvents.GENERIC, "copy_to", destination);
         if (row.hasPages()) {
-            Head head = new Head(pages(), value.bytes());
-            head.copyPages();
+            Head head = new Head(from.pages(source), value.bytes());
+            head.copyPages(pages(destination));
             replacement = new Opened(destination, value.type(), head, row.expiryMs(), true);
         } else {
             store.put(destination, value, row.expiryMs());
         }
     }
 
-    /** Moves an existing key without touching its pages. Renaming a key to itself changes nothing. */
+    /** Renames an existing key. Its pages are copied only into another slot. Renaming a key to itself changes nothing. */
     public void rename(byte[] source, byte[] destination) {
-        if (!Arrays.equals(source, destination)) {
+        if (Arrays.equals(source, destination)) {
+            return;
+        }
+        if (store.pagesOf(source).equals(store.pagesOf(destination))) {
             Row row = existing(source);
             store.delete(source, false);
             store.put(destination, StoredValue.of(row), row.expiryMs());
-            store.addEvent(KeyEvents.GENERIC, "rename_from", source);
-            store.addEvent(KeyEvents.GENERIC, "rename_to", destination);
+        } else {
+            putCopy(this, source, destination);
+            store.delete(source, true);
         }
+        store.addEvent(KeyEvents.GENERIC, "rename_from", source);
+        store.addEvent(KeyEvents.GENERIC, "rename_to", destination);
+    }
+
+    /** Moves an existing key from another database into this one. */
+    public void move(Keyspace from, byte[] key) {
+        putCopy(from, key, key);
+        from.store.delete(key, true);
+        from.store.addEvent(KeyEvents.GENERIC, "move_from", key);
+        store.addEvent(KeyEvents.GENERIC, "move_to", key);
     }
 
     public HashValue openHash(byte[] key) throws RespException {
@@ -211,7 +248,7 @@ public final class Keyspace {
 
     /** Opens an existing hash for reading, without holding its memory until the command ends. */
     public HashValue peekHash(byte[] key) {
-        return new HashValue(new Head(pages(), existing(key).value()));
+        return new HashValue(new Head(pages(key), existing(key).value()));
     }
 
     public HashValue openSet(byte[] key) throws RespException {
@@ -235,7 +272,7 @@ public final class Keyspace {
      * old value. A command has one such destination at most.
      */
     public Head replace(byte[] key, ValueType type) {
-        Head head = new Head(pages(), Entry.empty());
+        Head head = new Head(pages(key), Entry.empty());
         replacement = new Opened(key, type, head, NO_EXPIRY, true);
         return head;
     }
@@ -254,7 +291,7 @@ public final class Keyspace {
         byte[] stored = row == null ? Entry.empty() : row.value();
         spend(stored.length / 64);
         reserve(stored.length);
-        Head head = new Head(pages(), stored);
+        Head head = new Head(pages(key), stored);
         opened.put(
                 ByteBuffer.wrap(key),
                 new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false));
@@ -268,6 +305,9 @@ public final class Keyspace {
         }
         if (ownsPages) {
             pages.flush();
+        }
+        if (pagesBySlot != null) {
+            pagesBySlot.values().forEach(PageBuffer::flush);
         }
         for (Opened collection : opened.values()) {
             if (collection.head.isChanged()) {
@@ -300,6 +340,16 @@ public final class Keyspace {
     private PageBuffer pages() {
         pages = pages == null ? new PageBuffer(store) : pages;
         return pages;
+    }
+
+    private PageBuffer pages(byte[] key) {
+        PageBuffer own = pages();
+        PageStore ofSlot = store.pagesOf(key);
+        if (ofSlot.equals(store)) {
+            return own;
+        }
+        pagesBySlot = pagesBySlot == null ? new LinkedHashMap<>() : pagesBySlot;
+        return pagesBySlot.computeIfAbsent(ofSlot, PageBuffer::new);
     }
 
     private Row existing(byte[] key) {

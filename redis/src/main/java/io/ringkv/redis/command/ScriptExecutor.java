@@ -67,12 +67,21 @@ public record ScriptExecutor(
         }
         Args args = new Args(command, words);
         authorize(args);
-        if (!args.isIn(keys.slot())) {
+        if (!reachesAll(args.keys())) {
             throw new RespException(
                     "CROSSSLOT Script attempted to access keys that do not hash to the same slot; give"
                             + " them a common {tag}, and name one as KEYS[1]");
         }
         return args;
+    }
+
+    private boolean reachesAll(List<byte[]> named) {
+        for (int i = 0; i < named.size(); i++) {
+            if (!keys.reaches(named.get(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void authorize(Args args) throws RespException {

@@ -83,9 +83,9 @@ public final class ScriptCommands {
                 .argument(keys.isEmpty() ? NO_KEY : keys.get(0))
                 .option(Option.RESP, call.client().resp3() ? 3 : 2)
                 .value(new ScriptCall(bySha1, script, keys, arguments, function).encode());
-        call.send(
-                call.args().writes() ? request : request.option(Option.READ_ONLY),
-                ReplyHandlers.RAW);
+        call.sendScript(
+                (call.args().writes() ? request : request.option(Option.READ_ONLY)).build(),
+                call.bytes(1));
     }
 
     private static void load(Call call) {

@@ -83,6 +83,15 @@ public final class Call {
         session.sendAndPause(requests, handler);
     }
 
+    /**
+     * Sends an {@code EVAL} request, and passes on its reply.
+     *
+     * @param name the script's source or digest, or the name of the function
+     */
+    public void sendScript(Request eval, byte[] name) throws RespException {
+        session.scriptRoutes().send(this, eval, name);
+    }
+
     /** Returns the request with which this node, and not a primary, executes the command. */
     public Request toNode() {
         return DataCommands.inClientProtocol(args, client());

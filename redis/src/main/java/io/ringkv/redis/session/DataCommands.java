@@ -29,8 +29,11 @@ final class DataCommands {
             return;
         }
         Declaration.Merge merge = args.command().merge();
-        if (!inOneSlot && merge == null) {
-            throw KeyRouting.crossSlot();
+        if (merge == null
+                && (!inOneSlot
+                        || !client.clusterMode() && args.usesOtherSlots(client.database()))) {
+            session.send(KeyRouting.acrossSlots(call(args, session), client), ReplyHandlers.RAW);
+            return;
         }
         if (!inOneSlot && merge != null && !session.isPreparingExec()) {
             new SlotFanOut(args, merge, session).send();
@@ -56,7 +59,7 @@ final class DataCommands {
                 });
     }
 
-    /** The node tries the keys of several slots one by one, which is not possible for a move. */
+    /** The node tries the keys of several slots one by one, but a move between two is a transaction. */
     private static void sendBlocking(Args args, boolean inOneSlot, Session session)
             throws RespException {
         ClientState client = session.client();
@@ -65,11 +68,12 @@ final class DataCommands {
                         .waitedKeys(args)
                         .size()
                 == args.keys().size();
+        Request request = call(args, session);
         if (!inOneSlot && (client.clusterMode() || !waitsForAllKeys)) {
-            throw KeyRouting.crossSlot();
+            request = KeyRouting.acrossSlots(request, client);
         }
         session.sendAndPause(
-                List.of(call(args, session)),
+                List.of(request),
                 ReplyHandlers.andThen(ReplyHandlers.RAW, () -> client.blocked(false)));
         client.blocked(true);
     }

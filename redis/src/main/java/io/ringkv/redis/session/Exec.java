@@ -44,6 +44,7 @@ final class Exec implements ReplyHandler {
     private final Deque<Integer> afterBatch = new ArrayDeque<>();
 
     private boolean batchPending;
+    private boolean mayCrossSlots;
     private long replyBytes;
 
     /**
@@ -69,12 +70,13 @@ final class Exec implements ReplyHandler {
         this.batchPending = !inBatch.isEmpty() || !watches.isEmpty();
     }
 
-    boolean sendsMoreLater() {
-        return batchPending && !afterBatch.isEmpty();
+    /** Whether later commands could overtake a part: a request after the batch, or a script's undeclared key. */
+    boolean mustRunAlone() {
+        return batchPending && !afterBatch.isEmpty() || mayCrossSlots;
     }
 
     /** Returns the requests to send now; none if no command needs one. */
-    List<Request> firstRequests(int database) throws RespException {
+    List<Request> firstRequests(ClientState client) throws RespException {
         List<Request> first = select(beforeBatch);
         if (!batchPending) {
             first.addAll(select(afterBatch));
@@ -88,16 +90,20 @@ final class Exec implements ReplyHandler {
                 .orElse(batch.get(0))
                 .key();
         batch.replaceAll(request -> isKeylessScript(request) ? routedBy(key, request) : request);
-        int slot = Slots.of(database, key);
-        if (!batch.stream().allMatch(request -> request.isIn(slot))) {
-            throw KeyRouting.crossSlot();
-        }
+        int slot = Slots.of(client.database(), key);
+        boolean crossesSlots = batch.stream()
+                .anyMatch(request -> request.has(Option.CROSS_SLOT) || !request.isIn(slot));
         if (select(afterBatch).stream().anyMatch(request -> request.verb() == Verb.DELETE_ALL)) {
             throw new RespException(
                     "EXECABORT Transaction discarded: FLUSHDB and FLUSHALL cannot be"
                             + " executed atomically with commands on keys");
         }
-        first.add(Request.builder(Verb.BATCH).option(Option.EACH).parts(batch).build());
+        Request atomic =
+                Request.builder(Verb.BATCH).option(Option.EACH).parts(batch).build();
+        first.add(crossesSlots ? KeyRouting.acrossSlots(atomic, client) : atomic);
+        mayCrossSlots = !crossesSlots
+                && ScriptRoutes.appliesTo(client)
+                && batch.stream().anyMatch(request -> request.verb() == Verb.EVAL);
         return first;
     }
 

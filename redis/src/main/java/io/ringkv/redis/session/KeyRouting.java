@@ -17,10 +17,14 @@ final class KeyRouting {
 
     private KeyRouting() {}
 
-    static RespException crossSlot() {
-        return new RespException(
-                CROSS_SLOT + "; give them a common {tag}, as in {user:1}name and {user:1}mail,"
-                        + " or use one of the databases 1 to 15, whose keys share a slot");
+    /** Returns the request marked as a cross-slot transaction. Cluster clients expect an error instead. */
+    static Request acrossSlots(Request request, ClientState client) throws RespException {
+        if (client.clusterMode()) {
+            throw new RespException(CROSS_SLOT
+                    + "; give them a common {tag}, as in {user:1}name and {user:1}mail,"
+                    + " or connect to the main port");
+        }
+        return request.toBuilder().option(Option.CROSS_SLOT).build();
     }
 
     /** @throws RespException if a client in cluster mode names keys of several slots */

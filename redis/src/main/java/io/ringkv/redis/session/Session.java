@@ -59,6 +59,7 @@ public final class Session {
     private final Deque<Inbound> outbox = new ArrayDeque<>();
     private final PendingReplies pending;
     private final Transaction transaction = new Transaction();
+    private final ScriptRoutes scriptRoutes = new ScriptRoutes();
 
     /** The replies to later commands that arrive while a reply is sent in chunks. */
     private final Deque<Reply> deferred = new ArrayDeque<>(0);
@@ -104,6 +105,10 @@ public final class Session {
 
     Limits limits() {
         return limits;
+    }
+
+    ScriptRoutes scriptRoutes() {
+        return scriptRoutes;
     }
 
     public Transaction transaction() {

@@ -142,10 +142,10 @@ public final class Transaction {
                 watched,
                 session.limits().transactionBytesMax(),
                 session::enqueue);
-        List<Request> requests = exec.firstRequests(call.client().database());
+        List<Request> requests = exec.firstRequests(call.client());
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));
-        } else if (exec.sendsMoreLater()
+        } else if (exec.mustRunAlone()
                 || commands.stream().anyMatch(args -> args.command().has(Flag.STATEFUL))) {
             call.sendAndPause(requests, exec);
         } else {

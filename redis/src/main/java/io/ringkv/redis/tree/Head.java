@@ -71,9 +71,9 @@ public final class Head {
         return trees.stream().mapToLong(Tree::estimateBytes).sum();
     }
 
-    /** Makes this head independent of the one that it was read from. */
-    public void copyPages() {
-        trees.forEach(Tree::copyPages);
+    /** Makes this head independent of the one that it was read from. It can then only be encoded. */
+    public void copyPages(PageBuffer target) {
+        trees.forEach(tree -> tree.copyPages(target));
     }
 
     public byte[] encode() {

@@ -335,22 +335,22 @@ public final class Tree {
     }
 
     /** Gives the tree its own copy of every page, and leaves the original pages as they are. */
-    void copyPages() {
+    void copyPages(PageBuffer target) {
         isChanged = true;
-        copyChildren(root);
+        copyChildren(root, target);
     }
 
-    private void copyChildren(Page page) {
+    private void copyChildren(Page page, PageBuffer target) {
         long rank = 0;
         for (int i = 0; !page.isLeaf() && i < page.size(); i++) {
             Page original = page.level() == 1
                     ? TreePath.toRank(pages, page, rank, Long.MAX_VALUE).leaf()
                     : pages.load(page.childId(i));
             Page copy = new Page(original.encode());
-            pages.reserve(copy.length());
-            copyChildren(copy);
+            target.reserve(copy.length());
+            copyChildren(copy, target);
             rank += page.childCount(i);
-            page.link(i, pages.markChanged(copy), page.childCount(i));
+            page.link(i, target.markChanged(copy), page.childCount(i));
         }
     }
 }

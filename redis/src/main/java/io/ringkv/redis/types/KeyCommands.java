@@ -21,6 +21,7 @@ import io.ringkv.redis.wire.RespWriter;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The commands on keys of any type. */
 public final class KeyCommands {
@@ -61,7 +62,13 @@ public final class KeyCommands {
                     .key(1, READ)
                     .key(2, WRITE)
                     .flags(DENYOOM)
+                    .usesOtherSlots(KeyCommands::copiesToOtherDatabase)
                     .summary("Copies a key with its expiry time."),
+            write("MOVE key database", 3, KeyCommands::move)
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .usesOtherSlots((args, database) -> isOtherDatabase(args, 2, database))
+                    .summary("Moves a key into another database unless it exists there."),
             container(
                             "OBJECT",
                             read("ENCODING key", 3, ObjectEncodings::write)
@@ -88,6 +95,8 @@ public final class KeyCommands {
 
     /** The approximate size of a row without its key and value. */
     private static final int ROW_OVERHEAD_BYTES = 128;
+
+    private static final String SAME_OBJECTS = "ERR source and destination objects are the same";
 
     private KeyCommands() {}
 
@@ -131,25 +140,50 @@ public final class KeyCommands {
 
     private static void copy(Args args, Keyspace keys, RespWriter out) throws RespException {
         boolean replace = false;
+        int database = keys.database();
         for (int i = 3; i < args.count(); i++) {
             if (args.option(i).equals("replace")) {
                 replace = true;
             } else if (!args.option(i).equals("db") || i + 1 == args.count()) {
                 throw RespException.syntax();
-            } else if (args.database(++i) != keys.database()) {
-                throw new RespException(
-                        "ERR a key cannot be copied into another database atomically; read it,"
-                                + " SELECT the other database, and write it");
+            } else {
+                database = args.database(++i);
             }
         }
-        if (Arrays.equals(args.bytes(1), args.bytes(2))) {
-            throw new RespException("ERR source and destination objects are the same");
+        if (database == keys.database() && Arrays.equals(args.bytes(1), args.bytes(2))) {
+            throw new RespException(SAME_OBJECTS);
         }
-        boolean copies = keys.exists(args.bytes(1)) && (replace || !keys.exists(args.bytes(2)));
+        Keyspace target = keys.inDatabase(database);
+        boolean copies = keys.exists(args.bytes(1)) && (replace || !target.exists(args.bytes(2)));
         if (copies) {
-            keys.copy(args.bytes(1), args.bytes(2));
+            target.copy(keys, args.bytes(1), args.bytes(2));
+        }
+        if (database != keys.database()) {
+            target.commit();
         }
         out.integer(copies);
+    }
+
+    private static boolean copiesToOtherDatabase(Args args, int database) {
+        return IntStream.range(3, args.count())
+                .anyMatch(i -> args.is(i, "db", 1) && isOtherDatabase(args, i + 1, database));
+    }
+
+    private static boolean isOtherDatabase(Args args, int i, int database) {
+        return !args.text(i).equals(Integer.toString(database));
+    }
+
+    private static void move(Args args, Keyspace keys, RespWriter out) throws RespException {
+        if (args.database(2) == keys.database()) {
+            throw new RespException(SAME_OBJECTS);
+        }
+        Keyspace target = keys.inDatabase(args.database(2));
+        boolean moves = keys.exists(args.bytes(1)) && !target.exists(args.bytes(1));
+        if (moves) {
+            target.move(keys, args.bytes(1));
+            target.commit();
+        }
+        out.integer(moves);
     }
 
     /** Access times are kept only for eviction, and only approximately. */

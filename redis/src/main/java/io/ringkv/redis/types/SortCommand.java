@@ -7,6 +7,7 @@ import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.Iterables;
 import io.ringkv.redis.collection.ListValue;
@@ -89,8 +90,15 @@ public final class SortCommand {
     private static Declaration sort(Declaration command) {
         return command.key(1, READ)
                 .readsPatterns()
+                .usesOtherSlots(SortCommand::hasPatternInOtherSlot)
                 .categories("set", "sortedset", "list")
                 .flags(DANGEROUS);
+    }
+
+    private static boolean hasPatternInOtherSlot(Args args, int database) {
+        int slot = Slots.of(database, args.bytes(1));
+        return args.from(2).stream()
+                .anyMatch(word -> latin1(word).contains("*") && !Slots.has(slot, word));
     }
 
     private static void run(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -195,7 +203,7 @@ public final class SortCommand {
         int end = arrow < 0 || arrow + 2 == text.length() ? text.length() : arrow;
         byte[] key = (text.substring(0, star) + latin1(element) + text.substring(star + 1, end))
                 .getBytes(StandardCharsets.ISO_8859_1);
-        if (!keys.isInSlot(key)) {
+        if (!keys.reaches(key)) {
             throw new RespException(
                     "CROSSSLOT a pattern of SORT names a key in another slot; give the keys a common {tag}");
         }

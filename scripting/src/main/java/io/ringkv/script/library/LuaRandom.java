@@ -26,6 +26,12 @@ public final class LuaRandom {
         }
     }
 
+    /** Restarts the sequence. */
+    public void restart(long seed) {
+        state = seed & MASK;
+        seeded = false;
+    }
+
     Object[] seed(Call call) {
         int seed = call.integer(1);
         if (!seeded) {

@@ -1,5 +1,7 @@
 package io.ringkv.simulation.check;
 
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.multikey.VerbExecutor;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -21,11 +23,16 @@ public record CompletedRequest(
         AcknowledgedWrites.@Nullable Write lastAcknowledged) {
 
     int slot() {
-        return request.slot();
+        return Slots.of(request.database(), subject());
     }
 
     String key() {
-        return StoredRow.nameOf(slot(), request.key());
+        return StoredRow.nameOf(slot(), subject());
+    }
+
+    /** Returns the key that the reply's version belongs to. */
+    private byte[] subject() {
+        return VerbExecutor.hasDestination(request) ? request.arguments().get(1) : request.key();
     }
 
     /** Whether the reply is a value, at a consistency level that guarantees the newest value. */

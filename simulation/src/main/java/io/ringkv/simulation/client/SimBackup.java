@@ -41,6 +41,11 @@ public final class SimBackup implements ClientActor {
 
     private record NodeAddress(String host, int port, int shard) {}
 
+    /** Receives the values of database 0 of each complete backup, and the times of its first request. */
+    public interface Listener {
+        void backedUp(long called, long returned, Map<String, String> values);
+    }
+
     private final World world;
     private final Network network;
     private final List<SimHost> nodes;
@@ -62,6 +67,7 @@ public final class SimBackup implements ClientActor {
     private long called;
     private long returned;
     private long deadline;
+    private Listener listener = (from, to, strings) -> {};
 
     /**
      * @param keys the keys of the workload clients
@@ -81,6 +87,10 @@ public final class SimBackup implements ClientActor {
         this.pair = pair;
         this.history = history;
         this.random = world.stream("backups");
+    }
+
+    public void alsoPassTo(Listener another) {
+        listener = another;
     }
 
     /** Takes one backup after another until the given time. */
@@ -213,6 +223,7 @@ public final class SimBackup implements ClientActor {
         if (pair != null) {
             pair.check(values);
         }
+        listener.backedUp(called, returned, values);
         for (String key : keys) {
             String value = values.get(key);
             if (value != null) {

@@ -28,8 +28,8 @@ public final class SimScanner implements RequestSender.Outcome {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -2;
 
-    /** The keys besides the workload's: three {@link SimTransferClient} accounts, one lock and two counters. */
-    private static final int OTHER_KEYS = 6;
+    /** The keys besides the workload's: three accounts, one lock, two counters and six keys of transactions. */
+    private static final int OTHER_KEYS = 12;
 
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
 

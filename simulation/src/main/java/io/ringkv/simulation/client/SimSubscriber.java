@@ -181,7 +181,7 @@ public final class SimSubscriber implements ClientActor {
         }
     }
 
-    /** Whether the copy equals the data of the primaries. */
+    /** Whether the copy equals the strings of the primaries. */
     public boolean matchesCluster() {
         return copy.equals(primaryVersions());
     }
@@ -197,7 +197,8 @@ public final class SimSubscriber implements ClientActor {
                 if (assignment != null
                         && assignment.primary().equals(node.name())
                         && Slots.databaseOf(slot) == database
-                        && row.isPut()) {
+                        && row.holdsKey()
+                        && !row.holdsCollection()) {
                     byte[] key = HexFormat.of().parseHex(slotAndKey.substring(space + 1));
                     primaryVersions.put(new String(key, StandardCharsets.UTF_8), row.version());
                 }

@@ -61,7 +61,9 @@ public final class PageAudit {
         List<PageId> children = List.of();
         if (row.isPage() && PageKeys.isGarbageList(key)) {
             problems.add("slot " + slot + " has a garbage list");
-        } else if (row.isPage()) {
+        } else if (row.isPage() && PageKeys.isIntent(key)) {
+            problems.add("slot " + slot + " has an intent");
+        } else if (row.isPage() && !PageKeys.isDecision(key)) {
             pages.add(HexFormat.of().formatHex(key));
             children = Page.childrenOf(row.value());
         } else if (row.holdsCollection()) {

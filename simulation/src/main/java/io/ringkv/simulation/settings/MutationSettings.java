@@ -40,11 +40,15 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
                     G4,
                     G5,
                     G7,
-                    C1 -> drawn.faults(drawn.faults().withTripledRates());
+                    C1,
+                    X3,
+                    X4,
+                    X7,
+                    X11 -> drawn.faults(drawn.faults().withTripledRates());
             // The primary must die while only the first pages of a command have reached a replica.
             case C2 -> onThreeNodes(Fault.CRASH, Fault.CUT);
             // Partitions close no client's connection, so every lost job or message counts.
-            case K2, K3, K4, K5, P1, P3, P4 -> onThreeNodes(Fault.CUT, Fault.APART);
+            case K2, K3, K4, K5, P1, P3, P4, X1 -> onThreeNodes(Fault.CUT, Fault.APART);
             // This lease lasts longer than the cluster needs to detect a failed node.
             case E6 ->
                 drawn.cluster(drawn.cluster().withLeases(LONG_LEASE))

@@ -176,6 +176,14 @@ public record SimSettings(
                         .anyMatch(rule -> !rules.isEnabled(rule));
     }
 
+    /** Whether clients run transactions across slots: in the third run of three. */
+    public boolean usesTransactions() {
+        return rules.allEnabled()
+                ? seed % 3 == 0
+                : Stream.of(Rule.X1, Rule.X3, Rule.X4, Rule.X7, Rule.X11)
+                        .anyMatch(rule -> !rules.isEnabled(rule));
+    }
+
     /** Returns the time of one sync of a disk. */
     public long syncNanos(SplittableRandom random) {
         return 200_000 + random.nextLong(cluster.syncNanosMax());

@@ -109,6 +109,7 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.chunkRequests.disconnected(connection);
             parts.frameReceiver.disconnected(connection);
             parts.data.abandon(connection);
+            parts.transactions.abandon(connection);
             parts.scans.disconnected(connection);
             parts.backups.disconnected(connection);
             parts.subscriptions.disconnected(connection);
@@ -118,6 +119,7 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void abandoned(long connection) {
         parts.data.abandon(connection);
+        parts.transactions.abandon(connection);
     }
 
     @Override
@@ -247,6 +249,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.catchUp.queryFollowers(now);
         parts.primaryRoles.expire(now);
         parts.data.expire(now);
+        parts.transactions.tick(now);
         parts.sessionFloors.tick(now);
         parts.purges.tick(now);
         parts.expiries.tick(now);
@@ -267,6 +270,7 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public boolean hasPendingWork() {
         return parts.clients.hasPendingWork()
+                || parts.transactions.hasPendingWork()
                 || parts.scans.hasPendingWork()
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
@@ -296,8 +300,10 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.catchUp.endTurn(now);
         List<PrimaryRole> serving = parts.termRecovery.startServing();
         if (!serving.isEmpty()) {
+            parts.transactions.startServing(now, serving);
             parts.data.startServing(now, serving);
         }
+        parts.transactions.beginTurnEnd(now);
         parts.data.longOperations().stagePages(now);
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);
@@ -306,6 +312,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.peers.endTurn();
         parts.durableEffects.endTurn(now);
         parts.data.endTurn(now);
+        parts.transactions.endTurn();
         parts.clients.endTurn(now);
         parts.scans.endTurn(now);
         parts.backups.endTurn(now);

@@ -53,6 +53,7 @@ import io.ringkv.node.core.scrub.Repair;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
+import io.ringkv.node.core.transaction.Transactions;
 import io.ringkv.node.core.transfer.MoveThrottle;
 import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.TransferInstaller;
@@ -113,6 +114,7 @@ final class NodeParts {
     final FrameSender frameSender;
     final FrameReceiver frameReceiver;
     final ClientServices clients;
+    final Transactions transactions;
     final Scans scans;
     final Backups backups;
     final Subscriptions subscriptions;
@@ -159,7 +161,7 @@ final class NodeParts {
                 clock,
                 readRepairQueue,
                 new UncommittedMessages(broker, replies, config.bounds()));
-        scriptKill = data.scriptKill(network);
+
         TransferWriter writer =
                 new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
         stagedTransfers = new StagedTransfers(slots, rows);
@@ -235,6 +237,21 @@ final class NodeParts {
                 clock,
                 broker,
                 expiries);
+        transactions = new Transactions(
+                config,
+                ports,
+                views,
+                peers,
+                handshakes,
+                roleTable,
+                rows,
+                durableEffects,
+                accessTimes,
+                data,
+                replies,
+                clock);
+        scriptKill =
+                new ScriptKill(network, peers, data.longOperations(), transactions::killScript);
         scans = new Scans(
                 config,
                 network,
@@ -282,6 +299,7 @@ final class NodeParts {
                         evictions,
                         pageCollector,
                         clients,
+                        transactions,
                         gossip));
         HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
         coordinator = new CoordinatorLink(
@@ -333,6 +351,7 @@ final class NodeParts {
         views.listen(primaryRoles);
         views.listen((now, before, view) -> termRecovery.recheck());
         views.listen((now, before, view) -> reports.viewAdopted());
+        views.listen((now, before, view) -> transactions.viewAdopted());
         views.listen((now, before, view) -> data.viewAdopted(now));
         views.listen((now, before, view) -> clients.viewAdopted(now));
         views.listen(accessTimes::adopted);

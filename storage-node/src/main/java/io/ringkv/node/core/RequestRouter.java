@@ -54,6 +54,7 @@ final class RequestRouter {
                                 request,
                                 reply -> parts.network.sendReply(connection, sequence, reply));
             case SCAN, COUNT, DELETE_ALL -> parts.scans.request(now, connection, sequence, request);
+            case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
             case BACKUP -> parts.backups.request(now, connection, sequence, request);
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
             case HELLO -> {
@@ -104,14 +105,16 @@ final class RequestRouter {
 
     private void data(long now, long connection, long sequence, Request request) {
         boolean isForNodes = request.optionCount() > 0
-                && (request.has(Option.WAITER) || request.has(Option.ID_OF_NODE));
+                && (request.has(Option.WAITER)
+                        || request.has(Option.ID_OF_NODE)
+                        || request.has(Option.STORE_ID));
         if (isForNodes && parts.handshakes.inboundPeer(connection) == null) {
             parts.network.sendReply(
                     connection,
                     sequence,
                     Reply.error(
                             ErrorCode.NOT_AUTHORIZED,
-                            Option.WAITER + " and " + Option.ID_OF_NODE
+                            Option.WAITER + ", " + Option.STORE_ID + " and " + Option.ID_OF_NODE
                                     + " are for nodes; nothing was applied"));
         } else if (ClientServices.serves(request)) {
             parts.data.routeArrivals(now);

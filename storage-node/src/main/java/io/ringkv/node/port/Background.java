@@ -41,8 +41,7 @@ public interface Background {
     }
 
     /**
-     * Returns how many operations can run at the same time. The core submits no more than that, plus one script
-     * compilation.
+     * Returns how many operations can run at the same time. The core submits no more than that, plus one script compilation and one pass over cross-slot transactions.
      */
     int concurrency();
 

@@ -66,6 +66,26 @@ final class NodeMetrics implements MetricSource {
                     true,
                     "published_messages",
                     "Messages and keyspace notifications published on this node."),
+            new StatMetric(
+                    "transactions",
+                    true,
+                    "cross_slot_transactions",
+                    "Cross-slot transactions that this node has completed as the transaction manager."),
+            new StatMetric(
+                    "transaction-batches",
+                    true,
+                    "cross_slot_batches",
+                    "Batches of cross-slot transactions, including aborted ones."),
+            new StatMetric(
+                    "transactions-queued",
+                    false,
+                    "cross_slot_transactions_queued",
+                    "Cross-slot transactions that wait or run on this node."),
+            new StatMetric(
+                    "slots-locked",
+                    false,
+                    "locked_slots",
+                    "Slots of this node that a cross-slot transaction has locked."),
             new StatMetric("evicted", true, "evicted_keys", "Keys evicted to free space."),
             new StatMetric(
                     "pages",
@@ -112,6 +132,14 @@ final class NodeMetrics implements MetricSource {
                         new Metrics.Points()
                                 .with(primary, "role", "primary")
                                 .with(held - primary, "role", "replica"));
+        metrics.counter(
+                "cross_slot_wait_seconds",
+                "Time that cross-slot transactions have spent at the transaction manager.",
+                counts.getOrDefault("transaction-wait-us", 0L) / 1e6);
+        metrics.gauge(
+                "oldest_slot_lock_seconds",
+                "Age of the oldest lock of a cross-slot transaction on a slot of this node.",
+                counts.getOrDefault("slot-lock-oldest-ms", 0L) / 1e3);
         for (StatMetric count : STAT_METRICS) {
             double value = counts.getOrDefault(count.item, 0L);
             if (count.isCounter) {

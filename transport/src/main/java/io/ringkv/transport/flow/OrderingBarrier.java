@@ -1,5 +1,6 @@
 package io.ringkv.transport.flow;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * own keys, but a scan or a delete of all keys reaches the slots one after the other, and could overtake those requests
  * or be overtaken. So it starts only after the earlier requests have their replies, and later ones start only after its
  * reply. Several requests with the same verb need no order.
+ * Cross-slot transactions count as one such verb: the node keeps consecutive ones in order.
  */
 public final class OrderingBarrier {
     /** The verb of the in-flight requests if they are keyspace-wide. */
@@ -22,7 +24,9 @@ public final class OrderingBarrier {
      * read until then.
      */
     public boolean tryStart(Request request, boolean othersInFlight) {
-        Verb verb = needsOrder(request) ? request.verb() : null;
+        Verb verb = request.has(Option.CROSS_SLOT)
+                ? Verb.TRANSACTION
+                : needsOrder(request) ? request.verb() : null;
         if (othersInFlight && verb != inFlightVerb) {
             waiting = request;
             return false;

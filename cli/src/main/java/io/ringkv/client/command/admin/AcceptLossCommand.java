@@ -21,7 +21,8 @@ import java.util.List;
         name = "accept-loss",
         description = {
             "Lets slots that permanently lost a majority of their stores continue with the rest.",
-            "Writes that only the lost stores had are gone. Slots with a majority do not change."
+            "Writes that only the lost stores had are gone. Slots with a majority do not change,",
+            "but a cross-slot transaction that was in flight may be left half applied."
         },
         footer = {
             "",
@@ -62,7 +63,7 @@ public final class AcceptLossCommand extends InspectCommand {
                         yes,
                         loss.description() + ": " + loss.slots()
                                 + " slots continue with the remaining stores; writes that only the "
-                                + "lost stores had are gone",
+                                + "lost stores had are gone, and recent cross-slot transactions may be left half applied",
                         "nothing was changed");
     }
 

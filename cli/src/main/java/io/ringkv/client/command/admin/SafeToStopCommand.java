@@ -5,9 +5,11 @@ import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.NamedNode;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.SlotSet;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -43,9 +45,15 @@ public final class SafeToStopCommand extends InspectCommand {
                 safe
                         ? node + " can be stopped: every slot is served without it"
                         : "without " + node + " the slots " + atRisk
-                                + " would have no majority in sync; "
+                                + " would have no majority in sync" + transactionRisk(atRisk) + "; "
                                 + advice(named.coordinator().status())));
         return safe ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
+    }
+
+    private static String transactionRisk(String slots) {
+        return SlotSet.parse(slots).contains(Slots.TRANSACTION_LOG)
+                ? ", and all cross-slot transactions would wait, as would the slots of those in flight"
+                : "";
     }
 
     /** With one or two replicas, every replica is needed for a majority, so waiting does not help. */

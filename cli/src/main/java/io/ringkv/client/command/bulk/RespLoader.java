@@ -25,7 +25,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Loads a file of Redis commands in RESP, as {@code redis-cli --pipe} does. The server's own codec translates the
@@ -34,9 +33,8 @@ import java.util.regex.Pattern;
 final class RespLoader implements RequestPipeline.ReplyHandler {
     private static final String ABORTED = "*-1\r\n";
     private static final String QUEUED = "+QUEUED\r\n";
-    /** The errors with which the codec rejects a transaction that cannot be executed atomically. */
-    private static final Pattern NOT_ATOMIC =
-            Pattern.compile("-CROSSSLOT |-EXECABORT Transaction discarded: FLUSH");
+    /** The error with which the codec rejects a transaction that cannot be executed atomically. */
+    private static final String NOT_ATOMIC = "-EXECABORT Transaction discarded: FLUSH";
 
     private final RespCodec codec = RespCodec.forClient(
             Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
@@ -117,12 +115,11 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
         }
         List<byte[]> transaction = List.copyOf(queued);
         queued.clear();
-        if (!transaction.isEmpty() && NOT_ATOMIC.matcher(reply).lookingAt()) {
+        if (!transaction.isEmpty() && reply.startsWith(NOT_ATOMIC)) {
             // An append-only file contains such transactions, and loading it must give the same
             // data as in Redis.
             progress.warnOnce(
-                    "transactions with keys of several slots, or with a flush, are executed"
-                            + " command by command, not atomically");
+                    "transactions with a flush are executed command by command, not atomically");
             for (int i = 0; i < transaction.size(); i++) {
                 execute(transaction.get(i), number - transaction.size() + i);
             }

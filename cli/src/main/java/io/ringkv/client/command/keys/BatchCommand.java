@@ -36,9 +36,9 @@ import java.util.concurrent.Callable;
         description = "Executes several requests atomically.",
         footer = {
             "",
-            "The keys must be in one slot: they share a {tag}, or are in one of databases",
-            "1-15. If a condition does not hold, nothing is written and the exit code",
-            "is 1; at= is the index of that request.",
+            "A batch takes any keys, and is faster if they share a {tag}. If a condition",
+            "does not hold, nothing is written and the exit code is 1; at= is the index",
+            "of that request.",
             "",
             "Example: kv batch 'PUT --if=absent {user:1}mail a@b.c' 'INCR {user:1}changes'"
         })

@@ -100,11 +100,11 @@ class KvLoadTest extends InProcessKv {
     }
 
     @Test
-    void aTransactionIsAtomicUnlessItHasSeveralSlots() throws IOException {
+    void aTransactionIsAtomicUnlessItHasAFlush() throws IOException {
         String file =
-                "#TS:1700000000\r\nMULTI\nSET a 1\nSET b 2\nEXEC\nMULTI\nSET {t}a 1\nSET {t}b 2\nEXEC\n";
+                "#TS:1700000000\r\nMULTI\nFLUSHDB\nSET a 1\nEXEC\nMULTI\nSET b 1\nSET c 2\nEXEC\n";
         assertThat(load("a.aof", file)).as(err()).isZero();
-        assertThat(applied).containsExactly("PUT a=1", "PUT b=2", "BATCH {t}a");
+        assertThat(applied).containsExactly("DELETE_ALL", "PUT a=1", "BATCH b");
         assertThat(err()).contains("not atomically", "loaded 8 commands");
     }
 

@@ -83,7 +83,16 @@ final class SnapshotParticipant {
                     Reply.error(ErrorCode.UNAVAILABLE, "another backup is starting; try again"));
         } else if (step.equals(BackupSnapshotProtocol.HOLD)) {
             pauseWrites(now, id);
-            onReply.accept(Reply.ok());
+            if (config.rules().isEnabled(Rule.X11)) {
+                data.intents()
+                        .whenNone(
+                                now,
+                                now + PAUSE_TIMEOUT_NANOS,
+                                at -> onReply.accept(Reply.ok()),
+                                onReply);
+            } else {
+                onReply.accept(Reply.ok());
+            }
         } else {
             pauseWrites(now, id);
             freeze(now, id, atMs, reply -> {

@@ -106,11 +106,13 @@ final class Waiter {
         this.deadline = millis == 0 || millis > YEARS_100_MILLIS
                 ? Long.MAX_VALUE
                 : now + millis * 1_000_000;
-        boolean isInOneSlot = args.isInOneSlot(request.database());
-        for (int i = 0; i < (isInOneSlot ? 1 : args.keys().size()); i++) {
+        // A move waits for its source alone, wherever its destination is.
+        boolean isOnePart = args.isInOneSlot(request.database())
+                || blocking.waitedKeys(args).size() == 1;
+        for (int i = 0; i < (isOnePart ? 1 : args.keys().size()); i++) {
             parts.add(new Part(
                     Slots.of(request.database(), args.keys().get(i)),
-                    isInOneSlot ? args : blocking.forKey(args, i),
+                    isOnePart ? args : blocking.forKey(args, i),
                     blocking.runsFirst(args)));
         }
     }

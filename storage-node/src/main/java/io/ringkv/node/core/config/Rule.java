@@ -42,6 +42,12 @@ public enum Rule {
     P1("a subscription is confirmed once all living nodes know it"),
     P3("messages that are sent again after a broken connection are delivered once"),
     P4("the messages of a write are published after its commit"),
+    X1("a slot takes an intent only at the log position that its batch has read"),
+    X3("a slot with an intent serves no other request"),
+    X4("intents and decisions count only once they are on the disks of a majority"),
+    X7("a transaction that has run on a guess is run again"),
+    X11(
+            "a primary that has paused writes for a backup takes no intent, and waits for those that it has"),
     DOUBT("a store that may lack its newest writes is excluded from quorums until it is in sync");
 
     private final String meaning;

@@ -7,6 +7,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespException;
 
@@ -85,6 +86,26 @@ public final class OperationMessages {
     /** Whether a script has published, so that its reply must wait for the other nodes. */
     public boolean hasPublished() {
         return hasPublished;
+    }
+
+    /** Returns all messages, after the notifications about the keys that have expired or are new. */
+    public List<Message> afterEventsOf(List<OperationRows.Written> written, int slot, long nowMs) {
+        if (!publishesEvents()) {
+            return messages;
+        }
+        OperationMessages first = new OperationMessages(audience, slot);
+        for (OperationRows.Written write : written) {
+            Row before = write.before();
+            boolean hasExpired = before != null && before.hasExpiredAt(nowMs);
+            if (hasExpired) {
+                first.addEvent(KeyEvents.EXPIRED, "expired", write.key().bytes());
+            }
+            if (write.row().holdsKey() && (before == null || before.isTombstone() || hasExpired)) {
+                first.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());
+            }
+        }
+        messages.forEach(first::add);
+        return first.messages;
     }
 
     public List<Message> all() {

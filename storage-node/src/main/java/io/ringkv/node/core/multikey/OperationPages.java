@@ -41,6 +41,7 @@ public final class OperationPages {
         this.rows = rows;
         this.slot = position.slot();
         this.base = position.pageId();
+        this.allocated = base.number();
         this.copiesOnWrite = copiesOnWrite;
     }
 
@@ -101,6 +102,11 @@ public final class OperationPages {
                 .toList();
     }
 
+    /** Returns the number of the last page id that was used. */
+    public long allocated() {
+        return allocated;
+    }
+
     PageId allocate() {
         return base.withNumber(++allocated);
     }
@@ -159,7 +165,9 @@ public final class OperationPages {
     }
 
     private boolean isOwn(PageId id) {
-        return id.sequence() == base.sequence() && id.term() == base.term();
+        return id.sequence() == base.sequence()
+                && id.term() == base.term()
+                && id.number() > base.number();
     }
 
     private Key key(PageId id) {

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.multikey;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -10,6 +11,7 @@ import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -17,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Shows the rows of one operation to Redis commands, and stops a command that exceeds the operation's budget. */
-public final class RowKeyStore implements KeyStore {
+public final class RowKeyStore implements OperationStore {
     /** The budget is checked after this many steps. */
     private static final int STEPS_PER_CHECK = 2_500;
 
@@ -34,6 +36,8 @@ public final class RowKeyStore implements KeyStore {
     private @Nullable RandomGenerator random;
     private long steps;
     private boolean isOutOfMemory;
+    private boolean mayLeaveSlot;
+    private boolean hasLeftSlot;
 
     /** @param isExhausted whether the operation has to stop */
     public RowKeyStore(OperationRows rows, BooleanSupplier isExhausted, long seed) {
@@ -41,6 +45,53 @@ public final class RowKeyStore implements KeyStore {
         this.limits = rows.limits();
         this.isExhausted = isExhausted;
         this.seed = seed;
+    }
+
+    /** From now on, a key of another slot stops the operation, instead of failing its command. */
+    public void stopAtOtherSlots() {
+        mayLeaveSlot = true;
+    }
+
+    /** Whether the operation was stopped because it needs another slot. */
+    public boolean hasLeftSlot() {
+        return hasLeftSlot;
+    }
+
+    @Override
+    public boolean reaches(byte[] key) {
+        boolean isInSlot = Slots.has(slot(), key);
+        if (!isInSlot) {
+            leaveSlot();
+        }
+        return isInSlot;
+    }
+
+    @Override
+    public @Nullable KeyStore inDatabase(int database) {
+        leaveSlot();
+        return null;
+    }
+
+    private void leaveSlot() {
+        if (mayLeaveSlot) {
+            hasLeftSlot = true;
+            throw new StoppedException();
+        }
+    }
+
+    @Override
+    public OperationLimits limits() {
+        return limits;
+    }
+
+    @Override
+    public OperationRows rowsOf(byte[] key) {
+        return rows;
+    }
+
+    @Override
+    public Collection<OperationRows> allRows() {
+        return List.of(rows);
     }
 
     public OperationRows rows() {

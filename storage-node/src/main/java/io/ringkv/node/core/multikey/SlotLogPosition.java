@@ -10,8 +10,19 @@ import io.ringkv.redis.tree.PageId;
  * else is appended to the log.
  *
  * @param purged the slot's purge mark: tombstones up to this version are purged
+ * @param pagesAllocated how many page ids of this position earlier operations have used
  */
-public record SlotLogPosition(int slot, long term, long lastSequence, Version purged, Rules rules) {
+public record SlotLogPosition(
+        int slot, long term, long lastSequence, Version purged, Rules rules, long pagesAllocated) {
+    public SlotLogPosition(int slot, long term, long lastSequence, Version purged, Rules rules) {
+        this(slot, term, lastSequence, purged, rules, 0);
+    }
+
+    /** Returns the position for a later transaction of the same batch, whose page ids must differ. */
+    public SlotLogPosition afterPages(long count) {
+        return new SlotLogPosition(slot, term, lastSequence, purged, rules, count);
+    }
+
     public static SlotLogPosition of(PrimaryRole role) {
         return new SlotLogPosition(
                 role.slot().number(),
@@ -26,9 +37,9 @@ public record SlotLogPosition(int slot, long term, long lastSequence, Version pu
         return !role.hasEnded() && role.lastSequence() == lastSequence;
     }
 
-    /** Returns the id of a page that an operation at this position creates, with the number 0. */
+    /** Returns the id before that of the first page that the operation creates. */
     public PageId pageId() {
-        return new PageId(term, lastSequence, 0);
+        return new PageId(term, lastSequence, pagesAllocated);
     }
 
     /** Returns the version of the operation's row with this number, counted from 1. */

@@ -16,8 +16,8 @@ import java.util.Objects;
 public final class VerbExecutor {
     private VerbExecutor() {}
 
-    public static Reply execute(Request request, RowKeyStore store) {
-        OperationRows rows = store.rows();
+    public static Reply execute(Request request, OperationStore store) {
+        OperationRows rows = store.rowsOf(request.key());
         if (request.verb() == Verb.WATCH) {
             return Reply.ok().with("place", rows.watch());
         }
@@ -29,13 +29,13 @@ public final class VerbExecutor {
             return Reply.notFound();
         }
         byte[] key = copies ? request.arguments().get(1) : request.key();
-        Row current = isBlindWrite(request) ? null : rows.find(key);
+        Row current = isBlindWrite(request) ? null : store.find(key);
         if (!Condition.holds(request.option(Option.IF), current)) {
             return Condition.conflict(request, current);
         }
         if (copies) {
             copy(request, new Keyspace(store), key);
-            return Reply.ok().with("v", rows.version(key));
+            return Reply.ok().with("v", store.rowsOf(key).version(key));
         }
         Change change = Change.of(request, current, rows.nowMs(), store.valueBytesMax());
         rows.messages().addEvents(request, change, rows.nowMs());
@@ -55,7 +55,7 @@ public final class VerbExecutor {
         if (request.verb() == Verb.RENAME) {
             keys.rename(request.key(), destination);
         } else {
-            keys.copy(request.key(), destination);
+            keys.copy(keys, request.key(), destination);
         }
         keys.commit();
     }

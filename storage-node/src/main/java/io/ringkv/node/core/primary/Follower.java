@@ -41,6 +41,7 @@ public final class Follower {
     private long matchSequence = -1;
     private long retryAt;
     private int refusals;
+    private int timesSynced;
     private long syncsBefore;
     private boolean diverged;
     private @Nullable SlotTransfer transfer;
@@ -153,10 +154,16 @@ public final class Follower {
      */
     void inSyncFrom(long streamPosition) {
         state = State.IN_SYNC;
+        timesSynced++;
         sentFrom = Math.min(sentFrom, streamPosition);
         validFrom = streamPosition;
         syncsBefore = peer.syncs().syncsRequested();
         transfer = null;
+    }
+
+    /** Returns a number that changes whenever the replica gets in sync again; 0 while it is not in sync. */
+    public int syncPeriod() {
+        return state == State.IN_SYNC ? timesSynced : 0;
     }
 
     /** Whether a refusal of this stream position still matters, because no later transfer has repaired the replica. */

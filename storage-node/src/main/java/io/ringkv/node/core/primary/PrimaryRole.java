@@ -48,6 +48,8 @@ public final class PrimaryRole extends WriteQuorum {
     private boolean serves;
     private boolean switchingTerm;
     private boolean holdsRequests;
+    private boolean isInTransaction;
+    private boolean awaitsTransaction;
     private int pendingReads;
 
     /**
@@ -133,6 +135,24 @@ public final class PrimaryRole extends WriteQuorum {
      */
     public boolean holdsRequests() {
         return holdsRequests;
+    }
+
+    /** Whether a batch of cross-slot transactions has locked the slot, or has an intent in it (rule X3). */
+    public boolean isInTransaction() {
+        return isInTransaction;
+    }
+
+    public void inTransaction(boolean isLocked) {
+        isInTransaction = isLocked;
+    }
+
+    /** Whether a request of this slot has become a cross-slot transaction, which later ones must not overtake. */
+    public boolean awaitsTransaction() {
+        return awaitsTransaction;
+    }
+
+    public void awaitTransaction(boolean waits) {
+        awaitsTransaction = waits;
     }
 
     public void startTermSwitch(boolean primaryChanges) {

@@ -37,6 +37,8 @@ import java.util.List;
  * individually. The refusal comes before the acknowledgement that covers its position (rule W0).
  */
 public final class ReplicaStream implements StatsSource {
+    private static final int SMALL_INTENT_BYTES = 4 << 10;
+
     private static final Reply TEXT_RECORDS_UNSUPPORTED = Reply.error(
             ErrorCode.UNSUPPORTED,
             "this build does not support records in text form; a stream carries them in blocks: REPLICATE --pos= --count= --length=");
@@ -195,6 +197,12 @@ public final class ReplicaStream implements StatsSource {
     /** Deletes count as 0 bytes, since a purge removes their tombstones. */
     private static int permanentBytes(ReplicatedRecord record) {
         Row row = record.row();
+        if (PageKeys.isDecision(record.key())
+                || PageKeys.isIntent(record.key()) && row.length() <= SMALL_INTENT_BYTES) {
+            // A full replica must still take part in a transaction that only reads or deletes its
+            // keys.
+            return 0;
+        }
         if (row.holdsCollection() || row.isPage()) {
             // A full replica must still accept a command that shrinks or deletes a collection.
             return PageKeys.isGarbageList(record.key())

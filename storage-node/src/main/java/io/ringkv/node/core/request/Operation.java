@@ -32,7 +32,7 @@ public record Operation(
         ALL
     }
 
-    Operation with(Request changed) {
+    public Operation with(Request changed) {
         return new Operation(
                 connection, sequence, changed, slot, key, level, arrivedAt, deadline, forwarded);
     }

@@ -28,6 +28,11 @@ public final class OperationReplies {
                     + " request; nothing was applied. kv status names them. Try again once all are"
                     + " upgraded");
 
+    public static final Reply CROSS_SLOT = Reply.error(
+            ErrorCode.CROSS_SLOT,
+            "keys of several slots need the main port, and a cluster whose members are all upgraded; nothing was"
+                    + " applied. Give them a common {tag}, such as {user:1}name and {user:1}mail");
+
     /** The connection of the requests that this node sends to itself. */
     public static final long LOCAL = -2;
 

@@ -76,10 +76,15 @@ public final class RequestIds {
         if (id.sessionCreatedMs() < floorMs) {
             return Reply.error(ErrorCode.TOO_OLD, TOO_OLD);
         }
+        acknowledge(id, settledNumber);
+        return null;
+    }
+
+    /** Records the {@code --settled} of a request with this id. */
+    public void acknowledge(RequestId id, long settledNumber) {
         if (settledNumber > 0) {
             settled.acknowledgeUpTo(id, settledNumber);
         }
-        return null;
     }
 
     /**
@@ -150,10 +155,16 @@ public final class RequestIds {
             case DELETED -> ok.with("v", version).with("existed", "1");
             case NOTHING_TO_DELETE -> ok.with("existed", "0");
             case CONFLICT -> refused(operation, conflictingVersion(operation, original, newest));
-            case REPLIED ->
-                Objects.requireNonNullElse(
-                        StoredReply.forRetry(operation.request(), original), refused(REUSED_ID));
+            case REPLIED -> replayMultiKey(operation.request(), original);
         };
+    }
+
+    /** Builds the reply to a retry of a multi-key operation. */
+    public static Reply replayMultiKey(Request retry, StoredRequestId original) {
+        Reply stored = original.result() == RequestResult.REPLIED
+                ? StoredReply.forRetry(retry, original)
+                : null;
+        return Objects.requireNonNullElse(stored, refused(REUSED_ID));
     }
 
     /** Builds the reply to a retry of a request that changed nothing. */

@@ -4,8 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -26,7 +28,28 @@ public final class StoredReply {
     /** Limited, because a slot keeps such replies until their sessions expire. */
     public static final int BYTES_MAX = 64 << 10;
 
+    public static final Reply TOO_LONG = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "the reply is longer than the " + (BYTES_MAX >> 10)
+                    + " KiB that can be stored under a request id; nothing was written. Read large values in a"
+                    + " request of their own, or leave out the request id");
+
+    private static final Reply NOT_STORED = Reply.error(
+            ErrorCode.TIMEOUT,
+            "the request was applied, but its reply was too long to be stored. Read the keys");
+
     private StoredReply() {}
+
+    /** Returns what to store for a reply; null if the request must be refused with {@link #TOO_LONG}. */
+    public static byte @Nullable [] encodeIfShort(Request request, Reply reply) {
+        byte[] encoded = encode(request, reply);
+        // The node of a blocked client acknowledges each id with its next pop, so those replies are
+        // not kept for long.
+        if (encoded.length <= BYTES_MAX || request.has(Option.WAITER)) {
+            return encoded;
+        }
+        return request.has(Option.ID_OF_NODE) ? encode(request, NOT_STORED) : null;
+    }
 
     /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. */
     public static byte[] encode(Request request, Reply reply) {

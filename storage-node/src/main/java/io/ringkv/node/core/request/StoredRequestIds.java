@@ -58,8 +58,7 @@ public final class StoredRequestIds {
     }
 
     /**
-     * Returns the key that has waited longest, if its oldest id is acknowledged. Otherwise moves that key to the end of
-     * the queue, and returns null.
+     * Moves the key that has waited longest to the end of the queue. Returns it if its oldest id is acknowledged, and otherwise null.
      */
     public @Nullable Key nextAcknowledgedKey(Predicate<StoredRequestId> isAcknowledged) {
         if (count == 0) {
@@ -67,12 +66,9 @@ public final class StoredRequestIds {
         }
         Key oldest = idsByKey.keySet().iterator().next();
         Deque<StoredRequestId> stored = Objects.requireNonNull(idsByKey.get(oldest));
-        if (isAcknowledged.test(stored.element())) {
-            return oldest;
-        }
         idsByKey.remove(oldest);
         idsByKey.put(oldest, stored);
-        return null;
+        return isAcknowledged.test(stored.element()) ? oldest : null;
     }
 
     /**

@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
+import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.Verb;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ final class LocalScanHandler {
     private final LocalKeyReader keys;
     private final KeySamples samples;
     private final MultiSlotReadBarrier readBarrier;
-    private final BooleanSupplier writesPaused;
+    private final DataRequests data;
 
     LocalScanHandler(
             DurableView views,
@@ -41,18 +41,25 @@ final class LocalScanHandler {
             LocalKeyReader keys,
             KeySamples samples,
             MultiSlotReadBarrier readBarrier,
-            BooleanSupplier writesPaused) {
+            DataRequests data) {
         this.views = views;
         this.roles = roles;
         this.roleTable = roleTable;
         this.keys = keys;
         this.samples = samples;
         this.readBarrier = readBarrier;
-        this.writesPaused = writesPaused;
+        this.data = data;
+    }
+
+    /** The keys of a committed transaction may still be in its intents. */
+    void request(long now, Request request, Consumer<Reply> onReply) {
+        long deadline = now + request.nanosOption(Option.TIMEOUT, 1_000_000_000L);
+        data.intents()
+                .whenNone(now, deadline, at -> execute(at, deadline, request, onReply), onReply);
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
-    void request(long now, Request request, Consumer<Reply> onReply) {
+    private void execute(long now, long deadline, Request request, Consumer<Reply> onReply) {
         long epoch = request.longOption(Option.EPOCH, -1);
         if (epoch != views.epoch()) {
             onReply.accept(
@@ -60,7 +67,7 @@ final class LocalScanHandler {
                             .with("epoch", views.epoch()));
             return;
         }
-        Reply refusal = request.verb() == Verb.DELETE_ALL && writesPaused.getAsBoolean()
+        Reply refusal = request.verb() == Verb.DELETE_ALL && data.writesHeld()
                 ? Reply.error(
                         ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
                 : readBarrier.refusal();
@@ -68,7 +75,6 @@ final class LocalScanHandler {
             onReply.accept(refusal);
             return;
         }
-        long deadline = now + request.nanosOption(Option.TIMEOUT, 1_000_000_000L);
         if (request.verb() == Verb.COUNT) {
             readBarrier.add(now, deadline, count(now, request), onReply);
             return;

@@ -3,6 +3,7 @@ package io.ringkv.node.core.scan;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.cluster.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -103,16 +104,6 @@ public final class Primaries {
             onReply.accept(UNREACHABLE);
             return;
         }
-        peer.sendRequest(subRequest, new Peer.ReplyHandler() {
-            @Override
-            public void reply(Reply reply) {
-                onReply.accept(reply);
-            }
-
-            @Override
-            public void lost() {
-                onReply.accept(UNREACHABLE);
-            }
-        });
+        peer.sendRequest(subRequest, new ReplyOrLoss(onReply, UNREACHABLE));
     }
 }

@@ -58,8 +58,7 @@ public final class Scans {
         readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
         LocalKeyReader keys = new LocalKeyReader(roleTable, rows, data.writes(), clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
-        local = new LocalScanHandler(
-                views, roles, roleTable, keys, samples, readBarrier, data::writesHeld);
+        local = new LocalScanHandler(views, roles, roleTable, keys, samples, readBarrier, data);
         primaries = new Primaries(config, views, peers, local::request);
     }
 

@@ -140,6 +140,11 @@ public final class Scripts {
         return request.longOption(Option.RESP, 2) == 3;
     }
 
+    /** See {@link ScriptEngine#seedRandom}. */
+    public void seedRandom(long seed) {
+        engine().seedRandom(seed);
+    }
+
     private ScriptEngine engine() {
         ScriptEngine instance = engine;
         if (instance == null) {

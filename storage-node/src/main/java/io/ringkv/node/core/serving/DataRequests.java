@@ -20,7 +20,6 @@ import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.LongOperations;
-import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.node.core.write.UncommittedMessages;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.Background;
@@ -28,7 +27,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Routes data requests. Requests for slots of which this node is the primary are executed, and others are forwarded. If
@@ -52,6 +51,7 @@ public final class DataRequests implements StatsSource {
     private final Deque<Operation> restartedReads = new ArrayDeque<>();
     private final PrefetchBatch arrivals;
     private final HeldSlots held;
+    private final PendingIntents intents = new PendingIntents();
     private final ReadConfirmation reads;
     private final Writes writes;
     private final LongOperations longOperations;
@@ -65,6 +65,7 @@ public final class DataRequests implements StatsSource {
     private long lastRetryAt;
 
     private boolean writesHeld;
+    private Consumer<Operation> crossSlot = operation -> {};
 
     /** @param readRepairQueue collects the slots of reads at level {@code all}, for read repair */
     public DataRequests(
@@ -131,13 +132,17 @@ public final class DataRequests implements StatsSource {
         }
     }
 
-    /** Returns the handler of SCRIPT KILL, which stops the scripts that run in the background. */
-    public ScriptKill scriptKill(Network network) {
-        return new ScriptKill(network, peers, longOperations);
+    /** Sets the receiver of the requests that are cross-slot transactions from the start. */
+    public void onCrossSlot(Consumer<Operation> receiver) {
+        crossSlot = receiver;
     }
 
     public LongOperations longOperations() {
         return longOperations;
+    }
+
+    public PendingIntents intents() {
+        return intents;
     }
 
     public ScriptTable scripts() {
@@ -172,6 +177,11 @@ public final class DataRequests implements StatsSource {
             return;
         }
         Request request = operation.request();
+        if (request.has(Option.CROSS_SLOT)) {
+            routeArrivals(now);
+            crossSlot.accept(operation);
+            return;
+        }
         // Only simple requests are batched. Others may take long or get an immediate reply, which
         // their connection must know before it reads more requests.
         boolean canBatch = !request.has(Option.LEVEL)
@@ -289,7 +299,11 @@ public final class DataRequests implements StatsSource {
 
     private boolean mayExecute(Operation operation, PrimaryRole role) {
         boolean waits = writesHeld && (operation.isWrite() || held.mustQueue(operation));
-        return role.serves() && !role.holdsRequests() && !waits && !writes.isLocked(role);
+        return role.serves()
+                && !role.holdsRequests()
+                && !waits
+                && !writes.isLocked(role)
+                && !role.awaitsTransaction();
     }
 
     /**
@@ -358,7 +372,7 @@ public final class DataRequests implements StatsSource {
     }
 
     /** Retries all waiting requests. */
-    void retryWaiting(long now) {
+    public void retryWaiting(long now) {
         lastRetryAt = now;
         held.retry(now, operation -> {
             if (operation.deadline() > now) {

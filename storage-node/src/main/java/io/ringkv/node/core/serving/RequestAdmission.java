@@ -31,11 +31,6 @@ final class RequestAdmission {
      */
     private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
 
-    private static final Reply CROSS_SLOT = Reply.error(
-            ErrorCode.CROSS_SLOT,
-            "all keys of one operation must be in the same slot; nothing was applied. Give them a common {tag}, such as"
-                    + " {user:1}name and {user:1}mail");
-
     private static final Reply RESERVED_KEY =
             Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
 
@@ -79,6 +74,9 @@ final class RequestAdmission {
             return null;
         }
         int slot = request.slot();
+        if (request.has(Option.CROSS_SLOT) && !allowsCrossSlot(request)) {
+            request = request.toBuilder().without(Option.CROSS_SLOT).build();
+        }
         long timeout = Math.min(
                 request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos()),
                 TIMEOUT_NANOS_MAX);
@@ -100,9 +98,18 @@ final class RequestAdmission {
             redirects.refuseWhileStopping(operation);
             return null;
         }
-        if (Operation.isMultiKey(request) && !request.isIn(slot)) {
-            replies.complete(operation, CROSS_SLOT);
-            return null;
+        if (Operation.isMultiKey(request)
+                && !request.has(Option.CROSS_SLOT)
+                && !request.isIn(slot)) {
+            if (!allowsCrossSlot(request)) {
+                replies.complete(operation, OperationReplies.CROSS_SLOT);
+                return null;
+            }
+            // The attempt of a blocked client first takes its turn in the slot of its source.
+            if (!request.has(Option.WAITER)) {
+                operation = operation.with(
+                        request.toBuilder().option(Option.CROSS_SLOT).build());
+            }
         }
         Reply refusal = namesReservedKey(request) ? RESERVED_KEY : formatError(request);
         if (refusal != null) {
@@ -128,6 +135,12 @@ final class RequestAdmission {
         return Formats.neededBy(request) > views.view().format() && views.accepting()
                 ? OperationReplies.UNSUPPORTED_FORMAT
                 : null;
+    }
+
+    /** A client that follows redirects expects each node to serve only its own slots. */
+    private boolean allowsCrossSlot(Request request) {
+        return (!request.has(Option.FORWARDED) || request.has(Option.EPOCH))
+                && (!views.accepting() || views.view().format() >= Formats.TRANSACTIONS);
     }
 
     private static boolean namesReservedKey(Request request) {

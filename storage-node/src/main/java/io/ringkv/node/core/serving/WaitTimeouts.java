@@ -33,6 +33,11 @@ final class WaitTimeouts {
                     "a script is running in this key's slot; nothing was applied."
                             + " Wait for it to finish, or stop it with SCRIPT KILL",
                     "1s");
+        } else if (isInTransaction(operation.slot())) {
+            replies.unavailable(
+                    operation,
+                    "this key's slot waits for the outcome of a cross-slot transaction; nothing was applied."
+                            + " See the nodes with: kv status");
         } else if (isServedHere(operation.slot())) {
             replies.overloaded(
                     operation,
@@ -41,6 +46,11 @@ final class WaitTimeouts {
         } else {
             replies.unavailable(operation, unavailableReason(operation.slot()));
         }
+    }
+
+    private boolean isInTransaction(int slot) {
+        PrimaryRole role = roles.of(slot);
+        return role != null && role.isInTransaction();
     }
 
     private boolean isServedHere(int slot) {

@@ -127,6 +127,7 @@ public final class LongOperations {
     private final class Attempt implements Background.Work {
         private final SlotLock slotLock;
         private final Scripts scripts;
+        private final boolean mayLeaveSlot;
         private final long heldBytes =
                 Objects.requireNonNull(writes).largeReplies().bytes();
         private final KeyEvents keyEvents =
@@ -137,6 +138,7 @@ public final class LongOperations {
         Attempt(SlotLock slotLock) {
             Scripts idleEngine = idleEngines.poll();
             this.slotLock = slotLock;
+            this.mayLeaveSlot = Objects.requireNonNull(writes).mayLeaveSlot(slotLock.operation);
             this.scripts = idleEngine == null ? new Scripts(bounds) : idleEngine;
         }
 
@@ -163,11 +165,11 @@ public final class LongOperations {
                             keyEvents, Objects.requireNonNull(writes).audience(), core));
             try {
                 decision = MultiKeyEvaluator.evaluate(
-                        slotLock.operation.request(),
+                        slotLock.operation,
+                        mayLeaveSlot,
                         operationRows,
                         scripts,
-                        core::isCancelled,
-                        slotLock.operation.seed());
+                        core::isCancelled);
                 if (heldBytes > 0 && decision.isOutOfMemory()) {
                     decision = new MultiKeyEvaluator.Decision(operationRows, MEMORY_IN_USE);
                 }

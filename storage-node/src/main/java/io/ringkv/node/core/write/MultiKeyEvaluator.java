@@ -2,9 +2,11 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.OperationStore;
 import io.ringkv.node.core.multikey.RowKeyStore;
 import io.ringkv.node.core.multikey.VerbExecutor;
 import io.ringkv.node.core.multikey.WatchPosition;
+import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.script.ScriptBudget;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.protocol.ErrorCode;
@@ -16,6 +18,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
 
@@ -24,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Evaluates multi-key operations (batches, scripts, Redis commands, COPY and RENAME) on one slot, each atomically and
+ * Evaluates multi-key operations (batches, scripts, Redis commands, COPY and RENAME), each atomically and
  * at one timestamp. An evaluation needs only the operation's own rows and script engine, so it can also run outside the
  * event loop.
  */
@@ -36,6 +39,8 @@ public final class MultiKeyEvaluator {
             ErrorCode.TOO_LARGE,
             "only Redis commands can write this much to collections; nothing was written. Use CALL for every write");
 
+    private static final Reply LEFT_SLOT =
+            Reply.error(ErrorCode.CROSS_SLOT, "the operation needs another slot");
     private static final String MEMORY_FIELD = "memory-max";
     private static final int GARBAGE_LISTS_MAX = 1_024;
 
@@ -54,53 +59,83 @@ public final class MultiKeyEvaluator {
             return reply.field(MEMORY_FIELD) != null;
         }
 
+        /** Whether the operation has to run as a cross-slot transaction instead. */
+        boolean hasLeftSlot() {
+            return reply.isError(ErrorCode.CROSS_SLOT);
+        }
+
         boolean isRefused() {
             return !reply.isOk();
         }
     }
 
-    private final OperationRows operationRows;
-    private final RowKeyStore store;
+    private final OperationStore store;
     private final Scripts scripts;
     private final ScriptBudget budget;
 
-    private MultiKeyEvaluator(RowKeyStore store, Scripts scripts, ScriptBudget budget) {
-        this.operationRows = store.rows();
+    private MultiKeyEvaluator(OperationStore store, Scripts scripts, ScriptBudget budget) {
         this.store = store;
         this.scripts = scripts;
         this.budget = budget;
     }
 
     /**
-     * Throws {@link StoppedException} if the budget ran out before the evaluation finished.
+     * Evaluates an operation in one slot. Throws {@link StoppedException} if the budget ran out first.
      *
-     * @param seed for commands that choose elements at random
+     * @param mayLeaveSlot whether the operation becomes a cross-slot transaction if it needs another slot
      */
     static Decision evaluate(
-            Request request,
+            Operation operation,
+            boolean mayLeaveSlot,
             OperationRows operationRows,
             Scripts scripts,
-            ScriptBudget budget,
-            long seed) {
-        RowKeyStore store = new RowKeyStore(operationRows, budget::isExhausted, seed);
-        MultiKeyEvaluator evaluator =
-                new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(operationRows, budget));
+            ScriptBudget budget) {
+        Request request = operation.request();
+        if (request.has(Option.WAITER) && !request.isIn(operation.slot())) {
+            return new Decision(operationRows, LEFT_SLOT);
+        }
+        RowKeyStore store = new RowKeyStore(operationRows, budget::isExhausted, operation.seed());
+        if (mayLeaveSlot) {
+            store.stopAtOtherSlots();
+        }
         try {
             if (operationRows.limits().inBackground() && mayReplyInChunks(request)) {
                 return joinedIfShort(operationRows, scripts.callInChunks(request, store));
             }
-            Reply reply = request.verb() == Verb.BATCH
-                    ? evaluator.batch(request)
-                    : evaluator.run(request);
-            operationRows.loadReplacedRows();
+            Reply reply = evaluate(request, store, scripts, budget);
             boolean versionsShift = PageStaging.isNeeded(operationRows) && reportsVersions(request);
-            return new Decision(operationRows, versionsShift ? TOO_LARGE_FOR_VERBS : reply);
+            return new Decision(
+                    operationRows, versionsShift && reply.isOk() ? TOO_LARGE_FOR_VERBS : reply);
         } catch (StoppedException e) {
-            if (isTooLarge(operationRows)) {
-                return new Decision(operationRows, tooLarge(operationRows));
+            if (store.hasLeftSlot()) {
+                return new Decision(operationRows, LEFT_SLOT);
             }
             if (store.isOutOfMemory() && operationRows.limits().inBackground()) {
                 return new Decision(operationRows, outOfMemory(operationRows.limits()));
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Runs the request, and returns its reply. The store's changes must be discarded unless that is OK. Throws
+     * {@link StoppedException} if the budget or the store has stopped the operation.
+     */
+    public static Reply evaluate(
+            Request request, OperationStore store, Scripts scripts, ScriptBudget budget) {
+        MultiKeyEvaluator evaluator =
+                new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(store, budget));
+        try {
+            Reply reply = request.verb() == Verb.BATCH
+                    ? evaluator.batch(request)
+                    : evaluator.run(request);
+            store.allRows().forEach(OperationRows::loadReplacedRows);
+            return reply;
+        } catch (DamagedCollectionException e) {
+            return Reply.error(ErrorCode.COMMAND_FAILED, "ERR " + e.getMessage());
+        } catch (StoppedException e) {
+            if (isTooLarge(store)) {
+                return tooLarge(store.limits());
             }
             throw e;
         }
@@ -133,15 +168,15 @@ public final class MultiKeyEvaluator {
         };
     }
 
-    private static Reply tooLarge(OperationRows operationRows) {
+    private static Reply tooLarge(OperationLimits limits) {
         return Reply.error(
                 ErrorCode.TOO_LARGE,
                 "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and "
-                        + (operationRows.limits().protocol().operationBytesMax() >> 20)
+                        + (limits.protocol().operationBytesMax() >> 20)
                         + " MiB; nothing was written. Split it");
     }
 
-    private static Reply outOfMemory(OperationLimits limits) {
+    public static Reply outOfMemory(OperationLimits limits) {
         return Reply.error(
                         ErrorCode.TOO_LARGE,
                         "the operation needs more than the " + (limits.memoryBytes() >> 20)
@@ -151,7 +186,7 @@ public final class MultiKeyEvaluator {
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
-    private record SizeLimitedBudget(OperationRows operationRows, ScriptBudget budget)
+    private record SizeLimitedBudget(OperationStore store, ScriptBudget budget)
             implements ScriptBudget {
         @Override
         public boolean isExhausted() {
@@ -163,7 +198,7 @@ public final class MultiKeyEvaluator {
             budget.onCommand(bytes);
             // Check here, because the engine polls the budget only every few thousand steps, in
             // which a script can write gigabytes.
-            if (isTooLarge(operationRows)) {
+            if (isTooLarge(store)) {
                 throw new StoppedException();
             }
         }
@@ -175,7 +210,7 @@ public final class MultiKeyEvaluator {
             case EVAL -> scripts.run(request, store, budget);
             default -> VerbExecutor.execute(request, store);
         };
-        return isTooLarge(operationRows) ? tooLarge(operationRows) : reply;
+        return isTooLarge(store) ? tooLarge(store.limits()) : reply;
     }
 
     private Reply batch(Request request) {
@@ -185,7 +220,7 @@ public final class MultiKeyEvaluator {
         for (Request part : request.parts()) {
             Version since = WatchPosition.of(part);
             if (since != null) {
-                if (!operationRows.isUnchanged(part.key(), since)) {
+                if (!store.rowsOf(part.key()).isUnchanged(part.key(), since)) {
                     return failedAt(Reply.conflict(), items);
                 }
                 items.add(new Item(Reply.ok().line()));
@@ -194,11 +229,11 @@ public final class MultiKeyEvaluator {
             Reply reply = run(part);
             byte[] block = reply.block();
             replyBytes += block == null ? 0 : block.length;
-            if (replyBytes > operationRows.limits().protocol().transactionBytesMax()) {
+            if (replyBytes > store.limits().protocol().transactionBytesMax()) {
                 return Reply.error(
                         ErrorCode.TOO_LARGE,
                         "the values are longer than "
-                                + (operationRows.limits().protocol().transactionBytesMax() >> 20)
+                                + (store.limits().protocol().transactionBytesMax() >> 20)
                                 + " MiB together; nothing was written. Read fewer at a time");
             }
             String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
@@ -209,8 +244,8 @@ public final class MultiKeyEvaluator {
                 return failedAt(reply, items);
             }
             items.add(new Item(reply.line()));
-            if (isTooLarge(operationRows)) {
-                return tooLarge(operationRows);
+            if (isTooLarge(store)) {
+                return tooLarge(store.limits());
             }
         }
         return Reply.ok().withItems(items);
@@ -221,11 +256,21 @@ public final class MultiKeyEvaluator {
         return reply.with("at", before.size() + 1L);
     }
 
-    static boolean isTooLarge(OperationRows operationRows) {
-        long bytesMax = operationRows.limits().protocol().operationBytesMax();
-        return operationRows.count() > Limits.OPERATION_KEYS_MAX
-                || operationRows.pages().garbageLists() > GARBAGE_LISTS_MAX
-                || operationRows.bytes() + PageStaging.unstagedBytes(operationRows) > bytesMax
-                || operationRows.bytesProduced() > REWRITE_FACTOR_MAX * bytesMax;
+    static boolean isTooLarge(OperationStore store) {
+        long keys = 0;
+        long garbageLists = 0;
+        long bytes = 0;
+        long bytesProduced = 0;
+        for (OperationRows rows : store.allRows()) {
+            keys += rows.count();
+            garbageLists = Math.max(garbageLists, rows.pages().garbageLists());
+            bytes += rows.bytes() + PageStaging.unstagedBytes(rows);
+            bytesProduced += rows.bytesProduced();
+        }
+        long bytesMax = store.limits().protocol().operationBytesMax();
+        return keys > Limits.OPERATION_KEYS_MAX
+                || garbageLists > GARBAGE_LISTS_MAX
+                || bytes > bytesMax
+                || bytesProduced > REWRITE_FACTOR_MAX * bytesMax;
     }
 }

@@ -21,7 +21,6 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.script.TimeSliceBudget;
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.ReplicatedRecord;
@@ -39,22 +38,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * Executes multi-key operations. Each is first evaluated, on the event loop or in the background, and then written as
  * one entry of the slot's log (rules G1 and G2).
  */
 public final class MultiKeyWrites {
-    private static final Reply REPLY_TOO_LONG = Reply.error(
-            ErrorCode.TOO_LARGE,
-            "the reply is longer than the " + (StoredReply.BYTES_MAX >> 10)
-                    + " KiB that can be stored under a request id; nothing was written. Read large values in a"
-                    + " request of their own, or leave out the request id");
-
-    private static final Reply REPLY_NOT_STORED = Reply.error(
-            ErrorCode.TIMEOUT,
-            "the request was applied, but its reply was too long to be stored. Read the keys");
-
     private final Rows rows;
     private final Writes writes;
     private final RequestIds requestIds;
@@ -70,6 +60,7 @@ public final class MultiKeyWrites {
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
     private WaiterGate waiterGate = (now, attempt, role) -> true;
+    private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
 
     public MultiKeyWrites(
             Rows rows,
@@ -118,6 +109,15 @@ public final class MultiKeyWrites {
         }
     }
 
+    /** Sets the action for an operation that turns out to need another slot than that of its first key. */
+    public void onLeftSlot(BiConsumer<Operation, PrimaryRole> action) {
+        onLeftSlot = action;
+    }
+
+    boolean mayLeaveSlot(Operation operation) {
+        return slotLog.acceptsIntents() && !operation.followsRedirection();
+    }
+
     public void admitWaitersWith(WaiterGate gate) {
         waiterGate = gate;
     }
@@ -150,11 +150,11 @@ public final class MultiKeyWrites {
         OperationRows operationRows = newRows(position, nowMs);
         try {
             return MultiKeyEvaluator.evaluate(
-                    operation.request(),
+                    operation,
+                    mayLeaveSlot(operation),
                     operationRows,
                     scripts,
-                    new TimeSliceBudget(),
-                    operation.seed());
+                    new TimeSliceBudget());
         } catch (StoppedException e) {
             return null;
         }
@@ -169,7 +169,7 @@ public final class MultiKeyWrites {
                 operation,
                 new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules),
                 clock.millis(now));
-        return decision == null ? null : decision.reply();
+        return decision == null || decision.hasLeftSlot() ? null : decision.reply();
     }
 
     private void finish(
@@ -178,6 +178,10 @@ public final class MultiKeyWrites {
             PrimaryRole role,
             MultiKeyEvaluator.Decision decision,
             List<PageWrite> alsoWritten) {
+        if (decision.hasLeftSlot()) {
+            onLeftSlot.accept(operation, role);
+            return;
+        }
         decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
         if (operation.isWrite()) {
             write(operation, role, decision, alsoWritten);
@@ -288,17 +292,11 @@ public final class MultiKeyWrites {
             reads.add(operation, role, role.rules().isEnabled(Rule.G4) ? waitSequence : 0, reply);
             return;
         }
-        byte[] storedReply = id == null ? null : StoredReply.encode(operation.request(), reply);
-        // The node of a blocked client acknowledges each id with its next pop, so those replies are
-        // not kept for long.
-        if (storedReply != null
-                && storedReply.length > StoredReply.BYTES_MAX
-                && !operation.request().has(Option.WAITER)) {
-            if (!operation.request().has(Option.ID_OF_NODE)) {
-                replies.complete(operation, REPLY_TOO_LONG);
-                return;
-            }
-            storedReply = StoredReply.encode(operation.request(), REPLY_NOT_STORED);
+        byte[] storedReply =
+                id == null ? null : StoredReply.encodeIfShort(operation.request(), reply);
+        if (id != null && storedReply == null) {
+            replies.complete(operation, StoredReply.TOO_LONG);
+            return;
         }
         List<ReplicatedRecord> records = records(role, decision.rows(), written);
         if (!written.isEmpty()) {
@@ -308,7 +306,8 @@ public final class MultiKeyWrites {
             Version position = new Version(role.term(), role.nextSequence());
             StoredRequestId storedId =
                     new StoredRequestId(id, position, RequestResult.REPLIED, storedReply);
-            records.add(NoOpWrites.requestIdRecord(operation, position, storedId));
+            records.add(NoOpWrites.requestIdRecord(
+                    operation.slot(), operation.key(), position, storedId));
             releaseAcknowledgedIds(role, records);
         }
         if (records.isEmpty()) {
@@ -358,7 +357,7 @@ public final class MultiKeyWrites {
      * An acknowledged request id is dropped by the next record for its key. A key that is written only once would keep
      * its id for the life of the session, so each new id adds an empty record for one such key.
      */
-    private void releaseAcknowledgedIds(PrimaryRole role, List<ReplicatedRecord> records) {
+    void releaseAcknowledgedIds(PrimaryRole role, List<ReplicatedRecord> records) {
         Key key = role.hasStoredIds()
                 ? role.storedIds().nextAcknowledgedKey(requestIds::isAcknowledged)
                 : null;
@@ -375,7 +374,7 @@ public final class MultiKeyWrites {
                 slot, role.term(), Version.NONE, false, key.bytes(), emptyRow, null);
     }
 
-    private ReplicatedRecord record(PrimaryRole role, Key key, @Nullable Row previous, Row row) {
+    ReplicatedRecord record(PrimaryRole role, Key key, @Nullable Row previous, Row row) {
         return new ReplicatedRecord(
                 role.slot().number(),
                 role.term(),

@@ -8,6 +8,7 @@ import io.ringkv.node.core.request.Condition;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
@@ -119,7 +120,11 @@ final class NoOpWrites {
             Reply reply) {
         Version version = new Version(role.term(), role.nextSequence());
         StoredRequestId storedId = new StoredRequestId(id, version, result);
-        writes.replicate(role, operation, requestIdRecord(operation, version, storedId), reply);
+        writes.replicate(
+                role,
+                operation,
+                requestIdRecord(operation.slot(), operation.key(), version, storedId),
+                reply);
     }
 
     /**
@@ -136,14 +141,16 @@ final class NoOpWrites {
         Version position = new Version(role.term(), role.nextSequence());
         StoredRequestId conflictRow =
                 new StoredRequestId(id.ofRefusal(), conflictingVersion, RequestResult.CONFLICT);
-        slotLog.append(role, operation.key(), requestIdRecord(operation, position, conflictRow));
+        slotLog.append(
+                role,
+                operation.key(),
+                requestIdRecord(operation.slot(), operation.key(), position, conflictRow));
         return conflictingVersion;
     }
 
     static ReplicatedRecord requestIdRecord(
-            Operation operation, Version position, StoredRequestId storedId) {
-        int slot = operation.slot();
-        byte[] key = operation.key().bytes();
+            int slot, Key ofRequest, Version position, StoredRequestId storedId) {
+        byte[] key = ofRequest.bytes();
         Row row = Row.note(slot, key, position);
         return new ReplicatedRecord(slot, position.term(), Version.NONE, false, key, row, storedId);
     }

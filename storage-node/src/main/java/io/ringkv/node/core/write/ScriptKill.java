@@ -8,6 +8,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** SCRIPT KILL: kills the scripts that run in the background, on all nodes. */
 public final class ScriptKill {
@@ -24,8 +25,15 @@ public final class ScriptKill {
     private final Network network;
     private final Peers peers;
     private final LongOperations longOperations;
+    private final BooleanSupplier killCrossSlotScript;
 
-    public ScriptKill(Network network, Peers peers, LongOperations longOperations) {
+    /** @param killCrossSlotScript returns whether the transaction manager was running a script */
+    public ScriptKill(
+            Network network,
+            Peers peers,
+            LongOperations longOperations,
+            BooleanSupplier killCrossSlotScript) {
+        this.killCrossSlotScript = killCrossSlotScript;
         this.network = network;
         this.peers = peers;
         this.longOperations = longOperations;
@@ -43,7 +51,7 @@ public final class ScriptKill {
                 ? List.of()
                 : peers.all().stream().filter(Peer::ready).toList();
         PendingKill pending = new PendingKill(connection, sequence, others.size());
-        pending.add(0, longOperations.kill(now));
+        pending.add(0, longOperations.kill(now) + (killCrossSlotScript.getAsBoolean() ? 1L : 0L));
         others.forEach(peer -> peer.sendRequest(LOCAL_KILL_REQUEST, pending));
     }
 

@@ -193,6 +193,11 @@ final class SlotLog {
         return views.view().format() >= Formats.COLLECTIONS;
     }
 
+    /** Whether every member of the cluster takes part in cross-slot transactions. */
+    boolean acceptsIntents() {
+        return views.view().format() >= Formats.TRANSACTIONS;
+    }
+
     private void apply(PrimaryRole role, Key key, ReplicatedRecord record) {
         AppliedRecord.apply(rows, role.slot(), key, record, true);
         if (PageKeys.isReserved(key.bytes())) {

@@ -13,7 +13,6 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
@@ -124,22 +123,10 @@ public final class UncommittedMessages implements Audience {
             OperationRows rows,
             List<OperationRows.Written> written) {
         OperationMessages messages = rows.messages();
-        if (messages.publishesEvents()) {
-            OperationMessages first = new OperationMessages(this, role.slotNumber());
-            for (OperationRows.Written write : written) {
-                Row before = write.before();
-                boolean hasExpired = before != null && before.hasExpiredAt(rows.nowMs());
-                if (hasExpired) {
-                    first.addEvent(KeyEvents.EXPIRED, "expired", write.key().bytes());
-                }
-                if (write.row().holdsKey()
-                        && (before == null || before.isTombstone() || hasExpired)) {
-                    first.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());
-                }
-            }
-            add(role, first.all(), null);
-        }
-        add(role, messages.all(), messages.hasPublished() ? operation : null);
+        add(
+                role,
+                messages.afterEventsOf(written, role.slotNumber(), rows.nowMs()),
+                messages.hasPublished() ? operation : null);
     }
 
     /**

@@ -21,6 +21,10 @@ import io.ringkv.redis.command.Flag;
  * version is assigned (rules W3 and W4).
  */
 public final class WriteAdmission {
+    public static final Reply FULL = Reply.error(
+            ErrorCode.DISK_FULL,
+            "the store of one of the key's nodes is full; nothing was written. Delete keys or add space");
+
     private static final int COPIES_PER_POP = 8;
 
     private final Rows rows;
@@ -89,12 +93,24 @@ public final class WriteAdmission {
 
     /** Whether a write at level {@code quorum} would be admitted, whatever it writes and returns. */
     boolean admitsAnyWrite(long now, PrimaryRole role) {
-        return !diskFull
-                && !isOverLimit(role)
-                && rows.bytesLeft() >= bounds.storeReserveBytes()
-                && role.followersKeepUp(bounds.peerBacklogBytes() / 2)
-                && replies.heldBytes() + reads.heldBytes() <= bounds.heldValuesBytes()
-                && role.slot().requestIds() < bounds.slotRequestIdsMax()
+        return hasSpace(role)
+                && hasSpaceForIds(role)
+                && canReplicate(now, role)
+                && replies.heldBytes() + reads.heldBytes() <= bounds.heldValuesBytes();
+    }
+
+    /** Whether the slot's replicas have space for more values. */
+    public boolean hasSpace(PrimaryRole role) {
+        return !diskFull && !isOverLimit(role) && rows.bytesLeft() >= bounds.storeReserveBytes();
+    }
+
+    public boolean hasSpaceForIds(PrimaryRole role) {
+        return role.slot().requestIds() < bounds.slotRequestIdsMax();
+    }
+
+    /** Whether a majority can be reached and keeps up. */
+    public boolean canReplicate(long now, PrimaryRole role) {
+        return role.followersKeepUp(bounds.peerBacklogBytes() / 2)
                 && reads.unreachableReason(now, Operation.Level.QUORUM, role) == null;
     }
 
@@ -168,11 +184,7 @@ public final class WriteAdmission {
     }
 
     private boolean refuseAsFull(Operation operation) {
-        replies.complete(
-                operation,
-                Reply.error(
-                        ErrorCode.DISK_FULL,
-                        "the store of one of the key's nodes is full; nothing was written. Delete keys or add space"));
+        replies.complete(operation, FULL);
         return true;
     }
 }

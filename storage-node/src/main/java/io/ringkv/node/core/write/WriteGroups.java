@@ -120,7 +120,7 @@ public final class WriteGroups {
                     pages.flush();
                     rows.loadReplacedRows();
                 }
-                if (MultiKeyEvaluator.isTooLarge(rows)) {
+                if (MultiKeyEvaluator.isTooLarge(store)) {
                     return false;
                 }
                 replies.add(Reply.ok().withBlock(reply));

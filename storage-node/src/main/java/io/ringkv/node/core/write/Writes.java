@@ -61,6 +61,7 @@ public final class Writes {
     private final NoOpWrites noOps;
     private final MultiKeyWrites multiKey;
     private final WriteGroups groups;
+    private final ChangeWriter changes;
     private final LongOperations longOperations;
     private final UncommittedMessages messages;
     private long count;
@@ -101,6 +102,7 @@ public final class Writes {
                 longOperations,
                 accessTimes);
         this.groups = new WriteGroups(this, slotLog, reads, accessTimes);
+        this.changes = new ChangeWriter(rows, this, slotLog);
     }
 
     /**
@@ -144,16 +146,24 @@ public final class Writes {
         return groups;
     }
 
+    public ChangeWriter changes() {
+        return changes;
+    }
+
+    public RequestIds requestIds() {
+        return requestIds;
+    }
+
     public MultiKeyWrites multiKey() {
         return multiKey;
     }
 
     /**
-     * Whether a long-running operation has locked the slot. Nothing else is written to the slot meanwhile, because the
+     * Whether a long-running operation or a cross-slot transaction has locked the slot. Nothing else is written to the slot meanwhile, because the
      * operation would have to restart.
      */
     public boolean isLocked(PrimaryRole role) {
-        return longOperations.isLocked(role.slotNumber());
+        return role.isInTransaction() || longOperations.isLocked(role.slotNumber());
     }
 
     public WriteAdmission admission() {

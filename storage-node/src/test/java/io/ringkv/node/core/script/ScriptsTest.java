@@ -79,8 +79,7 @@ class ScriptsTest {
     }
 
     @Test
-    void a_script_can_access_only_its_slot_and_cannot_list_keys() {
-        assertThat(run("return redis.call('get','elsewhere')")).startsWith("-CROSSSLOT ");
+    void a_script_cannot_count_keys() {
         assertThat(run("return redis.call('dbsize')"))
                 .startsWith("-ERR commands on the whole keyspace are not allowed from a script");
     }

@@ -90,16 +90,6 @@ class MultiKeyEvaluatorTest {
         assertThat(value("a")).isEqualTo("1");
     }
 
-    @Test
-    void keys_of_several_slots_are_refused_with_cross_slot() {
-        assertThat(primary.execute("BATCH --count=2\nPUT {user:alice}a 1\nPUT other 2")
-                        .isError(ErrorCode.CROSS_SLOT))
-                .isTrue();
-        assertThat(primary.execute("RENAME {user:alice}a other").isError(ErrorCode.CROSS_SLOT))
-                .isTrue();
-        assertThat(primary.records()).isEmpty();
-    }
-
     /**
      * Otherwise a later primary whose clock is behind would show the value again, next to writes that assumed it was
      * absent.

@@ -1,0 +1,64 @@
+package io.ringkv.redis.session;
+
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Remembers which scripts of a connection use undeclared keys in other slots. Only a run shows that, and later commands
+ * for those keys would overtake it. So a script's first run pauses the pipeline, and if it leaves its slot, all later
+ * runs are cross-slot transactions from the start.
+ */
+final class ScriptRoutes {
+    private static final int SCRIPTS_MAX = 128;
+
+    /** Whether a script has left its slot, by the hash of its source, digest or function name. */
+    private final Map<Integer, Boolean> leavesSlot = new LinkedHashMap<>(0);
+
+    /** The keys of databases 1-15 share a slot, and a cluster client's script cannot leave its slot. */
+    static boolean appliesTo(ClientState client) {
+        return client.database() == 0 && !client.clusterMode();
+    }
+
+    /** @param name identifies the script */
+    void send(Call call, Request eval, byte[] name) throws RespException {
+        if (!appliesTo(call.client())) {
+            call.session().send(eval, ReplyHandlers.RAW);
+            return;
+        }
+        int script = Arrays.hashCode(name);
+        Boolean leaves = leavesSlot.get(script);
+        if (Boolean.TRUE.equals(leaves) || !call.args().isInOneSlot(0)) {
+            call.session().send(KeyRouting.acrossSlots(eval, call.client()), ReplyHandlers.RAW);
+            return;
+        }
+        if (call.session().isPreparingExec()) {
+            // Only the whole transaction reports whether it has crossed slots.
+            call.session().send(eval, ReplyHandlers.RAW);
+            return;
+        }
+        ReplyHandler observer = (reply, out) -> {
+            if (!reply.isError()) {
+                remember(script, reply.field(Option.CROSS_SLOT.wireName()) != null);
+            }
+            return ReplyHandlers.RAW.accept(reply, out);
+        };
+        if (leaves == null) {
+            call.sendAndPause(List.of(eval), observer);
+        } else {
+            call.session().send(eval, observer);
+        }
+    }
+
+    private void remember(int script, boolean hasLeft) {
+        leavesSlot.merge(script, hasLeft, Boolean::logicalOr);
+        if (leavesSlot.size() > SCRIPTS_MAX) {
+            leavesSlot.remove(leavesSlot.keySet().iterator().next());
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.ringkv.simulation;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.simulation.world.SimHost;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Two keys whose primaries are not the transaction manager, steps on them, and the schedules of {@link RuleScheduleTest}
+ * for cross-slot transactions.
+ */
+final class TransactionSchedules {
+    /** Moves 1 from the first key to the second, and returns the second's new value. */
+    static final String TRANSFER = "redis.call('DECR', KEYS[1]) return redis.call('INCR', KEYS[2])";
+
+    final Script script;
+    final SimHost manager;
+    final SimHost nodeOfA;
+    final SimHost nodeOfB;
+    final String a;
+    final String b;
+
+    TransactionSchedules(Script script) {
+        this.script = script;
+        manager = script.cluster()
+                .member(script.cluster()
+                        .view()
+                        .assignment(Slots.TRANSACTION_LOG)
+                        .primary());
+        List<SimHost> others = script.cluster().nodes().stream()
+                .filter(node -> node != manager)
+                .toList();
+        nodeOfA = others.get(0);
+        nodeOfB = others.get(1);
+        a = script.keyOf(nodeOfA);
+        b = script.keyOf(nodeOfB);
+    }
+
+    RedisClient transfer(RedisClient client) {
+        return client.send("EVAL", TRANSFER, "2", a, b);
+    }
+
+    String replyOf(RedisClient client) {
+        script.waitFor("the reply", () -> !client.received().isEmpty());
+        return client.received().get(0);
+    }
+
+    long position(SimHost node, String key) {
+        return script.cluster().core(node).position(Slots.of(key.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Starts a transfer, and returns as soon as the primary of b has appended its intent. */
+    RedisClient transferUntilPrepared(SimHost through) {
+        long before = position(nodeOfB, b);
+        RedisClient client = transfer(script.redis(through));
+        for (int i = 0; i < 100_000 && position(nodeOfB, b) == before; i++) {
+            script.seconds(0.00002);
+        }
+        return client;
+    }
+
+    /** The manager is suspended between its reads and the intents, and a client writes meanwhile. */
+    void aLockExpiresBeforeTheIntent() {
+        script.cluster().coordinators().kill();
+        for (int round = 1; round <= 10; round++) {
+            RedisClient client = transfer(script.redis(manager));
+            script.seconds(round * 0.0004);
+            script.cluster().hang(manager);
+            RedisClient writer = script.redis(nodeOfB).send("INCRBY " + b + " 100");
+            script.seconds(1.2);
+            script.cluster().resume(manager);
+            replyOf(client);
+            replyOf(writer);
+            String value = script.redis(nodeOfB, "GET " + b);
+            if (!value.equals(Integer.toString(101 * round))) {
+                script.violated("an increment was lost: " + value);
+            }
+        }
+    }
+
+    /** The primary of b does not hear of the commit. */
+    void aKeyIsReadBeforeItsIntentIsResolved() {
+        RedisClient client = transferUntilPrepared(manager);
+        script.cutOneWay(manager, nodeOfB);
+        replyOf(client);
+        RedisClient reader = script.redis(nodeOfB).send("GET " + b);
+        script.seconds(0.05);
+        script.heal();
+        if (!replyOf(reader).equals("1")) {
+            script.violated("an acknowledged transaction is invisible");
+        }
+    }
+
+    void allNodesLosePower() {
+        script.cluster()
+                .nodes()
+                .forEach(node -> script.cluster().disks().of(node).syncAll());
+        replyOf(transfer(script.redis(manager)));
+        for (SimHost node : script.cluster().nodes()) {
+            script.cluster().disks().of(node).loseUnsynced();
+            script.cluster().powerCut(node);
+        }
+        script.cluster()
+                .nodes()
+                .forEach(node -> script.cluster().startNode(node, StoreHealth.SUSPECT));
+        script.seconds(20);
+        script.waitFor(
+                "all nodes to serve",
+                () -> script.cluster().nodes().stream().allMatch(script::serves));
+        String values = script.redis(manager, "MGET " + a + " " + b);
+        if (!values.equals("[-1, 1]")) {
+            script.violated("a power cut has left " + values);
+        }
+    }
+
+    void aScriptReadsAnUndeclaredKey() {
+        String third = script.keyOf(manager);
+        script.redis(manager, "MSET " + b + " 1 " + third + " 1");
+
+        String sum = script.redis(
+                manager, "EVAL", "return (redis.call('GET', ARGV[1]) or 0) + 0", "2", a, b, third);
+        if (!sum.equals("1")) {
+            script.violated("a script has missed a key");
+        }
+    }
+
+    /** The primary of b hears of each commit late. */
+    void aBackupStartsDuringTransactions() {
+        RedisClient client = transferUntilPrepared(manager);
+        script.cutOneWay(manager, nodeOfB);
+        replyOf(client);
+        Supplier<@Nullable Reply> backup = script.begin(
+                nodeOfA, Request.builder(Verb.BACKUP).argument("BEGIN").build());
+        script.seconds(0.3);
+        script.heal();
+        script.waitFor("the backup", () -> backup.get() != null);
+        Map<String, String> values = BackupSchedules.read(script, backup.get());
+        if (!values.equals(Map.of(a, "-1", b, "1"))) {
+            script.violated("a backup has " + values);
+        }
+    }
+}

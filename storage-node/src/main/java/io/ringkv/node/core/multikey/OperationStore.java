@@ -1,0 +1,16 @@
+package io.ringkv.node.core.multikey;
+
+import io.ringkv.redis.command.KeyStore;
+
+import java.util.Collection;
+
+/** The keys that one multi-key operation runs on: those of one slot, or those of any slots. */
+public interface OperationStore extends KeyStore {
+    OperationLimits limits();
+
+    /** Returns the operation's rows in the key's slot. */
+    OperationRows rowsOf(byte[] key);
+
+    /** Returns its rows in each slot that it has used so far. */
+    Collection<OperationRows> allRows();
+}

@@ -1,0 +1,89 @@
+package io.ringkv.node.core.transaction;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.write.SlotChanges;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The changes that a batch will make in a slot if it commits. The slot stores them in one internal row, so replication,
+ * transfers and failovers carry them like any data.
+ *
+ * <pre>
+ *   batch 16 | rows: key, row | results: key, request id 24, reply | messages: kind 1, channel, payload
+ * </pre>
+ *
+ * Each list starts with its size, and each field without a width with its length, in four bytes.
+ */
+record Intent(Version batch, SlotChanges changes) {
+    /**
+     * One slot of a {@link Step#PREPARE} or {@link Step#VALIDATE}.
+     *
+     * @param position the end of the slot's log when the batch read it
+     * @param intent encoded; empty for a validation
+     */
+    record Prepared(int slot, Version position, byte[] intent) {
+        static byte[] encode(List<Prepared> slots) {
+            return Wire.encode(out -> Wire.writeList(out, slots, prepared -> {
+                out.writeShort(prepared.slot);
+                Wire.writeVersion(out, prepared.position);
+                Wire.writeBytes(out, prepared.intent);
+            }));
+        }
+
+        static List<Prepared> decode(byte[] block) {
+            ByteBuf in = Unpooled.wrappedBuffer(block);
+            return Wire.readList(
+                    in,
+                    () -> new Prepared(
+                            Wire.readSlot(in), Wire.readVersion(in), Wire.readBytes(in)));
+        }
+    }
+
+    byte[] encode() {
+        return Wire.encode(out -> {
+            Wire.writeVersion(out, batch);
+            Wire.writeList(out, changes.rows().entrySet(), entry -> {
+                Wire.writeBytes(out, entry.getKey().bytes());
+                Wire.writeBytes(out, entry.getValue().bytes());
+            });
+            Wire.writeList(out, changes.results(), result -> {
+                Wire.writeBytes(out, result.key().bytes());
+                Wire.writeId(out, result.id());
+                Wire.writeBytes(out, result.reply());
+            });
+            Wire.writeList(out, changes.messages(), message -> {
+                out.writeByte(message.kind().ordinal());
+                Wire.writeBytes(out, message.channel());
+                Wire.writeBytes(out, message.payload());
+            });
+        });
+    }
+
+    static Intent decode(int slot, byte[] content) {
+        ByteBuf in = Unpooled.wrappedBuffer(content);
+        Version batch = Wire.readVersion(in);
+        Map<Key, Row> rows = new LinkedHashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            rows.put(new Key(slot, Wire.readBytes(in)), Row.of(Wire.readBytes(in)));
+        }
+        List<SlotChanges.StoredResult> results = Wire.readList(
+                in,
+                () -> new SlotChanges.StoredResult(
+                        new Key(slot, Wire.readBytes(in)), Wire.readId(in), Wire.readBytes(in)));
+        List<Message> messages = Wire.readList(
+                in,
+                () -> new Message(
+                        Message.Kind.values()[in.readByte()],
+                        Wire.readBytes(in),
+                        Wire.readBytes(in)));
+        return new Intent(batch, new SlotChanges(rows, results, messages));
+    }
+}

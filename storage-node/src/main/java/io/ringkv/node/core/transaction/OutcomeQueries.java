@@ -1,0 +1,129 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.cluster.ReplyOrLoss;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.Assignment;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Queries the manager about the batches that have kept slots of this node locked for a while, until they have an outcome
+ * (rule X5). A slot with an intent therefore waits for a dead manager as long as one failover takes.
+ */
+final class OutcomeQueries {
+    private static final long INTERVAL_NANOS = 100_000_000L;
+
+    /** The mode of a query that its receiver passes on, for a node that is cut off from the manager alone. */
+    private static final String RELAY = "relay";
+
+    private static final Reply UNREACHABLE =
+            Reply.error(ErrorCode.UNAVAILABLE, "the transaction manager cannot be reached");
+
+    private record Outcome(Version batch, List<Integer> slots, Reply reply) {}
+
+    private final NodeConfig config;
+    private final DurableView views;
+    private final Peers peers;
+    private final SlotLocks locks;
+    private final TransactionLog log;
+    private final List<Outcome> received = new ArrayList<>();
+    private long nextAt;
+    private int relays;
+
+    OutcomeQueries(
+            NodeConfig config,
+            DurableView views,
+            Peers peers,
+            SlotLocks locks,
+            TransactionLog log) {
+        this.config = config;
+        this.views = views;
+        this.peers = peers;
+        this.locks = locks;
+        this.log = log;
+    }
+
+    void tick(long now) {
+        if (now < nextAt) {
+            return;
+        }
+        nextAt = now + INTERVAL_NANOS;
+        Map<Version, List<Integer>> slotsByBatch = new TreeMap<>();
+        for (SlotLock lock : locks.all()) {
+            if (now - lock.since >= INTERVAL_NANOS) {
+                slotsByBatch
+                        .computeIfAbsent(lock.batch, any -> new ArrayList<>())
+                        .add(lock.role.slotNumber());
+            }
+        }
+        slotsByBatch.forEach((batch, slots) -> send(
+                Step.OUTCOME.request(batch, Wire.encodeSlots(slots)).build(),
+                true,
+                reply -> received.add(new Outcome(batch, slots, reply))));
+    }
+
+    /** Handles the query of another node. */
+    void request(Request query, Consumer<Reply> respond) {
+        if (RELAY.equals(query.option(Option.MODE))) {
+            send(query.toBuilder().tag(null).without(Option.MODE).build(), false, respond);
+        } else {
+            respond.accept(
+                    log.outcome(Step.batchOf(query), Wire.decodeSlots(query.requiredValue())));
+        }
+    }
+
+    private void send(Request query, boolean mayRelay, Consumer<Reply> onReply) {
+        Assignment assignment = views.view().assignment(Slots.TRANSACTION_LOG);
+        Peer manager = assignment == null ? null : peers.get(assignment.primary());
+        List<Peer> ready = peers.all().stream().filter(Peer::ready).toList();
+        if (assignment != null && assignment.primary().equals(config.id())) {
+            request(query, onReply);
+        } else if (manager != null && manager.ready()) {
+            manager.sendRequest(query, new ReplyOrLoss(onReply, UNREACHABLE));
+        } else if (mayRelay && !ready.isEmpty()) {
+            ready.get(Math.floorMod(relays++, ready.size()))
+                    .sendRequest(
+                            query.toBuilder().option(Option.MODE, RELAY).build(),
+                            new ReplyOrLoss(onReply, UNREACHABLE));
+        } else {
+            onReply.accept(UNREACHABLE);
+        }
+    }
+
+    /** Ends the locks whose outcome has arrived. */
+    void apply(long now) {
+        for (Outcome outcome : received) {
+            byte[] block = outcome.reply.block();
+            Set<Integer> queried = new LinkedHashSet<>(outcome.slots);
+            Predicate<SlotLock> isQueried = lock ->
+                    lock.batch.equals(outcome.batch) && queried.contains(lock.role.slotNumber());
+            if (block != null) {
+                Set<Integer> committed = new LinkedHashSet<>(Wire.decodeSlots(block));
+                locks.resolve(
+                        now,
+                        isQueried.and(lock -> committed.contains(lock.role.slotNumber())),
+                        true);
+                locks.resolve(now, isQueried, false);
+            } else if (outcome.reply.isOk()) {
+                locks.all().stream().filter(isQueried).forEach(lock -> lock.confirmedAt = now);
+            }
+        }
+        received.clear();
+    }
+}

@@ -1,0 +1,200 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.request.RequestIds;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.slot.Slot;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** This node's part in the batches of the transaction manager, for the slots of which it is the primary. */
+final class Participant {
+    /** A reply to {@link Step#PREPARE} or {@link Step#VALIDATE} that waits for the replicas. */
+    private static final class Vote {
+        final Version batch;
+        final Consumer<Reply> respond;
+        final List<Integer> refused = new ArrayList<>();
+        final Map<PrimaryRole, BooleanSupplier> waiting = new LinkedHashMap<>();
+        final List<DurableWrites.Wait> writes = new ArrayList<>();
+
+        Vote(Version batch, Consumer<Reply> respond) {
+            this.batch = batch;
+            this.respond = respond;
+        }
+
+        void send() {
+            waiting.keySet().forEach(role -> refused.add(role.slotNumber()));
+            writes.forEach(DurableWrites.Wait::abandon);
+            respond.accept(Reply.ok().withBlock(Wire.encodeSlots(refused)));
+        }
+    }
+
+    private final RoleTable roles;
+    private final Rows rows;
+    private final DataRequests data;
+    private final SlotLocks locks;
+    private final DurableWrites durableWrites;
+    private final AccessTimes accessTimes;
+    private final long replyBytesMax;
+    private final List<Vote> votes = new ArrayList<>();
+
+    Participant(
+            NodeConfig config,
+            RoleTable roles,
+            Rows rows,
+            DataRequests data,
+            SlotLocks locks,
+            DurableWrites durableWrites,
+            AccessTimes accessTimes) {
+        this.roles = roles;
+        this.rows = rows;
+        this.data = data;
+        this.locks = locks;
+        this.durableWrites = durableWrites;
+        this.accessTimes = accessTimes;
+        this.replyBytesMax = config.bounds().limits().transactionBytesMax();
+    }
+
+    void request(long now, Request request, Consumer<Reply> respond) {
+        Version batch = Step.batchOf(request);
+        Step step = Step.of(request);
+        switch (step) {
+            case LOCK ->
+                respond.accept(lock(now, batch, LockRequest.decode(request.requiredValue())));
+            case PREPARE, VALIDATE ->
+                vote(now, step, batch, Intent.Prepared.decode(request.requiredValue()), respond);
+            default -> {
+                // The manager has given up on whatever it has not been told yet.
+                sendVotesIf(vote -> vote.batch.compareTo(batch) <= 0);
+                locks.resolve(now, lock -> lock.batch.equals(batch), step == Step.COMMIT);
+                respond.accept(Reply.ok());
+            }
+        }
+    }
+
+    private @Nullable SlotLock tryLock(long now, int slot, Version batch) {
+        PrimaryRole role = roles.of(slot);
+        boolean isAvailable = role != null
+                && role.serves()
+                && !role.holdsRequests()
+                && !(data.writesHeld() && role.rules().isEnabled(Rule.X11))
+                && !data.longOperations().isLocked(slot)
+                && data.writes().admission().hasSpaceForIds(role)
+                && data.writes().admission().canReplicate(now, role);
+        return role != null && isAvailable ? locks.tryLock(now, role, batch) : null;
+    }
+
+    private Reply lock(long now, Version batch, List<LockRequest> requests) {
+        List<LockReply> replies = new ArrayList<>(requests.size());
+        long bytes = 0;
+        for (LockRequest request : requests) {
+            SlotLock lock = tryLock(now, request.slot(), batch);
+            if (lock == null) {
+                continue;
+            }
+            List<byte[]> found = new ArrayList<>(request.keys().size());
+            for (int i = 0; i < request.keys().size() && bytes <= replyBytesMax; i++) {
+                Key key = new Key(request.slot(), request.keys().get(i));
+                Row row = rows.find(request.slot(), key);
+                accessTimes.recordAccess(now, key);
+                found.add(row == null ? LockReply.ABSENT : row.bytes());
+                bytes += found.get(i).length;
+            }
+            Slot slot = lock.role.slot();
+            replies.add(new LockReply(
+                    request.slot(),
+                    lock.role.newest(),
+                    slot.watermarks().purged(),
+                    slot.watermarks().floorMs(),
+                    data.writes().admission().hasSpace(lock.role),
+                    found,
+                    request.ids().stream().map(query -> resultOf(slot, query)).toList()));
+        }
+        return Reply.ok().withBlock(LockReply.encode(replies));
+    }
+
+    private byte[] resultOf(Slot slot, LockRequest.IdQuery query) {
+        RequestIds ids = data.writes().requestIds();
+        Key key = new Key(slot.number(), query.key());
+        ids.acknowledge(query.id(), query.settled());
+        StoredRequestId stored =
+                ids.find(slot, key, rows.findReplaced(slot.number(), key), query.id());
+        return stored == null ? LockReply.ABSENT : stored.encode();
+    }
+
+    private void vote(
+            long now,
+            Step step,
+            Version batch,
+            List<Intent.Prepared> slots,
+            Consumer<Reply> respond) {
+        Vote vote = new Vote(batch, respond);
+        long round = step == Step.VALIDATE ? data.reads().requestRound(now) : 0;
+        for (Intent.Prepared prepared : slots) {
+            SlotLock lock = tryLock(now, prepared.slot(), batch);
+            if (lock == null || !isUnchanged(lock.role, prepared.position())) {
+                vote.refused.add(prepared.slot());
+            } else if (step == Step.VALIDATE) {
+                PrimaryRole role = lock.role;
+                vote.waiting.put(
+                        role,
+                        () -> role.committed() >= prepared.position().sequence()
+                                && data.reads().isConfirmed(round, role));
+            } else {
+                locks.writeIntent(lock, prepared.intent());
+                DurableWrites.Wait written = durableWrites.await(lock.role);
+                vote.writes.add(written);
+                vote.waiting.put(lock.role, written::isDurable);
+            }
+        }
+        votes.add(vote);
+    }
+
+    /** The lock may have been lost meanwhile, so only the position proves that the batch has read this state (rule X1). */
+    private static boolean isUnchanged(PrimaryRole role, Version position) {
+        return role.newest().equals(position) || !role.rules().isEnabled(Rule.X1);
+    }
+
+    /** Sends the votes that are complete, or that the end of a term has decided. */
+    void sendVotes() {
+        for (Vote vote : votes) {
+            vote.waiting
+                    .entrySet()
+                    .removeIf(
+                            slot -> !slot.getKey().hasEnded() && slot.getValue().getAsBoolean());
+        }
+        sendVotesIf(vote -> vote.waiting.keySet().stream().allMatch(PrimaryRole::hasEnded));
+    }
+
+    private void sendVotesIf(Predicate<Vote> condition) {
+        if (!votes.isEmpty()) {
+            List<Vote> due = votes.stream().filter(condition).toList();
+            votes.removeAll(due);
+            due.forEach(Vote::send);
+        }
+    }
+
+    /** Drops the votes of batches whose manager is gone, which their slots have ended by now. */
+    void tick() {
+        sendVotesIf(vote -> locks.all().stream().noneMatch(lock -> lock.batch.equals(vote.batch)));
+    }
+}

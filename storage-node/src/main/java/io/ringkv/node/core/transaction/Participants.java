@@ -1,0 +1,146 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.cluster.ReplyOrLoss;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Assignment;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The manager's requests to the primaries of a batch's slots. A node that is late makes the batch go on without it. That
+ * never decides anything, so its timeout may be short; it doubles each time, so that a slow node still gets its turn.
+ */
+final class Participants {
+    private static final long TIMEOUT_NANOS_MIN = 500_000_000L;
+    private static final long TIMEOUT_NANOS_MAX = 16_000_000_000L;
+    private static final Reply UNREACHABLE =
+            Reply.error(ErrorCode.UNAVAILABLE, "the node cannot be reached");
+
+    private static final class Link {
+        long timeoutNanos = TIMEOUT_NANOS_MIN;
+
+        /** The requests that have timed out and still have no reply. */
+        int overdue;
+    }
+
+    private static final class Awaited {
+        final Link link;
+        final long sentAt;
+        final Consumer<byte @Nullable []> onResult;
+
+        @Nullable
+        Reply reply;
+
+        boolean isOverdue;
+
+        Awaited(Link link, long sentAt, Consumer<byte @Nullable []> onResult) {
+            this.link = link;
+            this.sentAt = sentAt;
+            this.onResult = onResult;
+        }
+
+        void received(Reply result) {
+            reply = result;
+            link.overdue -= isOverdue ? 1 : 0;
+        }
+    }
+
+    private final NodeConfig config;
+    private final DurableView views;
+    private final Peers peers;
+    private final Participant local;
+    private final Map<String, Link> links = new TreeMap<>();
+    private final List<Awaited> awaited = new ArrayList<>();
+
+    Participants(NodeConfig config, DurableView views, Peers peers, Participant local) {
+        this.config = config;
+        this.views = views;
+        this.peers = peers;
+        this.local = local;
+    }
+
+    /** Returns null if the slot's primary cannot be reached, or has not replied to an earlier batch yet. */
+    @Nullable
+    String primaryOf(int slot) {
+        Assignment assignment = views.view().assignment(slot);
+        if (assignment == null) {
+            return null;
+        }
+        String node = assignment.primary();
+        Peer peer = peers.get(node);
+        boolean isReachable = node.equals(config.id()) || peer != null && peer.ready();
+        return isReachable && linkTo(node).overdue == 0 ? node : null;
+    }
+
+    private Link linkTo(String node) {
+        return links.computeIfAbsent(node, any -> new Link());
+    }
+
+    /** @param onResult receives the block of the reply within {@link #collect}; null after an error or a timeout */
+    void call(long now, String node, Request request, Consumer<byte @Nullable []> onResult) {
+        Awaited call = new Awaited(linkTo(node), now, onResult);
+        awaited.add(call);
+        send(now, node, request, call::received);
+    }
+
+    /** Sends a request whose loss does no harm. */
+    void notify(long now, String node, Request request) {
+        send(now, node, request, reply -> {});
+    }
+
+    private void send(long now, String node, Request request, Consumer<Reply> onReply) {
+        Peer peer = peers.get(node);
+        if (node.equals(config.id())) {
+            local.request(now, request, onReply);
+        } else if (peer != null && peer.ready()) {
+            peer.sendRequest(request, new ReplyOrLoss(onReply, UNREACHABLE));
+        } else {
+            onReply.accept(UNREACHABLE);
+        }
+    }
+
+    /** Whether {@link #collect} has something to pass on. */
+    boolean hasReplies() {
+        return awaited.stream().anyMatch(call -> call.reply != null);
+    }
+
+    /** Passes on the results that have arrived or timed out. Returns whether all calls have their result. */
+    boolean collect(long now) {
+        awaited.removeIf(call -> {
+            Link link = call.link;
+            if (call.reply != null) {
+                link.timeoutNanos =
+                        bounded(Math.max(link.timeoutNanos / 2, 2 * (now - call.sentAt)));
+                call.onResult.accept(call.reply.block());
+            } else if (now - call.sentAt > link.timeoutNanos) {
+                link.timeoutNanos = bounded(2 * link.timeoutNanos);
+                link.overdue++;
+                call.isOverdue = true;
+                call.onResult.accept(null);
+            }
+            return call.reply != null || call.isOverdue;
+        });
+        return awaited.isEmpty();
+    }
+
+    private static long bounded(long timeoutNanos) {
+        return Math.max(TIMEOUT_NANOS_MIN, Math.min(TIMEOUT_NANOS_MAX, timeoutNanos));
+    }
+
+    /** Ignores the results of all calls so far. */
+    void abandon() {
+        awaited.clear();
+    }
+}

@@ -1,0 +1,131 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.write.SlotChanges;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The locks and intents of this node's slots. A locked slot serves no other request (rule X3). */
+final class SlotLocks {
+    /** A manager that has been silent for this long loses the locks that have no intent. */
+    private static final long SILENCE_NANOS_MAX = 1_000_000_000L;
+
+    private final Rows rows;
+    private final DataRequests data;
+    private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
+
+    SlotLocks(Rows rows, DataRequests data) {
+        this.rows = rows;
+        this.data = data;
+    }
+
+    Collection<SlotLock> all() {
+        return locks.values();
+    }
+
+    /** Returns null if the slot has an intent, or is locked for a later batch. */
+    @Nullable
+    SlotLock tryLock(long now, PrimaryRole role, Version batch) {
+        SlotLock old = locks.get(role.slotNumber());
+        if (old != null && (old.hasIntent || old.batch.compareTo(batch) > 0)) {
+            return null;
+        }
+        SlotLock lock =
+                old != null && old.batch.equals(batch) ? old : new SlotLock(role, batch, now);
+        lock.confirmedAt = now;
+        locks.put(role.slotNumber(), lock);
+        role.inTransaction(role.rules().isEnabled(Rule.X3));
+        return lock;
+    }
+
+    void writeIntent(SlotLock lock, byte[] intent) {
+        int slot = lock.role.slotNumber();
+        SlotChanges changes = new SlotChanges();
+        changes.rows()
+                .put(intentKey(slot), Row.page(slot, PageKeys.intent(slot), Version.NONE, intent));
+        data.writes().changes().write(lock.role, changes);
+        markIntent(lock);
+    }
+
+    private void markIntent(SlotLock lock) {
+        lock.hasIntent = true;
+        data.intents().add(1);
+    }
+
+    /** Locks the slots whose term starts with an intent, before they serve anything. */
+    void recover(long now, List<PrimaryRole> roles) {
+        for (PrimaryRole role : roles) {
+            Intent intent = role.slot().counts().pages() == 0 ? null : intentOf(role.slotNumber());
+            SlotLock lock = intent == null ? null : tryLock(now, role, intent.batch());
+            if (lock != null) {
+                markIntent(lock);
+            }
+        }
+    }
+
+    private @Nullable Intent intentOf(int slot) {
+        Row row = rows.peek(slot, intentKey(slot));
+        return row == null || !row.isPage() ? null : Intent.decode(slot, row.value());
+    }
+
+    private static Key intentKey(int slot) {
+        return new Key(slot, PageKeys.intent(slot));
+    }
+
+    /** Ends the matching locks, and lets the requests that wait for them run before the next batch (rule X8). */
+    void resolve(long now, Predicate<SlotLock> matches, boolean commits) {
+        List<SlotLock> ended = locks.values().stream().filter(matches).toList();
+        for (SlotLock lock : ended) {
+            if (lock.hasIntent) {
+                replaceIntent(lock.role, commits);
+            }
+            release(lock);
+        }
+        if (!ended.isEmpty()) {
+            data.retryWaiting(now);
+        }
+        data.intents().retry(now);
+    }
+
+    private void replaceIntent(PrimaryRole role, boolean commits) {
+        int slot = role.slotNumber();
+        Intent intent = commits ? intentOf(slot) : null;
+        SlotChanges changes = intent == null ? new SlotChanges() : intent.changes();
+        changes.rows()
+                .put(
+                        intentKey(slot),
+                        Row.tombstone(slot, PageKeys.intent(slot), Version.NONE, null));
+        data.writes().changes().write(role, changes);
+    }
+
+    private void release(SlotLock lock) {
+        locks.remove(lock.role.slotNumber());
+        lock.role.inTransaction(false);
+        data.intents().add(lock.hasIntent ? -1 : 0);
+    }
+
+    /** The next primary of a slot finds its intent in the rows. */
+    void viewAdopted() {
+        locks.values().stream()
+                .filter(lock -> lock.role.hasEnded())
+                .toList()
+                .forEach(this::release);
+    }
+
+    void tick(long now) {
+        resolve(now, lock -> !lock.hasIntent && now - lock.confirmedAt > SILENCE_NANOS_MAX, false);
+    }
+}

@@ -1,0 +1,42 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Version;
+
+/** The messages of the verb {@code TRANSACTION}. Each names its batch, so that a late one does no harm (rule X6). */
+enum Step {
+    /** Locks slots and reads rows; see {@link LockRequest} and {@link LockReply}. */
+    LOCK,
+    /** Appends intents. The reply, once they are on disk, lists the slots that have refused. */
+    PREPARE,
+    /** Takes the place of {@link #PREPARE} for a batch that writes nothing (rule X10). */
+    VALIDATE,
+    /** Replaces the batch's intents by their rows, and releases its locks. */
+    COMMIT,
+    /** Deletes the batch's intents, and releases its locks. */
+    ABORT,
+    /** Queries the manager about some slots. Once the batch is over, the reply lists those in which it has committed. */
+    OUTCOME;
+
+    Request.Builder request(Version batch, byte[] block) {
+        return Request.builder(Verb.TRANSACTION)
+                .option(Option.VERSION, batch.toString())
+                .argument(name())
+                .value(block);
+    }
+
+    /** Throws IllegalArgumentException for an unknown step. */
+    static Step of(Request request) {
+        return valueOf(request.argument(0));
+    }
+
+    static Version batchOf(Request request) {
+        Version batch = Version.parse(String.valueOf(request.option(Option.VERSION)));
+        if (batch == null) {
+            throw new IllegalArgumentException("a step of a transaction must name its batch");
+        }
+        return batch;
+    }
+}

@@ -1,0 +1,184 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.PageWrite;
+import io.ringkv.node.core.multikey.RowKeyStore;
+import io.ringkv.node.core.multikey.VerbExecutor;
+import io.ringkv.node.core.request.StoredReply;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.write.SlotChanges;
+import io.ringkv.node.core.write.WriteAdmission;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Adds what a transaction has written to the changes of its batch, unless it has to be refused. */
+final class TransactionResult {
+    private static final int ROW_OVERHEAD_BYTES = 200;
+
+    private final Transaction transaction;
+    private final LockedSlots slots;
+    private final CrossSlotStore.Run run;
+    private long bytes;
+
+    TransactionResult(Transaction transaction, LockedSlots slots, CrossSlotStore.Run run) {
+        this.transaction = transaction;
+        this.slots = slots;
+        this.run = run;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Shows the rows of a run to the rest of its pass. Returns their size. */
+    static long keepAsGuess(CrossSlotStore.Run run) {
+        long size = 0;
+        for (Map.Entry<LockedSlot, RowKeyStore> entry : run.stores.entrySet()) {
+            size += takeRows(entry.getKey(), entry.getValue().rows(), entry.getKey().guessedRows);
+        }
+        return size;
+    }
+
+    /**
+     * Returns the reply for the client.
+     *
+     * @param newRun starts the transaction afresh
+     */
+    Reply keep(Reply evaluated, Supplier<CrossSlotStore.Run> newRun) {
+        Reply refusal = evaluated.isOk() ? refusal() : null;
+        if (refusal != null) {
+            // A client retries a refused request under the same id, but a node must get the same
+            // reply.
+            boolean isOfNode = transaction.request.has(Option.ID_OF_NODE);
+            return isOfNode ? keep(refusal, newRun) : refusal;
+        }
+        Reply reply = withoutFutureVersions(evaluated);
+        boolean writes = evaluated.isOk()
+                && run.stores.values().stream().anyMatch(store -> writes(store.rows()));
+        RequestId id = writes || transaction.mustStoreId() ? transaction.id : null;
+        byte[] stored = id == null ? null : StoredReply.encodeIfShort(transaction.request, reply);
+        if (id != null && stored == null) {
+            return StoredReply.TOO_LONG;
+        }
+        keepRows(evaluated.isOk() ? run : expiriesAlone(newRun.get()));
+        if (id != null && stored != null) {
+            slots.get(transaction.firstSlot)
+                    .changes
+                    .results()
+                    .add(new SlotChanges.StoredResult(transaction.firstKey, id, stored));
+        }
+        return reply;
+    }
+
+    private static boolean writes(OperationRows rows) {
+        return rows.count() > 0 || rows.messages().hasPublished();
+    }
+
+    private @Nullable Reply refusal() {
+        long size = 0;
+        for (Map.Entry<LockedSlot, RowKeyStore> entry : run.stores.entrySet()) {
+            OperationRows rows = entry.getValue().rows();
+            size += rows.bytes() + rows.pages().bytes();
+            LockReply state = entry.getKey().state;
+            if (state != null && !state.hasSpace() && needsSpace(rows)) {
+                return WriteAdmission.FULL;
+            }
+            if (size > rows.limits().protocol().transactionBytesMax()) {
+                return slots.tooLarge();
+            }
+        }
+        return null;
+    }
+
+    /** A full store still takes deletes, and commands that shrink a collection. */
+    private static boolean needsSpace(OperationRows rows) {
+        return rows.written().stream()
+                .map(OperationRows.Written::row)
+                .anyMatch(row -> row.holdsKey() && (!row.holdsCollection() || rows.growth() > 0));
+    }
+
+    /** A refused transaction still deletes the expired values that it has seen (rule G6). Reading them does that. */
+    private CrossSlotStore.Run expiriesAlone(CrossSlotStore.Run fresh) {
+        run.stores.forEach((slot, store) -> store.rows()
+                .expired()
+                .keySet()
+                .forEach(key -> fresh.of(slot.number).find(key.bytes())));
+        return fresh;
+    }
+
+    private void keepRows(CrossSlotStore.Run kept) {
+        kept.stores.forEach((slot, store) -> {
+            OperationRows rows = store.rows();
+            List<Message> messages =
+                    rows.messages().afterEventsOf(rows.written(), slot.number, rows.nowMs());
+            slot.changes.messages().addAll(messages);
+            bytes += messages.stream().mapToLong(Message::bytes).sum()
+                    + takeRows(slot, rows, slot.changes.rows());
+        });
+    }
+
+    /** Returns the size of the rows. */
+    private static long takeRows(LockedSlot slot, OperationRows rows, Map<Key, Row> into) {
+        long size = rows.bytes() + rows.pages().bytes() + (long) ROW_OVERHEAD_BYTES * rows.count();
+        rows.written().forEach(written -> into.put(written.key(), written.row()));
+        if (rows.count() > 0) {
+            for (PageWrite page : rows.pages().takeAll()) {
+                into.put(page.key(), page.toRow(slot.number, Version.NONE));
+                if (page.content() == null || PageKeys.isGarbageList(page.key().bytes())) {
+                    slot.usedPages.remove(page.key());
+                } else {
+                    slot.usedPages.add(page.key());
+                }
+            }
+        }
+        slot.pagesAllocated = rows.pages().allocated();
+        return size;
+    }
+
+    /** Rows get their versions after the reply, when the intents are replaced. So the reply has none for them. */
+    private Reply withoutFutureVersions(Reply reply) {
+        Request request = transaction.request;
+        if (request.parts().isEmpty()) {
+            return withoutFutureVersion(request, reply);
+        }
+        if (!reply.isOk()) {
+            long at = reply.longField("at", 0);
+            return at == 0 ? reply : withoutFutureVersion(request.parts().get((int) at - 1), reply);
+        }
+        List<Item> items = new ArrayList<>(reply.items().size());
+        for (int i = 0; i < reply.items().size(); i++) {
+            Reply ofPart = new Reply(null, List.of(), reply.items().get(i).line());
+            items.add(new Item(
+                    withoutFutureVersion(request.parts().get(i), ofPart).line()));
+        }
+        return reply.withItems(items);
+    }
+
+    private Reply withoutFutureVersion(Request part, Reply reply) {
+        String text = reply.field("v");
+        Version version = text == null ? null : Version.parse(text);
+        if (version == null) {
+            return reply;
+        }
+        byte[] key = VerbExecutor.hasDestination(part) ? part.arguments().get(1) : part.key();
+        LockReply state = slots.get(Slots.of(transaction.request.database(), key)).state;
+        return state != null && version.compareTo(state.position()) <= 0
+                ? reply
+                : reply.with("v", Version.NONE);
+    }
+}

@@ -1,0 +1,318 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.cluster.ReplyOrLoss;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.OwnRequestIds;
+import io.ringkv.node.core.request.RequestIds;
+import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Assignment;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Sends this node's cross-slot transactions to the manager, in order, and relays the replies. After a failover or a
+ * broken connection it repeats all of them under their request ids (rule X9), so that clients see only a delay.
+ */
+final class TransactionSender implements Peers.Listener {
+    private static final Reply LEVEL_ALL = Reply.error(
+            ErrorCode.BAD_ARGUMENT,
+            "a cross-slot transaction is stored on the disks of a majority, and cannot wait for all replicas; nothing"
+                    + " was applied. Leave out --level=all, or give its keys a common {tag}");
+
+    private static final Reply UNREACHABLE = Reply.error(
+            ErrorCode.UNAVAILABLE,
+            "the transaction manager cannot be reached; nothing was applied. See the nodes with: kv status");
+
+    private static final Reply UNKNOWN = Reply.error(
+            ErrorCode.TIMEOUT,
+            "the transaction manager has failed, and the transaction may have committed. Read its keys, or repeat the"
+                    + " request with the same --request-id");
+
+    private static final class Pending {
+        final Operation operation;
+        final Request request;
+        final OwnRequestIds.@Nullable Id id;
+
+        /** The slot whose later requests wait for this one, if it started there. */
+        final @Nullable PrimaryRole origin;
+
+        /** The number of the last attempt; the replies to earlier ones are ignored. */
+        int attempt;
+
+        boolean isInFlight;
+        boolean isUncertain;
+
+        /** Whether a repetition gets the stored reply even if the transaction has written nothing. */
+        boolean storesId;
+
+        Pending(
+                Operation operation,
+                Request request,
+                OwnRequestIds.@Nullable Id id,
+                @Nullable PrimaryRole origin) {
+            this.operation = operation;
+            this.request = request;
+            this.id = id;
+            this.origin = origin;
+            this.storesId = request.writes() && id == null;
+        }
+
+        void markUncertain() {
+            isUncertain = request.writes();
+            storesId = request.writes();
+            if (id != null) {
+                id.markUncertain();
+            }
+        }
+    }
+
+    private final NodeConfig config;
+    private final DurableView views;
+    private final Peers peers;
+    private final DataRequests data;
+    private final OperationReplies replies;
+    private final TransactionManager localManager;
+    private final Set<Pending> pending = new LinkedHashSet<>();
+    private final Set<Pending> unsent = new LinkedHashSet<>();
+
+    private boolean hasNewWork;
+
+    /** The manager that the transactions in flight were sent to, and its term. */
+    private String manager = "";
+
+    private long term;
+    private boolean hasReleasedSlots;
+
+    TransactionSender(
+            NodeConfig config,
+            DurableView views,
+            Peers peers,
+            DataRequests data,
+            OperationReplies replies,
+            TransactionManager localManager) {
+        this.config = config;
+        this.views = views;
+        this.peers = peers;
+        this.data = data;
+        this.replies = replies;
+        this.localManager = localManager;
+    }
+
+    /** @param origin the slot in which the operation has started and found that it needs others; otherwise null */
+    void add(Operation operation, @Nullable PrimaryRole origin) {
+        Request request = operation.request();
+        Reply refusal = operation.level() == Operation.Level.ALL
+                ? LEVEL_ALL
+                : data.writes().requestIds().refusal(request, RequestIds.of(request), 0);
+        if (refusal != null) {
+            replies.complete(operation, refusal);
+            return;
+        }
+        Request.Builder sent = request.toBuilder()
+                .tag(null)
+                .option(Option.CROSS_SLOT, operation.connection())
+                .option(Option.FORWARDED);
+        OwnRequestIds.Id id = request.writes() && !request.has(Option.REQUEST_ID)
+                ? replies.ownIds().next(operation.arrivedAt(), operation.slot())
+                : null;
+        if (id != null) {
+            id.addTo(sent).option(Option.ID_OF_NODE);
+        }
+        if (origin != null) {
+            origin.awaitTransaction(true);
+        }
+        Pending transaction = new Pending(operation, sent.build(), id, origin);
+        pending.add(transaction);
+        unsent.add(transaction);
+        hasNewWork = true;
+    }
+
+    boolean hasPendingWork() {
+        return hasReleasedSlots || hasNewWork && canSend();
+    }
+
+    private boolean canSend() {
+        Peer peer = peers.get(manager);
+        return views.accepting() && (manager.equals(config.id()) || peer != null && peer.ready());
+    }
+
+    /** Sends the new transactions, or all of them if the manager has changed. */
+    void send(long now) {
+        if (hasReleasedSlots) {
+            hasReleasedSlots = false;
+            data.retryWaiting(now);
+        }
+        if (pending.isEmpty() || !views.accepting()) {
+            return;
+        }
+        Assignment log = views.view().assignment(Slots.TRANSACTION_LOG);
+        if (views.view().formed() && views.view().format() < Formats.TRANSACTIONS) {
+            List.copyOf(pending).forEach(each -> finish(each, OperationReplies.CROSS_SLOT));
+        } else if (log != null && log.term() != term) {
+            manager = log.primary();
+            term = log.term();
+            restart();
+        }
+        if (hasNewWork && canSend()) {
+            hasNewWork = false;
+            sendInOrder(now);
+        }
+    }
+
+    /**
+     * A transaction without a stored reply runs again when it is repeated, so no later write of its connection may
+     * commit before it has its reply. The writes of a pipeline therefore store their replies, and wait for its reads.
+     */
+    private void sendInOrder(long now) {
+        Map<Long, Long> counts = pending.stream()
+                .collect(Collectors.groupingBy(
+                        each -> each.operation.connection(), TreeMap::new, Collectors.counting()));
+        Set<Long> withUnstored = new LinkedHashSet<>();
+        Set<Long> held = new LinkedHashSet<>();
+        for (Pending each : List.copyOf(pending)) {
+            long connection = each.operation.connection();
+            boolean writes = each.request.writes();
+            if (unsent.contains(each)) {
+                if (held.contains(connection) || writes && withUnstored.contains(connection)) {
+                    held.add(connection);
+                    continue;
+                }
+                unsent.remove(each);
+                each.storesId |= writes && counts.getOrDefault(connection, 0L) > 1;
+                send(now, each);
+            }
+            if (!each.storesId) {
+                withUnstored.add(connection);
+            }
+        }
+    }
+
+    private void restart() {
+        for (Pending each : pending) {
+            each.attempt++;
+            if (each.isInFlight) {
+                each.isInFlight = false;
+                each.markUncertain();
+            }
+        }
+        unsent.clear();
+        unsent.addAll(pending);
+        hasNewWork = true;
+    }
+
+    private void send(long now, Pending transaction) {
+        Request.Builder request = transaction.request.toBuilder()
+                .option(Option.EPOCH, views.epoch())
+                .option(
+                        Option.TIMEOUT,
+                        Math.max(1, (transaction.operation.deadline() - now) / 1_000_000) + "ms");
+        if (transaction.storesId) {
+            request.option(Option.STORE_ID);
+        }
+        int attempt = transaction.attempt;
+        Consumer<Reply> onReply = reply -> {
+            if (transaction.attempt == attempt) {
+                received(transaction, reply);
+            }
+        };
+        transaction.isInFlight = true;
+        if (manager.equals(config.id())) {
+            localManager.add(new Transaction(
+                    OperationReplies.LOCAL, transaction.operation.with(request.build()), onReply));
+        } else {
+            peers.of(manager)
+                    .sendRequest(
+                            request.build(),
+                            new ReplyOrLoss(onReply, TransactionManager.TERM_ENDED));
+        }
+    }
+
+    /** A transaction that has no result waits for the next manager or connection, as all later ones will. */
+    private void received(Pending transaction, Reply reply) {
+        transaction.isInFlight = false;
+        if (reply.errorClass() == ErrorClass.UNKNOWN) {
+            transaction.markUncertain();
+        }
+        if (!reply.isError(ErrorCode.NOT_PRIMARY) && !reply.isError(ErrorCode.TERM_ENDED)) {
+            finish(transaction, reply);
+        }
+    }
+
+    private void finish(Pending transaction, Reply reply) {
+        pending.remove(transaction);
+        unsent.remove(transaction);
+        hasNewWork = !unsent.isEmpty();
+        transaction.attempt++;
+        if (transaction.id != null) {
+            transaction.id.finish();
+        }
+        if (transaction.origin != null) {
+            transaction.origin.awaitTransaction(false);
+            hasReleasedSlots = true;
+        }
+        // The refusal of a repetition says nothing about an earlier attempt.
+        ErrorClass error = reply.errorClass();
+        boolean isUnknown = transaction.isUncertain
+                && error != null
+                && error != ErrorClass.FATAL
+                && error != ErrorClass.UNKNOWN;
+        replies.complete(
+                transaction.operation,
+                isUnknown
+                        ? UNKNOWN
+                        : reply.isError() ? reply : reply.with(Option.CROSS_SLOT.wireName(), 1));
+    }
+
+    /** The manager replies to those in flight by their deadline. */
+    void tick(long now) {
+        failIf(each -> each.operation.deadline() <= now);
+    }
+
+    /** Drops the waiting transactions of a client that has given up, and may retry them elsewhere. */
+    void abandon(long connection) {
+        failIf(each -> each.operation.connection() == connection);
+    }
+
+    private void failIf(Predicate<Pending> condition) {
+        if (!pending.isEmpty()) {
+            pending.stream()
+                    .filter(each -> !each.isInFlight && condition.test(each))
+                    .toList()
+                    .forEach(each -> finish(each, UNREACHABLE));
+        }
+    }
+
+    @Override
+    public void opened(long now, Peer peer) {
+        // The transactions that wait for this peer are sent at the end of the turn.
+    }
+
+    @Override
+    public void lost(long now, Peer peer) {
+        if (peer.id().equals(manager)) {
+            restart();
+        }
+    }
+}

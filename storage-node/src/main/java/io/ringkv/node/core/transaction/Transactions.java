@@ -1,0 +1,164 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Handshakes;
+import io.ringkv.node.core.cluster.InboundPeer;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.DurableEffects;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.script.Scripts;
+import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.NodesOnly;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Builds and wires this node's three parts in cross-slot transactions: sender, participant and manager. */
+public final class Transactions implements StatsSource {
+    private final Network network;
+    private final Handshakes handshakes;
+    private final OperationReplies replies;
+    private final DurableWrites durableWrites;
+    private final SlotLocks locks;
+    private final Participant participant;
+    private final OutcomeQueries outcomes;
+    private final TransactionManager manager;
+    private final TransactionSender sender;
+    private long lastTickAt;
+
+    public Transactions(
+            NodeConfig config,
+            NodePorts ports,
+            DurableView views,
+            Peers peers,
+            Handshakes handshakes,
+            RoleTable roles,
+            Rows rows,
+            DurableEffects durableEffects,
+            AccessTimes accessTimes,
+            DataRequests data,
+            OperationReplies replies,
+            ClusterClock clock) {
+        this.network = ports.network();
+        this.handshakes = handshakes;
+        this.replies = replies;
+        this.durableWrites = new DurableWrites(durableEffects, peers);
+        this.locks = new SlotLocks(rows, data);
+        this.participant =
+                new Participant(config, roles, rows, data, locks, durableWrites, accessTimes);
+        TransactionLog log = new TransactionLog(roles, rows, data, durableWrites);
+        this.outcomes = new OutcomeQueries(config, views, peers, locks, log);
+        Participants participants = new Participants(config, views, peers, participant);
+        this.manager = new TransactionManager(
+                new TransactionBatch.Services(
+                        config,
+                        log,
+                        participants,
+                        new RowFetcher(participants, data.writes().requestIds()),
+                        ports.background(),
+                        new Scripts(config.bounds()),
+                        data.writes().messages(),
+                        clock),
+                views);
+        this.sender = new TransactionSender(config, views, peers, data, replies, manager);
+        peers.listen(sender);
+        data.onCrossSlot(this::accept);
+        data.writes().multiKey().onLeftSlot(sender::add);
+    }
+
+    private void accept(Operation operation) {
+        if (operation.forwarded() && handshakes.inboundPeer(operation.connection()) != null) {
+            manager.add(new Transaction(
+                    operation.connection(),
+                    operation,
+                    reply -> replies.complete(operation, reply)));
+        } else {
+            sender.add(operation, null);
+        }
+    }
+
+    /** Handles the verb {@code TRANSACTION}. */
+    public void request(long now, long connection, long sequence, Request request) {
+        Consumer<Reply> respond = reply -> network.sendReply(connection, sequence, reply);
+        if (handshakes.inboundPeer(connection) == null) {
+            respond.accept(NodesOnly.refusal(request.verb()));
+        } else if (Step.of(request) == Step.OUTCOME) {
+            outcomes.request(request, respond);
+        } else {
+            participant.request(now, request, respond);
+        }
+    }
+
+    /** Call this method before the roles serve any request. */
+    public void startServing(long now, List<PrimaryRole> roles) {
+        locks.recover(now, roles);
+        manager.viewAdopted();
+    }
+
+    public void viewAdopted() {
+        locks.viewAdopted();
+        manager.viewAdopted();
+    }
+
+    public void abandon(long connection) {
+        sender.abandon(connection);
+    }
+
+    /** Stops the script that the manager is running. Returns false if there is none. */
+    public boolean killScript() {
+        return manager.killScript();
+    }
+
+    public void tick(long now) {
+        lastTickAt = now;
+        outcomes.tick(now);
+        locks.tick(now);
+        participant.tick();
+        manager.tick(now);
+        sender.tick(now);
+    }
+
+    public boolean hasPendingWork() {
+        return manager.hasPendingWork() || sender.hasPendingWork();
+    }
+
+    /** Takes the steps that write. Call it before the turn's records are sent. */
+    public void beginTurnEnd(long now) {
+        outcomes.apply(now);
+        participant.sendVotes();
+        sender.send(now);
+        manager.advance(now, this::isGone);
+    }
+
+    private boolean isGone(long connection) {
+        InboundPeer peer = handshakes.inboundPeer(connection);
+        return connection != OperationReplies.LOCAL && (peer == null || peer.superseded());
+    }
+
+    /** Call this method after the turn's records are sent, stored and confirmed as far as possible. */
+    public void endTurn() {
+        durableWrites.requestSyncs();
+        participant.sendVotes();
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        long oldest = locks.all().stream().mapToLong(lock -> lock.since).min().orElse(lastTickAt);
+        return manager.addStats(stats)
+                .withItem(StatsSource.count("slots-locked", locks.all().size()))
+                .withItem(StatsSource.count(
+                        "slot-lock-oldest-ms", Math.max(0, lastTickAt - oldest) / 1_000_000));
+    }
+}
