@@ -125,6 +125,8 @@ class MemoryBudgetTest {
             if (INVALID_ARGUMENTS.matcher(reply).lookingAt()) {
                 return;
             }
+        } catch (IOException closed) {
+            throw new AssertionError(name + what + ": " + node.logText(), closed);
         }
         sendFromAll(name + what, command);
         commandsSent++;

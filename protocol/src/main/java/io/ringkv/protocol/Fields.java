@@ -47,6 +47,14 @@ public final class Fields {
         return pairs[2 * i + 1] instanceof Version version ? version : null;
     }
 
+    /** Returns null if the field is absent or is not a version. */
+    public @Nullable Version version(String name) {
+        int i = indexOf(name);
+        return i < 0
+                ? null
+                : pairs[2 * i + 1] instanceof Version version ? version : Version.parse(value(i));
+    }
+
     public @Nullable String get(String name) {
         int i = indexOf(name);
         return i < 0 ? null : value(i);

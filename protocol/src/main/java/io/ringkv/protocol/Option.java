@@ -130,7 +130,9 @@ public enum Option {
     /** The request runs as a cross-slot transaction. Between nodes, the text names the client's connection. */
     CROSS_SLOT(OptionKind.MARK),
     /** A cross-slot transaction stores its reply under the node's request id, even if it writes nothing. */
-    STORE_ID(OptionKind.FLAG);
+    STORE_ID(OptionKind.FLAG),
+    /** The reply to a read names the log position of its slot's last cross-slot transaction, in the field of this name. */
+    LAST_COMMIT(OptionKind.FLAG);
 
     private static final NameTable<Option> NAMES = new NameTable<>();
 

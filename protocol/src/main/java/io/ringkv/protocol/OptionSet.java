@@ -74,6 +74,7 @@ final class OptionSet {
     static final OptionSet KEY_LOCATION = of(DB);
     static final OptionSet VIEW = of(IF_NEWER);
     static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE);
+    static final OptionSet GET = READ.and(Option.LAST_COMMIT);
     static final OptionSet WRITE =
             of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, IF, REQUEST_ID, SETTLED);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);
@@ -115,6 +116,7 @@ final class OptionSet {
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
+            Option.LAST_COMMIT,
             Option.WAITER,
             Option.TICKET,
             Option.RESP,

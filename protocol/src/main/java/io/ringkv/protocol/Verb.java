@@ -67,7 +67,7 @@ public enum Verb {
     GET_USERS(NODE, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.PEER, NOW),
 
     PUT(CLIENT, STORAGE, WRITES, Shape.KEY_VALUE, OptionSet.PUT, NOW),
-    GET(CLIENT, STORAGE, READS, Shape.KEY, OptionSet.READ, NOW),
+    GET(CLIENT, STORAGE, READS, Shape.KEY, OptionSet.GET, NOW),
     DELETE(CLIENT, STORAGE, WRITES, Shape.KEY, OptionSet.DELETE, NOW),
     EXISTS(CLIENT, STORAGE, READS, Shape.KEY, OptionSet.READ, NOW),
     EXPIRE(CLIENT, STORAGE, WRITES, Shape.KEY, OptionSet.EXPIRE, NOW),
@@ -241,5 +241,10 @@ public enum Verb {
             }
         }
         return nearest;
+    }
+
+    /** Whether the second argument is a key that the verb writes. */
+    public boolean hasDestination() {
+        return this == COPY || this == RENAME;
     }
 }

@@ -85,7 +85,7 @@ public final class RespCodec implements ClientCodec {
                 in.skipBytes(in.readableBytes());
                 return null;
             }
-            if (login.waitsForUsers()) {
+            if (login.waitsForUsers() || session.hasWaitingCommand()) {
                 return null;
             }
             try {
@@ -127,7 +127,7 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public boolean isInReply() {
-        return session.awaitsChunk();
+        return session.continuesCommand();
     }
 
     @Override
@@ -157,7 +157,7 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public @Nullable Refusal onEndOfInput(ByteBuf in) {
-        session.disableChunks();
+        session.endInput();
         // Redis does not reply to a truncated command, and its clients expect nothing.
         return null;
     }

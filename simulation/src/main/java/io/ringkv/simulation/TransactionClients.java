@@ -7,6 +7,7 @@ import io.ringkv.simulation.check.AppendHistory;
 import io.ringkv.simulation.client.LibrarySender;
 import io.ringkv.simulation.client.RandomNodeSender;
 import io.ringkv.simulation.client.RequestSender;
+import io.ringkv.simulation.client.SimMgetClient;
 import io.ringkv.simulation.client.SimTransactionClient;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.settings.SimSettings;
@@ -30,6 +31,7 @@ final class TransactionClients {
     private final AppendHistory history = new AppendHistory();
     private final List<String> keys = new ArrayList<>();
     private final List<SimTransactionClient> clients = new ArrayList<>();
+    private final SimMgetClient mgetClient;
 
     TransactionClients(World world, SimSettings settings, SimNetwork network, SimCluster cluster) {
         this.world = world;
@@ -41,6 +43,12 @@ final class TransactionClients {
                     .limit(KEYS_PER_TYPE)
                     .forEach(keys::add);
         }
+        mgetClient = new SimMgetClient(
+                world,
+                network,
+                cluster.nodes(),
+                List.copyOf(keys.subList(0, KEYS_PER_TYPE)),
+                history);
         for (int i = 0; i < CLIENTS; i++) {
             SimHost host =
                     new SimHost(world, "transactor" + i, 1, settings.cluster().driftPpm());
@@ -60,6 +68,7 @@ final class TransactionClients {
 
     void runUntil(long end) {
         clients.forEach(client -> client.runUntil(end));
+        mgetClient.runUntil(end);
     }
 
     boolean idle() {

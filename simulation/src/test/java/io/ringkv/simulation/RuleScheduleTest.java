@@ -94,6 +94,11 @@ class RuleScheduleTest {
             case P4 -> MessagingSchedules.aScriptPublishesAndIsNeverCommitted(fixture);
             case G7 -> MultiKeySchedules.aWatchedKeyChanges(fixture);
             case X1 -> new TransactionSchedules(fixture.script).aLockExpiresBeforeTheIntent();
+            case X2 -> new TransactionSchedules(fixture.script).aKeyThatWasOnlyReadChanges();
+            case X5 -> new TransactionSchedules(fixture.script).anOutcomeArrivesLate();
+            case X6 -> new TransactionSchedules(fixture.script).anAbortIsLost();
+            case X9 -> new TransactionSchedules(fixture.script).aReplyIsLostWithTheManager();
+            case X10 -> new TransactionSchedules(fixture.script).aTransactionCommitsDuringAnMget();
             case X3 ->
                 new TransactionSchedules(fixture.script).aKeyIsReadBeforeItsIntentIsResolved();
             case X4 -> new TransactionSchedules(fixture.script).allNodesLosePower();

@@ -37,8 +37,9 @@ class SeedsTest {
         assertThat(outcome.problems()).isEmpty();
     }
 
+    /** Seeds cut the power only where every write is synced, and there X4 changes nothing. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "X4", mode = EnumSource.Mode.EXCLUDE)
     @Tag("long")
     void random_seeds_find_a_violation_for_each_disabled_rule(Rule rule) {
         for (long seed = 1; seed <= 500; seed++) {
@@ -55,7 +56,7 @@ class SeedsTest {
      * settings as one of these.
      */
     @ParameterizedTest
-    @EnumSource(names = {"E2", "E3", "E4", "E6", "I4", "T8", "G6"})
+    @EnumSource(names = {"E2", "E3", "E4", "E6", "I4", "T8", "G6", "X1"})
     @Tag("long")
     void a_hunt_finds_nothing_while_every_rule_is_enabled(Rule rule) {
         for (long seed = 1; seed <= 100; seed++) {

@@ -90,6 +90,40 @@ class TransactionScenarioTest {
     }
 
     @Test
+    void repeated_reads_of_several_slots_keep_their_place_in_a_pipeline() {
+        assertThat(cluster.aroundATransfer(
+                        "MGET $a $b",
+                        "EXISTS $a $b",
+                        "MGET",
+                        "SET $a 7",
+                        "MGET $b $a",
+                        "DEL $b",
+                        "EXISTS $a $b"))
+                .containsExactly(
+                        "[-1, 1]",
+                        "2",
+                        "ERR wrong number of arguments for 'mget' command",
+                        "OK",
+                        "[1, 7]",
+                        "1",
+                        "1");
+    }
+
+    @Test
+    void a_busy_key_starves_neither_its_writer_nor_transactions() {
+        RedisClient writer = script.redis(cluster.nodeOfB);
+        RedisClient transfers = script.redis(manager);
+        for (int i = 0; i < 500; i++) {
+            writer.send("INCRBY " + b + " 0");
+            cluster.transfer(transfers);
+            script.seconds(0.001);
+        }
+
+        assertThat(writer.received()).hasSizeGreaterThan(400);
+        assertThat(transfers.received()).hasSizeGreaterThan(400).startsWith("1", "2");
+    }
+
+    @Test
     void a_collection_takes_its_pages_along() {
         run("RPUSH $a " + numbers(600), "SADD $b " + numbers(300));
 

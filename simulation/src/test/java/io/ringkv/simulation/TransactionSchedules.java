@@ -54,17 +54,18 @@ final class TransactionSchedules {
         return client.received().get(0);
     }
 
-    long position(SimHost node, String key) {
-        return script.cluster().core(node).position(Slots.of(key.getBytes(StandardCharsets.UTF_8)));
+    /** Returns as soon as the node has appended a record to the slot. */
+    private void runUntilAppend(SimHost node, int slot) {
+        long before = script.cluster().core(node).position(slot);
+        for (int i = 0; i < 100_000 && script.cluster().core(node).position(slot) == before; i++) {
+            script.seconds(0.00002);
+        }
     }
 
     /** Starts a transfer, and returns as soon as the primary of b has appended its intent. */
     RedisClient transferUntilPrepared(SimHost through) {
-        long before = position(nodeOfB, b);
         RedisClient client = transfer(script.redis(through));
-        for (int i = 0; i < 100_000 && position(nodeOfB, b) == before; i++) {
-            script.seconds(0.00002);
-        }
+        runUntilAppend(nodeOfB, Slots.of(b.getBytes(StandardCharsets.UTF_8)));
         return client;
     }
 
@@ -97,6 +98,98 @@ final class TransactionSchedules {
         script.heal();
         if (!replyOf(reader).equals("1")) {
             script.violated("an acknowledged transaction is invisible");
+        }
+    }
+
+    /** The manager is suspended during a copy of b to a. If a is old after a write of b, the copy must see that write. */
+    void aKeyThatWasOnlyReadChanges() {
+        script.cluster().coordinators().kill();
+        for (int round = 1; round <= 10; round++) {
+            script.redis(manager, "MSET " + a + " absent " + b + " old");
+            RedisClient client = script.redis(manager)
+                    .send(
+                            "EVAL",
+                            "redis.call('SET', KEYS[1], redis.call('GET', KEYS[2]))",
+                            "2",
+                            a,
+                            b);
+            script.seconds(round * 0.0004);
+            script.cluster().pause(manager);
+            RedisClient writer = script.redis(nodeOfB).send("SET " + b + " new");
+            script.seconds(1.3);
+            RedisClient reader = script.redis(nodeOfA).send("GET " + a);
+            boolean hasWritten = !writer.received().isEmpty();
+            script.seconds(0.05);
+            script.cluster().resume(manager);
+            replyOf(client);
+            replyOf(writer);
+            if (hasWritten
+                    && replyOf(reader).equals("absent")
+                    && script.redis(nodeOfA, "GET " + a).equals("old")) {
+                script.violated("a copy has taken effect after a write that it has not seen");
+            }
+        }
+    }
+
+    private void checkTotal() {
+        script.seconds(5);
+        String values = script.redis(manager, "MGET " + a + " " + b);
+        if (!values.matches("\\[nil, nil]|\\[-(\\d+), \\1]")) {
+            script.violated("the balances are " + values);
+        }
+    }
+
+    /** The primary of b hears from nobody for a while. */
+    void anOutcomeArrivesLate() {
+        script.cluster().coordinators().kill();
+        RedisClient client = transferUntilPrepared(manager);
+        script.cutOneWay(manager, nodeOfB);
+        replyOf(client);
+        script.cutOneWay(nodeOfA, nodeOfB);
+        script.seconds(2);
+        script.heal();
+        checkTotal();
+    }
+
+    /** The next primary of b inherits the intent of an aborted batch, and hears of later batches. */
+    void anAbortIsLost() {
+        RedisClient client = transferUntilPrepared(manager);
+        script.cutOneWay(nodeOfB, manager);
+        script.seconds(0.05);
+        script.cluster().kill(nodeOfB);
+        replyOf(client);
+        checkTotal();
+    }
+
+    void aReplyIsLostWithTheManager() {
+        RedisClient client = transfer(script.redis(nodeOfA));
+        runUntilAppend(manager, Slots.TRANSACTION_LOG);
+        script.cutOneWay(manager, nodeOfA);
+        script.seconds(0.05);
+        script.cluster().kill(manager);
+        if (!replyOf(client).equals("1")) {
+            script.violated("a transfer was applied twice");
+        }
+    }
+
+    /** Starts a pipeline whose reads of b are delayed, and lets a transfer commit meanwhile. */
+    List<String> aroundATransfer(String... pipeline) {
+        RedisClient reader = script.redis(nodeOfA).send("MGET " + a + " " + b);
+        replyOf(reader);
+        script.cutOneWay(nodeOfA, nodeOfB);
+        List.of(pipeline)
+                .forEach(command -> reader.send(command.replace("$a", a).replace("$b", b)));
+        script.seconds(0.02);
+        replyOf(transfer(script.redis(manager)));
+        script.heal();
+        script.waitFor("the replies", () -> reader.received().size() > pipeline.length);
+        return reader.received().subList(1, pipeline.length + 1);
+    }
+
+    void aTransactionCommitsDuringAnMget() {
+        String values = aroundATransfer("MGET $a $b").get(0);
+        if (!values.equals("[-1, 1]")) {
+            script.violated("an MGET has returned " + values);
         }
     }
 

@@ -339,6 +339,9 @@ final class AcceptedConnection extends PausableConnection {
                 draining() || closing() ? null : negotiator.codec().onEndOfInput(received());
         if (truncated != null) {
             refuse(truncated);
+        } else if (!draining() && negotiator.codec().isPaused()) {
+            pause(true);
+            return;
         }
         closeAfterReplies();
     }

@@ -16,6 +16,7 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandMonitor;
+import io.ringkv.redis.session.LastCommits;
 import io.ringkv.transport.auth.PasswordRequests;
 import io.ringkv.transport.auth.PasswordWorker;
 import io.ringkv.transport.flow.GlobalInFlightLimit;
@@ -59,6 +60,7 @@ final class Connections implements Network {
     private final InputBudget inputBudget;
     private final LongObjectMap<Connection> byId = new LongObjectHashMap<>();
     private final Mailboxes mailboxes;
+    private final LastCommits lastCommits = new LastCommits();
     private final CommandMonitor monitor = new CommandMonitor(System::currentTimeMillis);
 
     /** Random, so that client ids are unique in the cluster; small enough that a double holds them exactly. */
@@ -143,6 +145,7 @@ final class Connections implements Network {
                 Sockets.text(channel.localAddress()),
                 clusterMode,
                 monitor,
+                lastCommits,
                 System::currentTimeMillis);
     }
 

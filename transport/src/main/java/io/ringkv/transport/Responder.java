@@ -91,8 +91,7 @@ final class Responder {
         if (to != null && !negotiator.tryWrite(reply, connection.out(to))) {
             connection.closeNow("its reply could not be encoded");
         } else if (negotiator.codec().isInReply()) {
-            // Resuming asks the codec for the next chunk's request, once the client has read
-            // enough.
+            // Resuming asks the codec for the next request, once the client has read enough.
             connection.pause(true);
         }
     }

@@ -30,7 +30,7 @@ public interface ClientCodec {
         return true;
     }
 
-    /** Whether a reply is written in chunks, each of which needs a request from {@link #next} even without input. */
+    /** Whether a reply needs more requests from {@link #next} even without input, such as that for its next chunk. */
     default boolean isInReply() {
         return false;
     }

@@ -51,6 +51,7 @@ public final class ClientState {
     private final String localAddress;
     private final boolean clusterMode;
     private final CommandMonitor monitor;
+    private final @Nullable LastCommits lastCommits;
     private final WallClock clock;
     private final long connectedMs;
     private String name = "";
@@ -71,12 +72,13 @@ public final class ClientState {
 
     /** Creates the state of a connection that has no socket. */
     public ClientState(long id, String address, boolean clusterMode) {
-        this(id, address, "", clusterMode, new CommandMonitor(() -> 0), () -> 0);
+        this(id, address, "", clusterMode, new CommandMonitor(() -> 0), null, () -> 0);
     }
 
     /**
      * @param id unique in the cluster
      * @param clusterMode whether the client treats this node as one of a Redis Cluster, and follows {@code MOVED}
+     * @param lastCommits null outside a server, whose requests may go to an older release
      */
     public ClientState(
             long id,
@@ -84,7 +86,9 @@ public final class ClientState {
             String localAddress,
             boolean clusterMode,
             CommandMonitor monitor,
+            @Nullable LastCommits lastCommits,
             WallClock clock) {
+        this.lastCommits = lastCommits;
         this.id = id;
         this.address = address;
         this.localAddress = localAddress;
@@ -96,6 +100,11 @@ public final class ClientState {
 
     public long id() {
         return id;
+    }
+
+    @Nullable
+    LastCommits lastCommits() {
+        return lastCommits;
     }
 
     public boolean clusterMode() {

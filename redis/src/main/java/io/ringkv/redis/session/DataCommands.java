@@ -1,5 +1,6 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -36,7 +37,7 @@ final class DataCommands {
             return;
         }
         if (!inOneSlot && merge != null && !session.isPreparingExec()) {
-            new SlotFanOut(args, merge, session).send();
+            sendSplit(args, new SlotFanOut(args, merge, session), session);
             return;
         }
         Request verb = merge == null && !session.isPreparingExec()
@@ -57,6 +58,22 @@ final class DataCommands {
                     case PUT -> ReplyHandlers.OK;
                     default -> ReplyHandlers.RAW;
                 });
+    }
+
+    private static void sendSplit(Args args, SlotFanOut fanOut, Session session)
+            throws RespException {
+        ClientState client = session.client();
+        LastCommits commits = client.lastCommits();
+        boolean mayBeTorn = args.writes()
+                || client.clusterMode()
+                || KeyRouting.readsFromReplicas(client)
+                || args.keys().size() > Limits.OPERATION_KEYS_MAX;
+        if (commits == null || mayBeTorn) {
+            session.send(fanOut.requests(), fanOut.newMerger());
+        } else {
+            session.send(new SplitRead(
+                    session.splitReads(), commits, fanOut, inClientProtocol(args, client)));
+        }
     }
 
     /** The node tries the keys of several slots one by one, but a move between two is a transaction. */

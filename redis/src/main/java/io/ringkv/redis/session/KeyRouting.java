@@ -40,12 +40,14 @@ final class KeyRouting {
         }
     }
 
+    /** A replica could return an old value after its invalidation, which would then stay cached. */
+    static boolean readsFromReplicas(ClientState client) {
+        return client.readOnly() && client.tracking() == null;
+    }
+
     static Request withOptions(Request request, ClientState client) {
-        // A replica could return an old value after its invalidation, which would then stay cached.
-        boolean fromReplica = client.readOnly()
-                && client.tracking() == null
-                && !request.writes()
-                && request.verb() != Verb.WATCH;
+        boolean fromReplica =
+                readsFromReplicas(client) && !request.writes() && request.verb() != Verb.WATCH;
         if (!client.clusterMode() && !fromReplica || !request.verb().isData()) {
             return request.in(client.database());
         }

@@ -57,6 +57,7 @@ public final class Session {
     private final LongPredicate mayHold;
     private final WallClock clock;
     private final Deque<Inbound> outbox = new ArrayDeque<>();
+    private final SplitReads splitReads = new SplitReads(outbox);
     private final PendingReplies pending;
     private final Transaction transaction = new Transaction();
     private final ScriptRoutes scriptRoutes = new ScriptRoutes();
@@ -68,6 +69,7 @@ public final class Session {
     private int pausingCommands;
     private boolean awaitsChunk;
     private boolean canFetchChunks = true;
+    private boolean hasInputEnded;
 
     /** Collects what the queued commands would send while {@code EXEC} prepares them; null otherwise. */
     private @Nullable List<Exec.Part> execParts;
@@ -109,6 +111,10 @@ public final class Session {
 
     ScriptRoutes scriptRoutes() {
         return scriptRoutes;
+    }
+
+    SplitReads splitReads() {
+        return splitReads;
     }
 
     public Transaction transaction() {
@@ -258,6 +264,11 @@ public final class Session {
         }
     }
 
+    void send(SplitRead read) {
+        pending.add(read);
+        splitReads.send(read);
+    }
+
     /** Like {@link #send(List, ReplyHandler)}, but no further command is read until the reply is written. */
     void sendAndPause(List<Request> requests, ReplyHandler handler) throws RespException {
         // In a transaction, EXEC pauses instead.
@@ -269,7 +280,11 @@ public final class Session {
     /** Sends a request for the newest command. */
     void enqueue(Request request) {
         canFetchChunks &= request.verb() != Verb.QUIT;
-        outbox.add(KeyRouting.withOptions(login.withPermissions(request), client));
+        splitReads.send(routed(request));
+    }
+
+    private Request routed(Request request) {
+        return KeyRouting.withOptions(login.withPermissions(request), client);
     }
 
     void reply(ReplyHandler handler, boolean closesConnection) {
@@ -278,7 +293,7 @@ public final class Session {
         } else {
             pending.add(handler);
             canFetchChunks &= !closesConnection;
-            outbox.add(Refusal.of(Reply.ok(), closesConnection));
+            splitReads.send(Refusal.of(Reply.ok(), closesConnection));
         }
     }
 
@@ -288,6 +303,7 @@ public final class Session {
 
     /** Returns a placeholder that closes the connection with this error, for a caller that no longer {@linkplain #poll polls}. */
     public Refusal closeWith(String error) {
+        splitReads.stopRepeating();
         pending.add(ReplyHandlers.local(out -> out.error(error)));
         return Refusal.of(Reply.ok(), true);
     }
@@ -306,13 +322,19 @@ public final class Session {
         canFetchChunks = false;
     }
 
+    /** From now on, the session {@linkplain #mustWait waits} while it may have more requests to send. */
+    public void endInput() {
+        disableChunks();
+        hasInputEnded = true;
+    }
+
     boolean canFetchChunks() {
         return canFetchChunks;
     }
 
     void fetchChunk(Request request) {
         awaitsChunk = true;
-        enqueue(request);
+        outbox.add(routed(request));
     }
 
     /** Closes the connection in the middle of a reply. */
@@ -324,9 +346,14 @@ public final class Session {
         outbox.add(Refusal.raw(new byte[0], true));
     }
 
-    /** Whether a reply is being sent in chunks. */
-    public boolean awaitsChunk() {
-        return awaitsChunk;
+    /** Whether the oldest command needs more requests: for the next chunk of its reply, or to repeat a read. */
+    public boolean continuesCommand() {
+        return awaitsChunk || splitReads.hasUnsentRepetition();
+    }
+
+    /** Whether the newest command has requests that cannot be polled yet. */
+    public boolean hasWaitingCommand() {
+        return splitReads.hasWaitingCommand();
     }
 
     /** Returns the next request or placeholder, or null. Each one must get its reply through {@link #write}, in order. */
@@ -345,6 +372,9 @@ public final class Session {
         return outbox.isEmpty()
                 && (awaitsChunk
                         || pausingCommands > 0
+                        || splitReads.hasWaitingCommand()
+                        // The text protocol takes every request for one of the newest command.
+                        || splitReads.hasReadsInFlight() && (hasInputEnded || client.usesText())
                         || login.waitsForUsers()
                         || pending.heldBytes() > PENDING_BYTES_MAX);
     }

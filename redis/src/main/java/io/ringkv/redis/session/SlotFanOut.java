@@ -68,9 +68,12 @@ final class SlotFanOut {
         return next;
     }
 
-    void send() throws RespException {
-        session.send(
-                requests, new GatheredReplies(session, requests, requests.size(), this::write));
+    List<Request> requests() {
+        return requests;
+    }
+
+    ReplyHandler newMerger() {
+        return new GatheredReplies(session, requests, requests.size(), this::write);
     }
 
     private void write(List<Reply> replies, RespWriter out) {

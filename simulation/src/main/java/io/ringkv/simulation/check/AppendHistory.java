@@ -70,6 +70,8 @@ public final class AppendHistory {
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
+    private final List<String> earlyViolations = new ArrayList<>();
+
     /** Adds a transaction, whose id has five characters. */
     public Entry begin(long now, List<String> appends) {
         Entry entry = new Entry(Integer.toString(10_000 + entries.size()), now, appends);
@@ -77,9 +79,27 @@ public final class AppendHistory {
         return entry;
     }
 
+    public void violated(String how) {
+        earlyViolations.add(how);
+    }
+
+    /** Checks a read that is no transaction, but must see each one in all of its keys or in none. */
+    public void checkWhole(Map<String, List<String>> values) {
+        values.values().stream()
+                .flatMap(List::stream)
+                .map(entries::get)
+                .filter(entry -> entry != null
+                        && entry.appends.stream()
+                                .anyMatch(key -> values.containsKey(key)
+                                        && !values.get(key).contains(entry.id)))
+                .findFirst()
+                .ifPresent(entry ->
+                        violated("an MGET of " + values.keySet() + " has seen half of " + entry));
+    }
+
     /** @param values the final ids of each key, in order */
     public List<String> violations(Map<String, List<String>> values) {
-        List<String> violations = new ArrayList<>();
+        List<String> violations = new ArrayList<>(earlyViolations);
         Map<Entry, Set<Entry>> successors = new LinkedHashMap<>();
         for (Entry entry : entries.values()) {
             long present = entry.appends.stream()

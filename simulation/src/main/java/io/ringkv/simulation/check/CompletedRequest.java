@@ -1,7 +1,6 @@
 package io.ringkv.simulation.check;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.multikey.VerbExecutor;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -32,7 +31,7 @@ public record CompletedRequest(
 
     /** Returns the key that the reply's version belongs to. */
     private byte[] subject() {
-        return VerbExecutor.hasDestination(request) ? request.arguments().get(1) : request.key();
+        return request.verb().hasDestination() ? request.arguments().get(1) : request.key();
     }
 
     /** Whether the reply is a value, at a consistency level that guarantees the newest value. */

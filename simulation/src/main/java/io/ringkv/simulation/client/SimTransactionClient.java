@@ -87,9 +87,11 @@ public final class SimTransactionClient implements RequestSender.Outcome {
         onFailure = entry::failed;
         onReply = reply -> {
             List<RespValue> values = isScript ? parse(reply.block()).elements() : valuesOf(reply);
-            if (values.size() != used.size()) {
-                throw new IllegalStateException(
-                        entry + " has the reply " + parse(reply.block()).text());
+            if (values.size() != used.size()
+                    || values.stream().anyMatch(value -> value.firstError() != null)) {
+                history.violated(entry + " has the reply "
+                        + values.stream().map(RespValue::text).toList());
+                return;
             }
             for (int i = 0; i < used.size(); i++) {
                 record(entry, used.get(i), appends.contains(used.get(i)), values.get(i));

@@ -44,11 +44,14 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
                     X3,
                     X4,
                     X7,
-                    X11 -> drawn.faults(drawn.faults().withTripledRates());
+                    X9,
+                    X10 -> drawn.faults(drawn.faults().withTripledRates());
             // The primary must die while only the first pages of a command have reached a replica.
             case C2 -> onThreeNodes(Fault.CRASH, Fault.CUT);
             // Partitions close no client's connection, so every lost job or message counts.
-            case K2, K3, K4, K5, P1, P3, P4, X1 -> onThreeNodes(Fault.CUT, Fault.APART);
+            case K2, K3, K4, K5, P1, P3, P4, X6, X11 -> onThreeNodes(Fault.CUT, Fault.APART);
+            // The manager must stall within a batch, and not be replaced.
+            case X1, X2, X5 -> onThreeNodes(Fault.PAUSE, Fault.COORDINATOR);
             // This lease lasts longer than the cluster needs to detect a failed node.
             case E6 ->
                 drawn.cluster(drawn.cluster().withLeases(LONG_LEASE))

@@ -180,8 +180,8 @@ public record SimSettings(
     public boolean usesTransactions() {
         return rules.allEnabled()
                 ? seed % 3 == 0
-                : Stream.of(Rule.X1, Rule.X3, Rule.X4, Rule.X7, Rule.X11)
-                        .anyMatch(rule -> !rules.isEnabled(rule));
+                : Stream.of(Rule.values())
+                        .anyMatch(rule -> rule.name().startsWith("X") && !rules.isEnabled(rule));
     }
 
     /** Returns the time of one sync of a disk. */

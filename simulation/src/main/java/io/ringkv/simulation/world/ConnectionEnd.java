@@ -19,6 +19,8 @@ import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.CommandMonitor;
+import io.ringkv.redis.session.LastCommits;
 import io.ringkv.simulation.check.Invariants;
 
 import org.jspecify.annotations.Nullable;
@@ -80,7 +82,14 @@ final class ConnectionEnd {
 
     /** Makes this the server's end of a Redis client's connection. */
     void useResp() {
-        client = new ClientState(id, other.owner.name(), false);
+        client = new ClientState(
+                id,
+                other.owner.name(),
+                "",
+                false,
+                new CommandMonitor(() -> 0),
+                new LastCommits(),
+                () -> 0);
         resp = new RespCodec(
                 client,
                 Login.ofServer(),

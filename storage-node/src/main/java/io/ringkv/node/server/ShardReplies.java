@@ -31,8 +31,12 @@ final class ShardReplies {
             "patterns",
             "shard-channels");
 
-    private static final Set<String> HIGHEST =
-            Set.of("sweep", "seconds-since", "backup-saved-at-ms", "gossip-suspects");
+    private static final Set<String> HIGHEST = Set.of(
+            "sweep",
+            "seconds-since",
+            "backup-saved-at-ms",
+            "gossip-suspects",
+            "slot-lock-oldest-ms");
 
     /** A node is in the first of these states that any of its shards is in. */
     private static final List<String> STATES = List.of("JOINING", "SYNCING", "running", "full");

@@ -50,6 +50,13 @@ record Sample(
             counts.put(name, percentiles.longField(name, 0));
         }
         Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), server.address()));
+        counts.putAll(counters(stats));
+        return counts;
+    }
+
+    /** Returns the numbers in a reply to {@code STATS}. */
+    static Map<String, Long> counters(Reply stats) {
+        Map<String, Long> counts = new TreeMap<>();
         for (Item item : stats.items()) {
             if (Report.cell(item.word(1)) instanceof Long number) {
                 counts.put(item.word(0), number);

@@ -44,6 +44,7 @@ public final class StatusCommand extends InspectCommand {
         } else if (reply.items().isEmpty() && format().isRowsOnly()) {
             report.row(health.name(), "cluster", "nothing is wrong");
         }
+        TransactionNotes.addTo(report, cluster, health == Health.HEALTHY);
         write(report);
         if (!coordinator.fallbackWarning().isEmpty()) {
             warn(coordinator.fallbackWarning());

@@ -93,6 +93,16 @@ public record NodeBounds(
         return Math.max(scriptBytes, rowCacheBytes / 2);
     }
 
+    /**
+     * Returns the limit for the rows that a cross-slot transaction reads, and for those that it writes. They are in
+     * memory several times while they travel.
+     */
+    public long crossSlotBytes() {
+        return Math.min(
+                limits.transactionBytesMax(),
+                Math.max(commandBytes() / 2, 3L * limits.valueBytesMax()));
+    }
+
     private static long scriptBytesIn(long heapBytes) {
         return Math.max(4L << 20, Math.min(64L << 20, (heapBytes - (48L << 20)) / 3));
     }

@@ -43,9 +43,14 @@ public enum Rule {
     P3("messages that are sent again after a broken connection are delivered once"),
     P4("the messages of a write are published after its commit"),
     X1("a slot takes an intent only at the log position that its batch has read"),
+    X2("a slot that a writing batch has only read gets an intent too"),
     X3("a slot with an intent serves no other request"),
     X4("intents and decisions count only once they are on the disks of a majority"),
+    X5("only the transaction log ends an intent, never a timeout"),
+    X6("the outcome of a batch ends only the intents of that batch"),
     X7("a transaction that has run on a guess is run again"),
+    X9("a node repeats a cross-slot transaction under its request id"),
+    X10("a read of several slots is repeated if a transaction may have committed meanwhile"),
     X11(
             "a primary that has paused writes for a backup takes no intent, and waits for those that it has"),
     DOUBT("a store that may lack its newest writes is excluded from quorums until it is in sync");

@@ -60,24 +60,32 @@ public final class FrameReceiver {
         for (long id = frame.longOption(Option.POS, 0) & Long.MAX_VALUE >> 1;
                 in.isReadable();
                 id++) {
-            byte kind = in.readByte();
+            byte first = in.readByte();
+            byte kind = (byte) (first & ~Frames.WANTS_LAST_COMMIT);
             int database = in.readUnsignedByte();
             long timeoutMs = in.readUnsignedInt();
-            long header = timeoutMs << 16 | database << 1 | (kind == Frames.CALL_RESP3 ? 1 : 0);
+            long header = timeoutMs << 16
+                    | database << 8
+                    | (kind == Frames.CALL_RESP3 ? 1 : 0)
+                    | (first & Frames.WANTS_LAST_COMMIT);
             if (header != lastHeader) {
                 lastHeader = header;
-                options = options(frame, kind, database, timeoutMs);
+                options = options(frame, kind, database, timeoutMs, first != kind);
             }
             executor.admit(
                     now, connection, ~id, Frames.readRequest(kind, in).withOptionsOf(options));
         }
     }
 
-    private static Request options(Request frame, byte kind, int database, long timeoutMs) {
+    private static Request options(
+            Request frame, byte kind, int database, long timeoutMs, boolean wantsLastCommit) {
         Request.Builder options = Request.builder(Verb.CALL)
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, frame.longOption(Option.EPOCH, 0))
                 .option(Option.TIMEOUT, timeoutMs + "ms");
+        if (wantsLastCommit) {
+            options.option(Option.LAST_COMMIT);
+        }
         return (kind == Frames.CALL_RESP3 ? options.option(Option.RESP, 3) : options)
                 .build()
                 .in(database);

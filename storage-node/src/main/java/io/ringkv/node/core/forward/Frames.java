@@ -16,6 +16,8 @@ import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.record.Version;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -23,7 +25,7 @@ import java.nio.charset.StandardCharsets;
  *
  * <pre>
  *   request: kind 1 | database 1 | timeout ms 4 | CALL: command in RESP; GET: key; PUT: key, value
- *   reply:   id 8 | flags 1 | [version 16] | [acks] | [block]; with the flag TEXT, only a reply of the text protocol
+ *   reply:   id 8 | flags 1 | [version 16] | [last commit 16] | [acks] | [block]; with the flag TEXT, only a reply of the text protocol
  * </pre>
  *
  * Every field without a width is a length of four bytes and that many bytes. The requests of a frame have consecutive ids.
@@ -37,11 +39,17 @@ final class Frames {
     static final byte CALL_RESP2 = 2;
     static final byte CALL_RESP3 = 3;
 
+    /** A flag in the kind. */
+    static final byte WANTS_LAST_COMMIT = 4;
+
+    private static final String LAST_COMMIT = Option.LAST_COMMIT.wireName();
+
     private static final int TEXT = 1;
     private static final int VALUE = 2;
     private static final int HAS_VERSION = 4;
     private static final int HAS_ACKS = 8;
     private static final int HAS_BLOCK = 16;
+    private static final int HAS_LAST_COMMIT = 32;
 
     private static final Limits UNLIMITED = Limits.DEFAULT.withValueBytesMax(1 << 30);
 
@@ -59,7 +67,8 @@ final class Frames {
     static void writeRequest(Request request, int timeoutMs, ByteBuf out) {
         Invocation command = request.invocation();
         byte callKind = request.longOption(Option.RESP, 2) == 3 ? CALL_RESP3 : CALL_RESP2;
-        out.writeByte(command != null ? callKind : request.verb() == Verb.GET ? GET : PUT);
+        byte kind = command != null ? callKind : request.verb() == Verb.GET ? GET : PUT;
+        out.writeByte(request.has(Option.LAST_COMMIT) ? kind | WANTS_LAST_COMMIT : kind);
         out.writeByte(request.database()).writeInt(timeoutMs);
         if (command != null) {
             out.writeInt((int) RespArray.length(command.words()));
@@ -88,26 +97,29 @@ final class Frames {
     static void writeReply(long id, Reply reply, ByteBuf out) {
         out.writeLong(id);
         Fields fields = reply.fields();
-        Version version =
-                fields.size() > 0 && fields.name(0).equals("v") ? fields.version(0) : null;
+        Version version = fields.version("v");
+        Version lastCommit = fields.version(LAST_COMMIT);
         String acks = reply.field("acks");
         byte[] block = reply.block();
         boolean isValue = reply.status() == Status.VALUE;
         boolean isCommon = (isValue || reply.isOk())
                 && reply.items().isEmpty()
                 && reply.text().isEmpty()
-                && fields.size() == (version == null ? 0 : 1) + (acks == null ? 0 : 1);
+                && fields.size()
+                        == (version == null ? 0 : 1)
+                                + (lastCommit == null ? 0 : 1)
+                                + (acks == null ? 0 : 1);
         if (!isCommon) {
             ReplyEncoder.encode(reply, out.writeByte(TEXT));
             return;
         }
         out.writeByte((isValue ? VALUE : 0)
                 | (version == null ? 0 : HAS_VERSION)
+                | (lastCommit == null ? 0 : HAS_LAST_COMMIT)
                 | (acks == null ? 0 : HAS_ACKS)
                 | (block == null ? 0 : HAS_BLOCK));
-        if (version != null) {
-            out.writeLong(version.term()).writeLong(version.sequence());
-        }
+        writeIfPresent(version, out);
+        writeIfPresent(lastCommit, out);
         if (acks != null) {
             writeField(acks.getBytes(StandardCharsets.US_ASCII), out);
         }
@@ -132,6 +144,8 @@ final class Frames {
         }
         Version version =
                 (flags & HAS_VERSION) == 0 ? null : new Version(in.readLong(), in.readLong());
+        Version lastCommit =
+                (flags & HAS_LAST_COMMIT) == 0 ? null : new Version(in.readLong(), in.readLong());
         String acks = (flags & HAS_ACKS) == 0
                 ? null
                 : new String(readField(in), StandardCharsets.US_ASCII);
@@ -139,7 +153,14 @@ final class Frames {
                 ? Reply.value(readField(in))
                 : (flags & HAS_BLOCK) != 0 ? Reply.ok().withBlock(readField(in)) : Reply.ok();
         reply = version == null ? reply : reply.with("v", version);
+        reply = lastCommit == null ? reply : reply.with(LAST_COMMIT, lastCommit);
         return acks == null ? reply : reply.with("acks", acks);
+    }
+
+    private static void writeIfPresent(@Nullable Version version, ByteBuf out) {
+        if (version != null) {
+            out.writeLong(version.term()).writeLong(version.sequence());
+        }
     }
 
     private static void writeField(byte[] bytes, ByteBuf out) {

@@ -24,7 +24,7 @@ public final class VerbExecutor {
         if (!request.writes()) {
             return ReadReply.of(request.verb(), rows.find(request.key()), rows.nowMs());
         }
-        boolean copies = hasDestination(request);
+        boolean copies = request.verb().hasDestination();
         if (copies && rows.find(request.key()) == null) {
             return Reply.notFound();
         }
@@ -60,11 +60,6 @@ public final class VerbExecutor {
         keys.commit();
     }
 
-    /** Whether the request is a {@code COPY} or a {@code RENAME}. */
-    public static boolean hasDestination(Request request) {
-        return request.verb() == Verb.COPY || request.verb() == Verb.RENAME;
-    }
-
     private static boolean isBlindWrite(Request request) {
         return request.verb() == Verb.PUT
                 && !request.has(Option.IF)
@@ -76,6 +71,6 @@ public final class VerbExecutor {
     public static boolean hasFailed(Request request, Reply reply) {
         return reply.isError()
                 || reply.status() == Status.CONFLICT
-                || hasDestination(request) && reply.status() == Status.NOT_FOUND;
+                || request.verb().hasDestination() && reply.status() == Status.NOT_FOUND;
     }
 }

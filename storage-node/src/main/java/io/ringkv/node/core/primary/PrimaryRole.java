@@ -49,6 +49,7 @@ public final class PrimaryRole extends WriteQuorum {
     private boolean switchingTerm;
     private boolean holdsRequests;
     private boolean isInTransaction;
+    private long lastCommitSequence;
     private boolean awaitsTransaction;
     private int pendingReads;
 
@@ -140,6 +141,15 @@ public final class PrimaryRole extends WriteQuorum {
     /** Whether a batch of cross-slot transactions has locked the slot, or has an intent in it (rule X3). */
     public boolean isInTransaction() {
         return isInTransaction;
+    }
+
+    /** Returns the position at which the last cross-slot transaction has committed, or the start of the term. */
+    public Version lastCommit() {
+        return new Version(term(), lastCommitSequence);
+    }
+
+    public void markCommit() {
+        lastCommitSequence = lastSequence();
     }
 
     public void inTransaction(boolean isLocked) {

@@ -9,6 +9,7 @@ import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
@@ -116,7 +117,10 @@ public final class ReadConfirmation {
      * @param sequence the sequence in the role's term that must be committed first; 0 if the reply shows the recovered
      *     state
      */
-    public void add(Operation operation, PrimaryRole role, long sequence, Reply reply) {
+    public void add(Operation operation, PrimaryRole role, long sequence, Reply result) {
+        Reply reply = operation.request().has(Option.LAST_COMMIT)
+                ? result.with(Option.LAST_COMMIT.wireName(), role.lastCommit())
+                : result;
         if (!enforced && sequence <= role.committed()) {
             replies.complete(operation, reply);
         } else {

@@ -99,7 +99,9 @@ final class Forwarding {
         Client client = forwards.clients.computeIfAbsent(operation.connection(), c -> new Client());
         client.inFlight++;
         int timeoutMs = (int) Math.max(1, (operation.deadline() - now) / 1_000_000);
-        Request request = operation.request();
+        Request request = view.format() < Formats.TRANSACTIONS
+                ? operation.request().toBuilder().without(Option.LAST_COMMIT).build()
+                : operation.request();
         boolean upgrading = view.format() < Format2Bridge.FORMAT_OF_CALLS;
         ForwardHandler handler = new ForwardHandler(operation, forwards, client, count, upgrading);
         if (!upgrading && FrameSender.fits(request)) {

@@ -29,7 +29,7 @@ public final class SlotCounts {
         return keys;
     }
 
-    /** Returns the number of pages of collections, including the garbage lists. */
+    /** Returns the number of pages of collections, including garbage lists and an intent. */
     public long pages() {
         return pages;
     }
@@ -38,7 +38,7 @@ public final class SlotCounts {
         return garbageLists;
     }
 
-    /** Returns the number of rows that are not tombstones. */
+    /** Returns the number of keys and pages. */
     public long liveRows() {
         return keys + pages;
     }
@@ -100,7 +100,8 @@ public final class SlotCounts {
 
     private void addLive(byte[] key, int change) {
         if (PageKeys.isReserved(key)) {
-            pages += change;
+            // The rows of the transaction log stay, and would look like pages that are never freed.
+            pages += PageKeys.isDecision(key) ? 0 : change;
             garbageLists += PageKeys.isGarbageList(key) ? change : 0;
         } else {
             keys += change;

@@ -52,6 +52,14 @@ final class LockedSlots {
         return bytes < bytesMax / 2;
     }
 
+    long bytesMax() {
+        return bytesMax;
+    }
+
+    long bytesLeft() {
+        return Math.max(0, bytesMax - bytes);
+    }
+
     boolean exceedsLimits() {
         return bytes > bytesMax || keys > KEYS_MAX;
     }
@@ -59,7 +67,8 @@ final class LockedSlots {
     Reply tooLarge() {
         return Reply.error(
                 ErrorCode.TOO_LARGE,
-                "a cross-slot transaction reads up to " + KEYS_MAX + " keys and " + (bytesMax >> 20)
+                "a cross-slot transaction reads up to " + KEYS_MAX
+                        + " keys, and reads or writes up to " + (bytesMax >> 20)
                         + " MiB; nothing was written. Split it, or give its keys a common {tag}");
     }
 }

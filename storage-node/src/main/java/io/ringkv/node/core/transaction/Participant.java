@@ -1,6 +1,5 @@
 package io.ringkv.node.core.transaction;
 
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
@@ -10,6 +9,7 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.slot.Slot;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;
@@ -54,11 +54,10 @@ final class Participant {
     private final SlotLocks locks;
     private final DurableWrites durableWrites;
     private final AccessTimes accessTimes;
-    private final long replyBytesMax;
+
     private final List<Vote> votes = new ArrayList<>();
 
     Participant(
-            NodeConfig config,
             RoleTable roles,
             Rows rows,
             DataRequests data,
@@ -71,7 +70,6 @@ final class Participant {
         this.locks = locks;
         this.durableWrites = durableWrites;
         this.accessTimes = accessTimes;
-        this.replyBytesMax = config.bounds().limits().transactionBytesMax();
     }
 
     void request(long now, Request request, Consumer<Reply> respond) {
@@ -79,13 +77,20 @@ final class Participant {
         Step step = Step.of(request);
         switch (step) {
             case LOCK ->
-                respond.accept(lock(now, batch, LockRequest.decode(request.requiredValue())));
+                respond.accept(lock(
+                        now,
+                        batch,
+                        LockRequest.decode(request.requiredValue()),
+                        request.longOption(Option.COUNT, 0)));
             case PREPARE, VALIDATE ->
                 vote(now, step, batch, Intent.Prepared.decode(request.requiredValue()), respond);
             default -> {
                 // The manager has given up on whatever it has not been told yet.
                 sendVotesIf(vote -> vote.batch.compareTo(batch) <= 0);
-                locks.resolve(now, lock -> lock.batch.equals(batch), step == Step.COMMIT);
+                locks.resolve(
+                        now,
+                        lock -> lock.batch.equals(batch) || !lock.role.rules().isEnabled(Rule.X6),
+                        step == Step.COMMIT);
                 respond.accept(Reply.ok());
             }
         }
@@ -103,7 +108,7 @@ final class Participant {
         return role != null && isAvailable ? locks.tryLock(now, role, batch) : null;
     }
 
-    private Reply lock(long now, Version batch, List<LockRequest> requests) {
+    private Reply lock(long now, Version batch, List<LockRequest> requests, long replyBytesMax) {
         List<LockReply> replies = new ArrayList<>(requests.size());
         long bytes = 0;
         for (LockRequest request : requests) {

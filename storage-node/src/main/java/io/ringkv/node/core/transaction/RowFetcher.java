@@ -59,7 +59,10 @@ final class RowFetcher {
         byNode.forEach((node, requests) -> participants.call(
                 now,
                 node,
-                Step.LOCK.request(batch, LockRequest.encode(requests)).build(),
+                Step.LOCK
+                        .request(batch, LockRequest.encode(requests))
+                        .option(Option.COUNT, slots.bytesLeft() / byNode.size())
+                        .build(),
                 block -> {
                     Map<Integer, LockReply> replies = new LinkedHashMap<>();
                     if (block != null) {

@@ -109,6 +109,9 @@ final class SlotLocks {
                         intentKey(slot),
                         Row.tombstone(slot, PageKeys.intent(slot), Version.NONE, null));
         data.writes().changes().write(role, changes);
+        if (commits && role.rules().isEnabled(Rule.X10)) {
+            role.markCommit();
+        }
     }
 
     private void release(SlotLock lock) {
@@ -126,6 +129,10 @@ final class SlotLocks {
     }
 
     void tick(long now) {
-        resolve(now, lock -> !lock.hasIntent && now - lock.confirmedAt > SILENCE_NANOS_MAX, false);
+        resolve(
+                now,
+                lock -> (!lock.hasIntent || !lock.role.rules().isEnabled(Rule.X5))
+                        && now - lock.confirmedAt > SILENCE_NANOS_MAX,
+                false);
     }
 }

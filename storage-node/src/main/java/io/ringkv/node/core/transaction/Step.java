@@ -7,7 +7,7 @@ import io.ringkv.protocol.record.Version;
 
 /** The messages of the verb {@code TRANSACTION}. Each names its batch, so that a late one does no harm (rule X6). */
 enum Step {
-    /** Locks slots and reads rows; see {@link LockRequest} and {@link LockReply}. */
+    /** Locks slots and reads rows, until they exceed {@code --count} bytes; see {@link LockRequest} and {@link LockReply}. */
     LOCK,
     /** Appends intents. The reply, once they are on disk, lists the slots that have refused. */
     PREPARE,

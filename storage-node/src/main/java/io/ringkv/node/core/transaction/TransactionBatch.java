@@ -4,6 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Audience;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -88,7 +89,7 @@ final class TransactionBatch {
         this.services = services;
         this.role = role;
         this.id = services.log.openBatch();
-        this.slots = new LockedSlots(services.config.bounds().limits().transactionBytesMax());
+        this.slots = new LockedSlots(services.config.bounds().crossSlotBytes());
         this.all = transactions;
         this.pending = new ArrayList<>(transactions);
         for (Transaction transaction : transactions) {
@@ -235,6 +236,9 @@ final class TransactionBatch {
         phase = Phase.PREPARING;
         evaluated.forEach(each -> usedSlots.addAll(each.slots));
         writes = usedSlots.stream().anyMatch(slot -> !slots.get(slot).changes.isEmpty());
+        if (writes && !role.rules().isEnabled(Rule.X2)) {
+            usedSlots.removeIf(slot -> slots.get(slot).changes.isEmpty());
+        }
         Map<String, List<Intent.Prepared>> byNode = new TreeMap<>();
         for (int number : usedSlots) {
             LockedSlot slot = slots.get(number);

@@ -60,6 +60,7 @@ final class TransactionManager implements StatsSource {
     private long completed;
     private long batches;
     private long waitedNanos;
+    private final RecentRate recent = new RecentRate();
 
     TransactionManager(TransactionBatch.Services services, DurableView views) {
         this.services = services;
@@ -104,6 +105,7 @@ final class TransactionManager implements StatsSource {
     }
 
     void tick(long now) {
+        recent.update(now, completed, waitedNanos);
         hasChanged = true;
         replyIf(each -> !each.isInBatch && each.deadline <= now, TIMED_OUT);
         if (batch != null && batch.isDeciding()) {
@@ -194,6 +196,9 @@ final class TransactionManager implements StatsSource {
         return stats.withItem(StatsSource.count("transactions", completed))
                 .withItem(StatsSource.count("transaction-batches", batches))
                 .withItem(StatsSource.count("transaction-wait-us", waitedNanos / 1_000))
+                .withItem(StatsSource.count("transactions-per-second", recent.perSecond()))
+                .withItem(StatsSource.count(
+                        "transaction-recent-wait-us", recent.meanWaitNanos() / 1_000))
                 .withItem(StatsSource.count("transactions-queued", queue.size()));
     }
 }

@@ -4,7 +4,6 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.multikey.RowKeyStore;
-import io.ringkv.node.core.multikey.VerbExecutor;
 import io.ringkv.node.core.request.StoredReply;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.write.SlotChanges;
@@ -98,7 +97,7 @@ final class TransactionResult {
             if (state != null && !state.hasSpace() && needsSpace(rows)) {
                 return WriteAdmission.FULL;
             }
-            if (size > rows.limits().protocol().transactionBytesMax()) {
+            if (size > slots.bytesMax()) {
                 return slots.tooLarge();
             }
         }
@@ -175,7 +174,7 @@ final class TransactionResult {
         if (version == null) {
             return reply;
         }
-        byte[] key = VerbExecutor.hasDestination(part) ? part.arguments().get(1) : part.key();
+        byte[] key = part.verb().hasDestination() ? part.arguments().get(1) : part.key();
         LockReply state = slots.get(Slots.of(transaction.request.database(), key)).state;
         return state != null && version.compareTo(state.position()) <= 0
                 ? reply

@@ -6,6 +6,7 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
@@ -134,7 +135,9 @@ final class TransactionSender implements Peers.Listener {
                 .tag(null)
                 .option(Option.CROSS_SLOT, operation.connection())
                 .option(Option.FORWARDED);
-        OwnRequestIds.Id id = request.writes() && !request.has(Option.REQUEST_ID)
+        OwnRequestIds.Id id = request.writes()
+                        && !request.has(Option.REQUEST_ID)
+                        && config.rules().isEnabled(Rule.X9)
                 ? replies.ownIds().next(operation.arrivedAt(), operation.slot())
                 : null;
         if (id != null) {

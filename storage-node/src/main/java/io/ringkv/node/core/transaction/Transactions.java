@@ -56,8 +56,7 @@ public final class Transactions implements StatsSource {
         this.replies = replies;
         this.durableWrites = new DurableWrites(durableEffects, peers);
         this.locks = new SlotLocks(rows, data);
-        this.participant =
-                new Participant(config, roles, rows, data, locks, durableWrites, accessTimes);
+        this.participant = new Participant(roles, rows, data, locks, durableWrites, accessTimes);
         TransactionLog log = new TransactionLog(roles, rows, data, durableWrites);
         this.outcomes = new OutcomeQueries(config, views, peers, locks, log);
         Participants participants = new Participants(config, views, peers, participant);

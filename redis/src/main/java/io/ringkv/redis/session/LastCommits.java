@@ -1,0 +1,32 @@
+package io.ringkv.redis.session;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * For each slot, the last cross-slot transaction that a reply has reported. The connections of one event loop share it,
+ * so that a {@link SplitRead} is rarely the first to hear of one.
+ */
+public final class LastCommits {
+    private @Nullable Version[] bySlot = {};
+
+    @Nullable
+    Version of(int slot) {
+        return bySlot.length == 0 ? null : bySlot[slot];
+    }
+
+    /** Returns the commit that the reply reports; null for a refusal, and at consistency level one. */
+    @Nullable
+    Version learn(int slot, Reply reply) {
+        Version reported = reply.fields().version(Option.LAST_COMMIT.wireName());
+        if (reported != null && !reported.equals(of(slot))) {
+            bySlot = bySlot.length == 0 ? new Version[Slots.ALL] : bySlot;
+            bySlot[slot] = reported;
+        }
+        return reported;
+    }
+}
