@@ -126,6 +126,11 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
+    public boolean hasWaitingCommand() {
+        return session.hasWaitingCommand();
+    }
+
+    @Override
     public boolean isInReply() {
         return session.continuesCommand();
     }

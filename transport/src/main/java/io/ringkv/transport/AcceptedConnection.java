@@ -231,7 +231,13 @@ final class AcceptedConnection extends PausableConnection {
 
     @Override
     boolean watchesForClose() {
-        return responder.blocked() != null && received().readableBytes() < READ_BYTES_MAX;
+        return (responder.blocked() != null || hasWaitingRedisCommand())
+                && received().readableBytes() < READ_BYTES_MAX;
+    }
+
+    private boolean hasWaitingRedisCommand() {
+        return negotiator.isResp()
+                && (barrier.hasWaitingRequest() || negotiator.codec().hasWaitingCommand());
     }
 
     private void serve(long now, Actor actor, Request request) {
@@ -324,6 +330,10 @@ final class AcceptedConnection extends PausableConnection {
         turns().input(actor -> {
             if (negotiator.isResp() && responder.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
                 actor.abandoned(id());
+                // The client may have repeated the command elsewhere, and written its keys since.
+                if (hasWaitingRedisCommand()) {
+                    closeAfterReplies();
+                }
             }
             if (!paused()) {
                 finishInput();

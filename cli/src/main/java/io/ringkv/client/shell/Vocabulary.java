@@ -26,6 +26,13 @@ public final class Vocabulary {
 
     private static final int KEYS_MAX = 1_000;
 
+    private static final Set<Option> INTERNAL_OPTIONS = Set.of(
+            Option.FORWARDED,
+            Option.ID_OF_NODE,
+            Option.CROSS_SLOT,
+            Option.STORE_ID,
+            Option.LAST_COMMIT);
+
     private final Map<String, List<String>> commands = new LinkedHashMap<>();
     private final Map<String, List<String>> commandArguments;
     private final Set<String> keys = new LinkedHashSet<>();
@@ -149,7 +156,7 @@ public final class Vocabulary {
         List<String> all = new ArrayList<>();
         for (Option option : Option.values()) {
             // Skip internal and framing options, which users do not type.
-            if (verb.supports(option) && option != Option.FORWARDED && !option.framing()) {
+            if (verb.supports(option) && !INTERNAL_OPTIONS.contains(option) && !option.framing()) {
                 all.addAll(withValues(option, prefix));
             }
         }

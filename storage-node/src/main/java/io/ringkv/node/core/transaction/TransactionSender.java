@@ -124,7 +124,7 @@ final class TransactionSender implements Peers.Listener {
     /** @param origin the slot in which the operation has started and found that it needs others; otherwise null */
     void add(Operation operation, @Nullable PrimaryRole origin) {
         Request request = operation.request();
-        Reply refusal = operation.level() == Operation.Level.ALL
+        Reply refusal = request.writes() && operation.level() == Operation.Level.ALL
                 ? LEVEL_ALL
                 : data.writes().requestIds().refusal(request, RequestIds.of(request), 0);
         if (refusal != null) {
