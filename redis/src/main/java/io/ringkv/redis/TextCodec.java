@@ -44,6 +44,9 @@ public final class TextCodec implements ClientCodec {
      */
     private record SessionCommand(@Nullable String tag, Request options, boolean raw) {}
 
+    /** A request or placeholder that the session has made for a command. */
+    private record Part(Inbound inbound, SessionCommand owner) {}
+
     /** Marks a request that is not part of a Redis command. */
     private static final SessionCommand PLAIN =
             new SessionCommand(null, Request.of(Verb.PING), false);
@@ -62,12 +65,20 @@ public final class TextCodec implements ClientCodec {
      */
     private final Deque<SessionCommand> owners = new ArrayDeque<>();
 
-    private SessionCommand current = PLAIN;
+    private final Deque<Part> unsent = new ArrayDeque<>(0);
+
+    /** Whether a reply has led to some of the unsent parts. */
+    private boolean isRepeating;
+
+    private boolean allowsOutOfOrder;
+
+    /** Whether the next request must wait for the reads that may be repeated. */
+    private boolean keepsOrder;
 
     /** Created by the first Redis command. */
     private @Nullable Session session;
 
-    /** The request that waits until the server knows its users. */
+    /** The request that waits until the server knows its users, or a {@code QUIT} that waits for reads. */
     private @Nullable Request delayed;
 
     /**
@@ -108,13 +119,24 @@ public final class TextCodec implements ClientCodec {
                 return found;
             }
         }
-        Inbound fromSession = session == null ? null : session.poll();
-        if (fromSession != null) {
-            owners.add(current);
+        Part part = unsent.poll();
+        isRepeating &= !unsent.isEmpty();
+        if (part == null) {
+            return null;
         }
-        return fromSession instanceof Request request
-                ? TextTransactionGuard.inheritOptions(current.options, request)
-                : fromSession;
+        owners.add(part.owner);
+        return part.inbound instanceof Request request
+                ? TextTransactionGuard.inheritOptions(part.owner.options, request)
+                : part.inbound;
+    }
+
+    /** Takes the session's new requests, which all belong to this command. Returns whether there were any. */
+    private boolean takeParts(Session from, SessionCommand owner) {
+        boolean hasParts = from.hasRequests();
+        for (Inbound next = from.poll(); next != null; next = from.poll()) {
+            unsent.add(new Part(next, owner));
+        }
+        return hasParts;
     }
 
     private static boolean isUntagged(Inbound found) {
@@ -127,7 +149,9 @@ public final class TextCodec implements ClientCodec {
 
     /** Returns the request to serve, or its refusal; null if it is delayed, or was passed to the session. */
     private @Nullable Inbound accept(Request request) {
-        if (login.mustDelay(request)) {
+        allowsOutOfOrder |= request.verb() == Verb.HELLO && request.has(Option.OOO);
+        keepsOrder |= request.verb() == Verb.QUIT;
+        if (login.mustDelay(request) || waitsForReads()) {
             delayed = request;
             return null;
         }
@@ -185,11 +209,12 @@ public final class TextCodec implements ClientCodec {
         }
         CallRequests.requireValueLengths(words, limits);
         transactions.checkCommand(command, call, inTransaction, client.database());
-        current = new SessionCommand(call.tag(), Request.of(Verb.CALL).withOptionsOf(call), raw);
-        run(
-                words,
-                database,
-                call.has(Option.RESP) ? call.longOption(Option.RESP, 2) == 3 : client.resp3());
+        keepsOrder = !allowsOutOfOrder || call.tag() == null;
+        boolean resp3 =
+                call.has(Option.RESP) ? call.longOption(Option.RESP, 2) == 3 : client.resp3();
+        takeParts(
+                run(words, database, resp3),
+                new SessionCommand(call.tag(), Request.of(Verb.CALL).withOptionsOf(call), raw));
         return null;
     }
 
@@ -202,7 +227,7 @@ public final class TextCodec implements ClientCodec {
     }
 
     /** Runs a command with the database and the RESP version from its options, then restores the connection's own. */
-    private void run(List<byte[]> words, int database, boolean resp3) {
+    private Session run(List<byte[]> words, int database, boolean resp3) {
         if (session == null) {
             session = new Session(
                     RedisCommands.TABLE,
@@ -224,6 +249,7 @@ public final class TextCodec implements ClientCodec {
         if (resp3 != selectedResp3) {
             client.resp3(selectedResp3);
         }
+        return session;
     }
 
     @Override
@@ -235,6 +261,7 @@ public final class TextCodec implements ClientCodec {
             return;
         }
         byte[] resp = completedReply(session, reply, out.alloc());
+        isRepeating |= takeParts(session, owner);
         if (resp != null) {
             ReplyEncoder.encode(TextReplies.of(resp, owner.raw).withTag(owner.tag), out);
         }
@@ -266,17 +293,30 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public boolean isPaused() {
-        return delayed != null && login.waitsForUsers() || session != null && session.mustWait();
+        return unsent.isEmpty()
+                && (delayed != null && login.waitsForUsers()
+                        || session != null && session.mustWait()
+                        || waitsForReads());
+    }
+
+    private boolean waitsForReads() {
+        return keepsOrder && session != null && session.mayRepeatRead();
+    }
+
+    @Override
+    public boolean isInReply() {
+        return isRepeating;
     }
 
     @Override
     public boolean isBetweenCommands() {
-        return session == null || !session.hasRequests();
+        return unsent.isEmpty();
     }
 
     @Override
     public @Nullable Refusal onEndOfInput(ByteBuf in) {
-        return decoder.onEndOfInput(in);
+        keepsOrder = true;
+        return waitsForReads() ? null : decoder.onEndOfInput(in);
     }
 
     private long sessionBytes() {

@@ -37,9 +37,14 @@ class SeedsTest {
         assertThat(outcome.problems()).isEmpty();
     }
 
-    /** Seeds cut the power only where every write is synced, and there X4 changes nothing. */
+    /**
+     * Seeds cut the power only where every write is synced, and there X4 changes nothing. X2 needs a lock that is lost
+     * between two steps of one batch, which is too rare.
+     */
     @ParameterizedTest
-    @EnumSource(names = "X4", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"X2", "X4"},
+            mode = EnumSource.Mode.EXCLUDE)
     @Tag("long")
     void random_seeds_find_a_violation_for_each_disabled_rule(Rule rule) {
         for (long seed = 1; seed <= 500; seed++) {

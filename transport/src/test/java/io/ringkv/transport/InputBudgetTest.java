@@ -6,6 +6,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -230,5 +232,19 @@ class InputBudgetTest {
         assertThat(actor.abandonments).hasValue(0);
         redisClient.close();
         Wait.until(() -> actor.abandonments.get() == 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MGET held b\r\nSET a 1\r\n", "GET held\r\nRENAME a b\r\n"})
+    void aWriteThatWaitsForEarlierCommandsIsAbandonedWithThem(String commands) throws IOException {
+        Socket client = connect();
+        send(client, "*1\r\n$4\r\nPING\r\n" + commands);
+        Wait.until(() -> actor.requests.get() > 0);
+        long before = actor.ticks.get();
+        Wait.until(() -> actor.ticks.get() > before + 10);
+        long started = actor.requests.get();
+        client.shutdownOutput();
+        Wait.until(() -> actor.disconnects.get() == 1);
+        assertThat(actor.requests).hasValue(started);
     }
 }

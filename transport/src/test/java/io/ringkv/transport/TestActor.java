@@ -36,6 +36,10 @@ final class TestActor implements Actor {
     volatile String error = "";
 
     private final List<Runnable> delayedReplies = new ArrayList<>();
+
+    /** The replies for the key {@code held}, which are sent once a client has abandoned its requests. */
+    private final List<Runnable> heldReplies = new ArrayList<>();
+
     private volatile Runnable onTurnEnd = () -> {};
     private final Network network;
     private final int valueBytes;
@@ -97,7 +101,9 @@ final class TestActor implements Actor {
         if (key.equals("never")) {
             return;
         }
-        if (key.startsWith("later")) {
+        if (key.equals("held")) {
+            heldReplies.add(respond);
+        } else if (key.startsWith("later")) {
             delayedReplies.add(respond);
             peakDelayed.accumulateAndGet(delayedReplies.size(), Math::max);
         } else {
@@ -142,6 +148,8 @@ final class TestActor implements Actor {
     @Override
     public void abandoned(long connection) {
         abandonments.incrementAndGet();
+        delayedReplies.addAll(heldReplies);
+        heldReplies.clear();
     }
 
     /** Sends the delayed replies on every second tick. */

@@ -71,8 +71,7 @@ final class DataCommands {
         if (commits == null || mayBeTorn) {
             session.send(fanOut.requests(), fanOut.newMerger());
         } else {
-            session.send(new SplitRead(
-                    session.splitReads(), commits, fanOut, inClientProtocol(args, client)));
+            session.send(new SplitRead(commits, fanOut, inClientProtocol(args, client)));
         }
     }
 

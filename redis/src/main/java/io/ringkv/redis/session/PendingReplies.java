@@ -40,6 +40,10 @@ final class PendingReplies {
         queue.add(new Pending(handler, client.resp3(), client.isSilent()));
     }
 
+    void moveOldestToEnd() {
+        queue.add(queue.remove());
+    }
+
     int size() {
         return queue.size();
     }

@@ -57,8 +57,8 @@ public final class Session {
     private final LongPredicate mayHold;
     private final WallClock clock;
     private final Deque<Inbound> outbox = new ArrayDeque<>();
-    private final SplitReads splitReads = new SplitReads(outbox);
     private final PendingReplies pending;
+    private final SplitReads splitReads;
     private final Transaction transaction = new Transaction();
     private final ScriptRoutes scriptRoutes = new ScriptRoutes();
 
@@ -91,6 +91,7 @@ public final class Session {
         this.mayHold = mayHold;
         this.clock = clock;
         this.pending = new PendingReplies(client);
+        this.splitReads = new SplitReads(outbox, pending);
     }
 
     CommandTable table() {
@@ -111,10 +112,6 @@ public final class Session {
 
     ScriptRoutes scriptRoutes() {
         return scriptRoutes;
-    }
-
-    SplitReads splitReads() {
-        return splitReads;
     }
 
     public Transaction transaction() {
@@ -264,9 +261,13 @@ public final class Session {
         }
     }
 
+    /** In the text protocol other requests bypass the session, so the codec keeps the order. */
     void send(SplitRead read) {
-        pending.add(read);
-        splitReads.send(read);
+        if (client.usesText()) {
+            splitReads.sendUnordered(read);
+        } else {
+            splitReads.sendInOrder(read);
+        }
     }
 
     /** Like {@link #send(List, ReplyHandler)}, but no further command is read until the reply is written. */
@@ -351,6 +352,11 @@ public final class Session {
         return awaitsChunk || splitReads.hasUnsentRepetition();
     }
 
+    /** Whether a read without a reply may need more requests. */
+    public boolean mayRepeatRead() {
+        return splitReads.hasReadsInFlight();
+    }
+
     /** Whether the newest command has requests that cannot be polled yet. */
     public boolean hasWaitingCommand() {
         return splitReads.hasWaitingCommand();
@@ -373,8 +379,7 @@ public final class Session {
                 && (awaitsChunk
                         || pausingCommands > 0
                         || splitReads.hasWaitingCommand()
-                        // The text protocol takes every request for one of the newest command.
-                        || splitReads.hasReadsInFlight() && (hasInputEnded || client.usesText())
+                        || hasInputEnded && mayRepeatRead()
                         || login.waitsForUsers()
                         || pending.heldBytes() > PENDING_BYTES_MAX);
     }

@@ -16,13 +16,21 @@ import java.util.List;
  * (rule X10). A slot with an intent serves no read, so a transaction that was decided before the command began is seen
  * whole. Each reply names its slot's last transaction; unless all of those were known before, the command is repeated.
  */
-final class SplitRead implements ReplyHandler {
+final class SplitRead {
+    enum Progress {
+        INCOMPLETE,
+        /** The command's reply has been written. */
+        COMPLETE,
+        /** All replies have arrived, but the command must be repeated. */
+        CONFLICT
+    }
+
+    /** Further attempts are cross-slot transactions, which cannot conflict. */
+    private static final int SPLIT_ATTEMPTS = 2;
+
     private static final Request OPTIONS =
             Request.builder(Verb.CALL).option(Option.LAST_COMMIT).build();
-    private static final String NOT_REPEATED =
-            "TRYAGAIN the connection is closing, and the keys may have changed while they were read";
 
-    private final SplitReads queue;
     private final LastCommits commits;
     private final SlotFanOut fanOut;
     private final List<Request> parts;
@@ -31,13 +39,13 @@ final class SplitRead implements ReplyHandler {
 
     private ReplyHandler merger = ReplyHandlers.RAW;
     private List<Request> sent = List.of();
+    private int attempts;
     private int received;
     private boolean mayBeTorn;
     private boolean hasFailed;
 
     /** @param whole the command as one request */
-    SplitRead(SplitReads queue, LastCommits commits, SlotFanOut fanOut, Request whole) {
-        this.queue = queue;
+    SplitRead(LastCommits commits, SlotFanOut fanOut, Request whole) {
         this.commits = commits;
         this.fanOut = fanOut;
         this.parts = fanOut.requests().stream()
@@ -50,7 +58,8 @@ final class SplitRead implements ReplyHandler {
     }
 
     /** Starts an attempt, and returns its requests. */
-    List<Request> begin(boolean asTransaction) {
+    List<Request> begin() {
+        boolean asTransaction = ++attempts > SPLIT_ATTEMPTS;
         for (int i = 0; i < knownBefore.length; i++) {
             knownBefore[i] = commits.of(parts.get(i).slot());
         }
@@ -72,22 +81,12 @@ final class SplitRead implements ReplyHandler {
         return ++received == sent.size();
     }
 
-    @Override
-    public boolean accept(Reply reply, RespWriter out) {
-        if (queue.discards(reply)) {
-            return false;
-        }
+    Progress accept(Reply reply, RespWriter out) {
         boolean isLast = observe(reply);
-        if (!isLast || !mayBeTorn || hasFailed) {
-            merger.accept(reply, out);
-        } else if (queue.tryRepeat()) {
-            return false;
-        } else {
-            out.error(NOT_REPEATED);
+        if (isLast && mayBeTorn && !hasFailed) {
+            return Progress.CONFLICT;
         }
-        if (isLast) {
-            queue.completeOldest();
-        }
-        return isLast;
+        merger.accept(reply, out);
+        return isLast ? Progress.COMPLETE : Progress.INCOMPLETE;
     }
 }

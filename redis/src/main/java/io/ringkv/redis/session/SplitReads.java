@@ -2,6 +2,8 @@ package io.ringkv.redis.session;
 
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.session.SplitRead.Progress;
+import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,12 +11,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Keeps the {@link SplitRead}s of a connection in order with its other commands. A repetition must not see what a later
- * command has done, so that one waits. Consecutive reads travel together, and are repeated together: once as they are,
- * and then as cross-slot transactions, which cannot conflict.
+ * Sends and repeats the {@link SplitRead}s of a connection. Where commands take effect in order, a repetition must not
+ * see what a later command has done, so that one waits. Consecutive reads travel together, and are repeated together.
  */
 final class SplitReads {
+    private static final String NOT_REPEATED =
+            "TRYAGAIN the connection is closing, and the keys may have changed while they were read";
+
     private final Deque<Inbound> outbox;
+    private final PendingReplies pending;
     private final Deque<SplitRead> inFlight = new ArrayDeque<>(0);
 
     /** The reads whose replies are still to come, although they will be repeated. */
@@ -24,11 +29,13 @@ final class SplitReads {
     private final Deque<Inbound> waiting = new ArrayDeque<>(0);
     private @Nullable SplitRead waitingRead;
 
-    private int repetitions;
+    private int unorderedInFlight;
+    private boolean isRepeating;
     private boolean mayRepeat = true;
 
-    SplitReads(Deque<Inbound> outbox) {
+    SplitReads(Deque<Inbound> outbox, PendingReplies pending) {
         this.outbox = outbox;
+        this.pending = pending;
     }
 
     /** Sends a request or placeholder of any other command. */
@@ -36,17 +43,37 @@ final class SplitReads {
         (inFlight.isEmpty() ? outbox : waiting).add(next);
     }
 
-    void send(SplitRead read) {
-        if (repetitions == 0 && waiting.isEmpty()) {
+    void sendInOrder(SplitRead read) {
+        pending.add((reply, out) -> acceptInOrder(read, reply, out));
+        begin(read);
+    }
+
+    /** Sends a read that later commands do not wait for. If it is repeated, its reply follows theirs. */
+    void sendUnordered(SplitRead read) {
+        pending.add((reply, out) -> {
+            Progress progress = read.accept(reply, out);
+            if (progress == Progress.CONFLICT) {
+                pending.moveOldestToEnd();
+                outbox.addAll(read.begin());
+            }
+            unorderedInFlight -= progress == Progress.COMPLETE ? 1 : 0;
+            return progress == Progress.COMPLETE;
+        });
+        unorderedInFlight++;
+        outbox.addAll(read.begin());
+    }
+
+    private void begin(SplitRead read) {
+        if (!isRepeating && waiting.isEmpty()) {
             inFlight.add(read);
-            outbox.addAll(read.begin(false));
+            outbox.addAll(read.begin());
         } else {
             waitingRead = read;
         }
     }
 
     boolean hasReadsInFlight() {
-        return !inFlight.isEmpty();
+        return !inFlight.isEmpty() || unorderedInFlight > 0;
     }
 
     boolean hasWaitingCommand() {
@@ -54,7 +81,7 @@ final class SplitReads {
     }
 
     boolean hasUnsentRepetition() {
-        return repetitions > 0 && !outbox.isEmpty();
+        return isRepeating && !outbox.isEmpty();
     }
 
     /** For a caller that will send no more requests. */
@@ -62,42 +89,47 @@ final class SplitReads {
         mayRepeat = false;
     }
 
-    /** Repeats the oldest read, which has all its replies, and the later ones once they have theirs. */
-    boolean tryRepeat() {
-        if (mayRepeat) {
-            repetitions++;
+    private boolean acceptInOrder(SplitRead oldest, Reply reply, RespWriter out) {
+        if (!superseded.isEmpty()) {
+            if (superseded.getFirst().observe(reply)) {
+                superseded.remove();
+                repeatIfReady();
+            }
+            return false;
+        }
+        Progress progress = oldest.accept(reply, out);
+        if (progress == Progress.INCOMPLETE) {
+            return false;
+        }
+        if (progress == Progress.CONFLICT && mayRepeat) {
+            isRepeating = true;
             inFlight.stream().skip(1).forEach(superseded::add);
             repeatIfReady();
+            return false;
         }
-        return mayRepeat;
-    }
-
-    /** Returns true if the reply belongs to a read that will be repeated. */
-    boolean discards(Reply reply) {
-        SplitRead owner = superseded.peek();
-        if (owner != null && owner.observe(reply)) {
-            superseded.remove();
-            repeatIfReady();
+        if (progress == Progress.CONFLICT) {
+            out.error(NOT_REPEATED);
         }
-        return owner != null;
+        completeOldest();
+        return true;
     }
 
     private void repeatIfReady() {
         if (superseded.isEmpty()) {
-            inFlight.forEach(read -> outbox.addAll(read.begin(repetitions > 1)));
+            inFlight.forEach(read -> outbox.addAll(read.begin()));
         }
     }
 
-    void completeOldest() {
+    private void completeOldest() {
         inFlight.remove();
         if (inFlight.isEmpty()) {
-            repetitions = 0;
+            isRepeating = false;
             outbox.addAll(waiting);
             waiting.clear();
             SplitRead next = waitingRead;
             waitingRead = null;
             if (next != null) {
-                send(next);
+                begin(next);
             }
         }
     }
