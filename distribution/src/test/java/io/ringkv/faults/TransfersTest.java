@@ -48,6 +48,9 @@ class TransfersTest extends FaultTestBase {
             });
         }
 
+        // Comparing the replicas has stopped the nodes.
+        cluster.startAll();
+        cluster.awaitHealthy();
         bank.audit(dir, node(0), backups);
     }
 }
