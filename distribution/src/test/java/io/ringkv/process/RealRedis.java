@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A redis-server from Debian's package, without persistence. */
+/** A redis-server without persistence; by default that of Debian's package. */
 final class RealRedis implements AutoCloseable {
     private final Path dir = Files.createTempDirectory("ringkv-redis");
     private final int port = Tool.freePort();
@@ -26,7 +26,7 @@ final class RealRedis implements AutoCloseable {
         return new RealRedis("redis-server-7.2", List.of());
     }
 
-    private RealRedis(String program, List<String> options) throws IOException {
+    RealRedis(String program, List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 program, "--bind", "127.0.0.1", "--port", Integer.toString(port), "--save", ""));
         command.addAll(options);
@@ -36,9 +36,17 @@ final class RealRedis implements AutoCloseable {
                 .start();
         Await.until("redis-server answers", Duration.ofSeconds(30), () -> {
             try (RespWire wire = new RespWire(port)) {
-                return wire.call("PING").equals("+PONG\r\n");
+                return wire.call("PING").matches("(?s)(\\+PONG|-NOAUTH).*");
             }
         });
+    }
+
+    Path dir() {
+        return dir;
+    }
+
+    String address() {
+        return "127.0.0.1:" + port;
     }
 
     int port() {

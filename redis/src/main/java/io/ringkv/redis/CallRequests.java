@@ -85,7 +85,7 @@ public final class CallRequests {
         return call.resolved(args);
     }
 
-    static void requireValueLengths(List<byte[]> words, Limits limits) throws RespException {
+    public static void requireValueLengths(List<byte[]> words, Limits limits) throws RespException {
         for (int i = 0; i < words.size(); i++) {
             if (words.get(i).length > Math.max(limits.valueBytesMax(), limits.keyBytesMax())) {
                 throw RespException.valueTooLong();

@@ -5,6 +5,7 @@ import io.ringkv.redis.bits.BitFields;
 import io.ringkv.redis.bits.HyperLogLogCommands;
 import io.ringkv.redis.command.CommandTable;
 import io.ringkv.redis.geo.GeoCommands;
+import io.ringkv.redis.rdb.DumpCommands;
 import io.ringkv.redis.server.AclCommands;
 import io.ringkv.redis.server.ClientCommands;
 import io.ringkv.redis.server.ClusterCommands;
@@ -62,6 +63,7 @@ public final class RedisCommands {
                     SortCommand.ALL,
                     LcsCommand.ALL,
                     KeyCommands.ALL,
+                    DumpCommands.ALL,
                     ExpiryCommands.ALL,
                     ScanCommands.ALL,
                     TransactionCommands.ALL,

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A part of a collection in a backup or an export: some of the Redis commands that rebuild it, few enough for one atomic
@@ -56,6 +57,13 @@ public record CollectionPart(
             case STREAM -> List.of("XADD", "XSETID", "XGROUP", "XCLAIM", "XDEL", "XTRIM");
             case STRING -> throw new IllegalArgumentException("a string has a value, not commands");
         };
+    }
+
+    /** Returns the command for a stream without entries, which no command creates directly. */
+    public static List<byte[]> emptyStream() {
+        return Stream.of("XADD", "MAXLEN", "0", "0-1", "x", "y")
+                .map(word -> word.getBytes(StandardCharsets.US_ASCII))
+                .toList();
     }
 
     public static String name(List<byte[]> command) {

@@ -14,7 +14,7 @@ public final class PartBuilder {
     public static final int WORD_BYTES = 16;
 
     /** The replies to all commands must fit under one request id. */
-    private static final int COMMANDS_MAX = 250;
+    public static final int COMMANDS_MAX = 250;
 
     private final byte[] key;
     private final ValueType type;

@@ -75,6 +75,11 @@ public final class Keyspace {
         }
     }
 
+    /** Adds a keyspace notification that is the same for all types. */
+    public void addGenericEvent(String name, byte[] key) {
+        store.addEvent(KeyEvents.GENERIC, name, key);
+    }
+
     /** See {@link KeyStore#publish}. */
     long publish(Message message) throws RespException {
         return store.publish(message);
@@ -272,8 +277,12 @@ public final class Keyspace {
      * old value. A command has one such destination at most.
      */
     public Head replace(byte[] key, ValueType type) {
+        return replace(key, type, NO_EXPIRY);
+    }
+
+    public Head replace(byte[] key, ValueType type, long expiryMs) {
         Head head = new Head(pages(key), Entry.empty());
-        replacement = new Opened(key, type, head, NO_EXPIRY, true);
+        replacement = new Opened(key, type, head, expiryMs, true);
         return head;
     }
 

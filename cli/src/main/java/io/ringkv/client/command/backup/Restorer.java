@@ -2,10 +2,10 @@ package io.ringkv.client.command.backup;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.command.bulk.RequestPipeline;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.content.PartRequests;
+import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;

@@ -2,6 +2,7 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;

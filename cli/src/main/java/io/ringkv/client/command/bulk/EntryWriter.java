@@ -1,5 +1,6 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Csv;
@@ -25,8 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Writes keys and their values in one file format. */
-public final class EntryWriter {
+/** Writes keys and their values in one of the text formats. */
+public final class EntryWriter implements KeyWriter {
     static final String KEY = "key";
     static final String VALUE = "value";
     /** When the key expires, in milliseconds since 1970. */
@@ -66,8 +67,8 @@ public final class EntryWriter {
         }
     }
 
-    /** Throws if this format cannot hold a collection. */
-    void requireCollections(byte[] key, ValueType type) {
+    @Override
+    public void requireCollections(byte[] key, ValueType type) {
         if (format == FileFormat.csv || format == FileFormat.lines) {
             throw new CommandException(
                     ExitCode.REJECTED,
@@ -79,6 +80,7 @@ public final class EntryWriter {
     }
 
     /** Writes a part of a collection, and flushes the output. */
+    @Override
     public void write(CollectionPart part) {
         requireCollections(part.key(), part.type());
         if (format == FileFormat.resp) {
@@ -110,6 +112,7 @@ public final class EntryWriter {
     }
 
     /** Writes strings, and flushes the output. */
+    @Override
     public void write(List<ListedKey> page) {
         try {
             for (ListedKey entry : page) {
@@ -123,6 +126,7 @@ public final class EntryWriter {
                                 entry.expiryMs());
                     case lines -> line(entry.key(), value, entry.expiryMs());
                     case resp -> set(entry.key(), value, entry.expiryMs());
+                    case rdb -> throw new IllegalArgumentException("RDB has its own writer");
                 }
             }
             text.flush();

@@ -3,9 +3,12 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
+import io.ringkv.client.command.rdb.RdbExport;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
@@ -14,9 +17,9 @@ import io.ringkv.protocol.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** {@code kv export}: writes keys with their values to stdout. */
 @Command(
@@ -25,11 +28,13 @@ import java.util.Objects;
         footer = {
             "",
             "Each page of a thousand keys is up to date when it is read. Writes that happen",
-            "meanwhile may be in the file or not. Only jsonl and resp hold collections.",
+            "meanwhile may be in the file or not. Only jsonl, resp and rdb hold collections.",
+            "An RDB file has all databases, unless --database names one.",
             "",
             "Examples:",
             "  kv export > all.jsonl",
             "  kv export user: --format=csv > users.csv",
+            "  kv export --format=rdb > dump.rdb",
             "  kv export --format=resp | redis-cli -h other --pipe"
         })
 public final class ExportCommand extends InspectCommand {
@@ -39,38 +44,79 @@ public final class ExportCommand extends InspectCommand {
     @picocli.CommandLine.Option(
             names = "--format",
             defaultValue = "jsonl",
-            paramLabel = "jsonl|csv|lines|resp",
+            paramLabel = "jsonl|csv|lines|resp|rdb",
             description = "Format of the file (default: ${DEFAULT-VALUE}).")
     private FileFormat fileFormat = FileFormat.jsonl;
 
     @Override
     public int inspect(Cluster cluster) {
-        PrintStream out = options().streams().out();
-        EntryWriter writer = new EntryWriter(
-                fileFormat,
-                out,
-                selection.cursor().isEmpty(),
-                options().context().stdoutIsTerminal());
         Request.Builder scan = selection.scan().option(Option.VALUES);
         Duration timeout = LargeValues.timeout(options().requestTimeout(), cluster);
         scan.option(Option.TIMEOUT, timeout.toMillis() + "ms");
         // Older servers have only strings, and would refuse the option.
-        if (!scan.build().has(Option.TYPE) && cluster.view().format() >= Formats.COLLECTIONS) {
+        boolean hasCollections = cluster.view().format() >= Formats.COLLECTIONS;
+        if (!scan.build().has(Option.TYPE) && hasCollections) {
             scan.option(Option.TYPE, OptionKind.ANY_TYPE);
         }
-        KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
         TransferProgress transfer = new TransferProgress(options(), "exported");
+        if (fileFormat == FileFormat.rdb) {
+            exportRdb(cluster, scan, timeout, hasCollections, transfer);
+        } else {
+            exportText(cluster, scan, timeout, transfer);
+        }
+        return ExitCode.OK;
+    }
+
+    private void exportText(
+            Cluster cluster, Request.Builder scan, Duration timeout, TransferProgress transfer) {
+        EntryWriter writer = new EntryWriter(
+                fileFormat,
+                options().streams().out(),
+                selection.cursor().isEmpty(),
+                options().context().stdoutIsTerminal());
+        KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
         try (PageExporter exporter = new PageExporter(options(), timeout, writer);
                 InterruptHook interruption = new InterruptHook(() ->
                         options().printMessage("interrupted; " + pages.stopAndGetResumeHint()))) {
             Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
-                exporter.write(page);
+                exporter.write(options().database(), page);
                 transfer.show(pages.count());
             });
         }
         transfer.end(pages.count());
         writer.warning().ifPresent(options()::printMessage);
-        return ExitCode.OK;
+    }
+
+    private void exportRdb(
+            Cluster cluster,
+            Request.Builder scan,
+            Duration timeout,
+            boolean hasFunctions,
+            TransferProgress transfer) {
+        if (options().context().stdoutIsTerminal()) {
+            throw new CommandException(ExitCode.USAGE, "an RDB file is binary; add > dump.rdb");
+        }
+        RdbExport file = new RdbExport(options().streams().out());
+        long[] keys = {0};
+        try (PageExporter exporter = new PageExporter(options(), timeout, file)) {
+            if (hasFunctions && selection.isEverything() && !options().namesDatabase()) {
+                file.libraries(exporter.server(0));
+            }
+            IntStream databases = options().namesDatabase()
+                    ? IntStream.of(options().database())
+                    : IntStream.range(0, Slots.DATABASES);
+            databases.forEach(database -> {
+                file.select(database);
+                new KeyPages(cluster, scan.option(Option.DB, database), selection.cursor(), "")
+                        .forEach(Long.MAX_VALUE, page -> {
+                            exporter.write(database, page);
+                            keys[0] += page.size();
+                            transfer.show(keys[0]);
+                        });
+            });
+        }
+        file.finish();
+        transfer.end(keys[0]);
     }
 }

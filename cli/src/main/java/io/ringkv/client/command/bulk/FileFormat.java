@@ -2,6 +2,7 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.redis.rdb.RdbReader;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,18 +21,14 @@ public enum FileFormat {
     /** A key, a space and its value on each line. */
     lines,
     /** Commands as Redis clients send them. */
-    resp;
+    resp,
+    /** A snapshot of Redis or Valkey. */
+    rdb;
 
     private static final int SIGNATURE_BYTES = 10;
     /** The magic numbers of gzip, zstd, xz and zip. None of them is valid text. */
     private static final Pattern COMPRESSED = Pattern.compile(
             "\\x1f\\x8b|\\x28\\xb5\\x2f\\xfd|\\xfd7zXZ|PK\\x03\\x04.\\x00", Pattern.DOTALL);
-
-    private static final Pattern RDB =
-            Pattern.compile("(REDIS[0-9]{4}|VALKEY[0-9]{3})[\\xf0-\\xff]");
-    private static final String RDB_ADVICE =
-            "the file is an RDB snapshot of Redis; start redis-server on it,"
-                    + " and copy that: kv load --from-redis HOST:PORT";
 
     /** Returns the format that a file's extension indicates. */
     static FileFormat ofName(String file) {
@@ -48,9 +45,9 @@ public enum FileFormat {
                     case ".zst" -> compressed("zstdcat", file, dot);
                     case ".xz" -> compressed("xzcat", file, dot);
                     case ".zip" -> compressed("unzip -p", file, dot);
-                    case ".rdb" -> RDB_ADVICE;
+
                     default ->
-                        "the name does not tell the format; add --format=jsonl, csv, lines or resp";
+                        "the name does not tell the format; add --format=jsonl, csv, lines, resp or rdb";
                 });
     }
 
@@ -65,6 +62,7 @@ public enum FileFormat {
             case ".json", ".jsonl", ".ndjson" -> jsonl;
             case ".resp", ".aof" -> resp;
             case ".txt" -> lines;
+            case ".rdb" -> rdb;
             default -> null;
         };
     }
@@ -72,18 +70,24 @@ public enum FileFormat {
     private static String compressed(String program, String file, int dot) {
         FileFormat inner = ofExtension(extension(file.substring(0, dot)));
         return "the file is compressed; write: " + program + " " + file + " | kv load - --format="
-                + (inner == null ? "FORMAT, which is jsonl, csv, lines or resp" : inner);
+                + (inner == null ? "FORMAT, which is jsonl, csv, lines, resp or rdb" : inner);
     }
 
-    /** Rejects an RDB or compressed file, recognized by its magic number. The stream must support marks. */
-    void rejectBinaryFile(InputStream in) throws IOException {
+    /** Whether the file is, or starts with, an RDB snapshot. The stream must support marks. */
+    static boolean startsWithRdb(InputStream in) throws IOException {
+        return RdbReader.isRdb(start(in));
+    }
+
+    private static String start(InputStream in) throws IOException {
         in.mark(SIGNATURE_BYTES);
         String start = new String(in.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
         in.reset();
-        if (RDB.matcher(start).lookingAt()) {
-            throw new IOException(RDB_ADVICE);
-        }
-        if (COMPRESSED.matcher(start).lookingAt()) {
+        return start;
+    }
+
+    /** Rejects a compressed file, recognized by its magic number. The stream must support marks. */
+    void rejectCompressed(InputStream in) throws IOException {
+        if (COMPRESSED.matcher(start(in)).lookingAt()) {
             throw new IOException(
                     "the file is compressed, or is a spreadsheet; unpack it or save it as " + this
                             + " first");

@@ -31,7 +31,7 @@ final class KeyPages {
 
     /**
      * @param cursor where to start; empty for the first key
-     * @param resumeOption the option with which a command resumes; the cursor is appended to it
+     * @param resumeOption the option with which a command resumes; the cursor is appended to it. Empty if it cannot
      */
     KeyPages(Cluster cluster, Request.Builder scan, String cursor, String resumeOption) {
         this.cluster = cluster;
@@ -61,6 +61,9 @@ final class KeyPages {
     }
 
     private String resumeHint() {
+        if (resumeOption.isEmpty()) {
+            return "the file is incomplete; start over";
+        }
         return cursor.isEmpty()
                 ? "nothing was read"
                 : count + " keys were read; resume with " + resumeOption + cursor;

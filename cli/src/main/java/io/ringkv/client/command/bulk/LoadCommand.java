@@ -6,6 +6,7 @@ import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.InterruptHook;
+import io.ringkv.client.command.rdb.RdbLoad;
 import io.ringkv.client.command.redis.RedisOptions;
 import io.ringkv.transport.process.FileProblem;
 
@@ -39,15 +40,19 @@ import java.util.concurrent.Callable;
             "  csv    with a header that names the columns key and value",
             "  lines  user:1 alice",
             "  resp   Redis commands, as for redis-cli --pipe",
+            "  rdb    a snapshot of Redis or Valkey, with all its databases",
             "",
             "A Redis is copied in passes, until few keys change. Then stop every program that",
             "writes to it, and copy the rest with --final. Exit code 0 means that they match.",
+            "With --live, it is followed as by a replica, which keeps up with more writes.",
             "",
             "Examples:",
             "  kv load all.jsonl",
+            "  kv load dump.rdb",
             "  zcat users.csv.gz | kv load - --format=csv",
             "  kv load --from-redis localhost:6379",
             "  kv load --from-redis localhost:6379 --final",
+            "  kv load --from-redis localhost:6379 --live",
             "  kv load --from-redis localhost:6379/2 --database=2"
         })
 public final class LoadCommand implements Callable<Integer> {
@@ -63,7 +68,7 @@ public final class LoadCommand implements Callable<Integer> {
 
     @Option(
             names = "--format",
-            paramLabel = "jsonl|csv|lines|resp",
+            paramLabel = "jsonl|csv|lines|resp|rdb",
             description = "Format of the file (default: by its extension).")
     private @Nullable FileFormat givenFormat;
 
@@ -94,12 +99,45 @@ public final class LoadCommand implements Callable<Integer> {
         }
         Bounds.number("--skip", skip, 0, Integer.MAX_VALUE);
         FileFormat format = format();
-        if (skip > 0 && format == FileFormat.resp) {
+        List<String> ignoredFields = checkOptions(format);
+        LoadProgress progress = new LoadProgress(options(), isFromRedis(format), skip);
+        try (InputStream in = new BufferedInputStream(input());
+                RingKvClient client = options().connect("kv-load")) {
+            format.rejectCompressed(in);
+            boolean hasSnapshot = format == FileFormat.rdb || FileFormat.startsWithRdb(in);
+            if (hasSnapshot) {
+                loadSnapshot(format, in, client);
+            }
+            // In an append-only file, commands follow the snapshot.
+            if (!hasSnapshot || hasMore(in)) {
+                load(in, client.database(options().database()), ignoredFields, progress);
+            }
+        } catch (IOException e) {
+            throw progress.failure(
+                    progress.done() + 1, ExitCode.REJECTED, String.valueOf(e.getMessage()));
+        }
+        return ExitCode.OK;
+    }
+
+    private static boolean isFromRedis(FileFormat format) {
+        return format == FileFormat.resp || format == FileFormat.rdb;
+    }
+
+    /** Returns the fields to ignore. */
+    private List<String> checkOptions(FileFormat format) {
+        if (skip > 0 && isFromRedis(format)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "--skip counts keys, and a file of Redis commands has none to count; leave it out");
+                    format == FileFormat.rdb
+                            ? "an RDB file is always loaded whole; leave out --skip"
+                            : "--skip counts keys, and a file of Redis commands has none to count; leave it out");
         }
-        if (ignored != null && (format == FileFormat.resp || format == FileFormat.lines)) {
+        if (redis.partial() && !isFromRedis(format)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "--partial applies only to copying a Redis or its RDB file; add --from-redis HOST:PORT, or leave it out");
+        }
+        if (ignored != null && (isFromRedis(format) || format == FileFormat.lines)) {
             throw new CommandException(
                     ExitCode.USAGE,
                     EntryFields.IGNORE + " applies only to jsonl and csv, and " + format
@@ -112,26 +150,26 @@ public final class LoadCommand implements Callable<Integer> {
                     EntryFields.IGNORE + " has an empty name; separate the names by commas, as in "
                             + EntryFields.IGNORE + "=ttl,db");
         }
-        LoadProgress progress = new LoadProgress(options(), format == FileFormat.resp, skip);
-        try (InputStream in = new BufferedInputStream(input());
-                RingKvClient client = options().connect("kv-load");
-                InterruptHook interruption = new InterruptHook(
-                        () -> options().printMessage("interrupted; " + progress.resumeHint()))) {
-            Objects.requireNonNull(interruption);
-            format.rejectBinaryFile(in);
-            load(in, client.database(options().database()), ignoredFields, progress);
-        } catch (IOException e) {
-            throw progress.failure(
-                    progress.done() + 1, ExitCode.REJECTED, String.valueOf(e.getMessage()));
+        return ignoredFields;
+    }
+
+    private void loadSnapshot(FileFormat format, InputStream in, RingKvClient client)
+            throws IOException {
+        if (!isFromRedis(format)) {
+            throw new IOException("the file is an RDB snapshot of Redis; write --format=rdb");
         }
-        if (progress.done() < skip) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "there are only " + progress.done() + " entries, so --skip " + skip
-                            + " leaves none; nothing was written");
+        RdbLoad snapshot = new RdbLoad(options(), redis.partial());
+        if (!file.equals("-") && Files.isRegularFile(Path.of(file))) {
+            snapshot.check(Path.of(file));
         }
-        progress.end();
-        return ExitCode.OK;
+        snapshot.load(in, client);
+    }
+
+    private static boolean hasMore(InputStream in) throws IOException {
+        in.mark(1);
+        boolean more = in.read() >= 0;
+        in.reset();
+        return more;
     }
 
     private void load(
@@ -140,12 +178,24 @@ public final class LoadCommand implements Callable<Integer> {
         EntryLoader entries = new EntryLoader(client, options().requestTimeout(), progress);
         EntryFields fields =
                 new EntryFields(options().database(), ignoredFields, progress::warnOnce);
-        switch (format()) {
-            case jsonl -> entries.load(new JsonEntries(in, fields), skip);
-            case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);
-            case lines -> entries.load(new LineEntries(in, givenFormat == null), skip);
-            case resp -> new RespLoader(client, options().requestTimeout(), progress).load(in);
+        try (InterruptHook interruption = new InterruptHook(
+                () -> options().printMessage("interrupted; " + progress.resumeHint()))) {
+            Objects.requireNonNull(interruption);
+            switch (format()) {
+                case jsonl -> entries.load(new JsonEntries(in, fields), skip);
+                case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);
+                case lines -> entries.load(new LineEntries(in, givenFormat == null), skip);
+                case resp, rdb ->
+                    new RespLoader(client, options().requestTimeout(), progress).load(in);
+            }
         }
+        if (progress.done() < skip) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "there are only " + progress.done() + " entries, so --skip " + skip
+                            + " leaves none; nothing was written");
+        }
+        progress.end();
     }
 
     private FileFormat format() {

@@ -3,6 +3,7 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.CommandServer;
+import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.ValueType;
@@ -21,18 +22,18 @@ final class PageExporter implements AutoCloseable {
 
     private final CommonOptions options;
     private final Duration timeout;
-    private final EntryWriter writer;
+    private final KeyWriter writer;
 
     /** Connected at the first collection, so that an export of strings starts sooner. */
     private @Nullable RingKvClient client;
 
-    PageExporter(CommonOptions options, Duration timeout, EntryWriter writer) {
+    PageExporter(CommonOptions options, Duration timeout, KeyWriter writer) {
         this.options = options;
         this.timeout = timeout;
         this.writer = writer;
     }
 
-    void write(List<ListedKey> page) {
+    void write(int database, List<ListedKey> page) {
         Deque<CollectionReader> prefetched = new ArrayDeque<>();
         int examined = 0;
         int written = 0;
@@ -48,8 +49,8 @@ final class PageExporter implements AutoCloseable {
             for (; examined < page.size() && prefetched.size() < PREFETCH_MAX; examined++) {
                 ValueType ahead = page.get(examined).collectionType();
                 if (ahead != null) {
-                    prefetched.add(
-                            new CollectionReader(server(), page.get(examined).key(), ahead));
+                    prefetched.add(new CollectionReader(
+                            server(database), page.get(examined).key(), ahead));
                 }
             }
             prefetched.remove().read(listed.expiryMs(), writer::write);
@@ -57,11 +58,11 @@ final class PageExporter implements AutoCloseable {
         writer.write(page.subList(written, page.size()));
     }
 
-    private CommandServer server() {
+    CommandServer server(int database) {
         if (client == null) {
             client = options.connect("kv-export");
         }
-        return CommandServer.of(client.database(options.database()), timeout);
+        return CommandServer.of(client.database(database), timeout);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.protocol.Inbound;

@@ -36,8 +36,18 @@ public final class LargeValues {
                         .orElse(0L));
     }
 
+    /** Returns the largest value that every node accepts. One that does not reply refuses a larger value later. */
+    public static int smallestLimit(Cluster cluster, Duration timeout) {
+        return (int) cluster.view().members().stream()
+                .filter(Member::isUp)
+                .flatMap(node -> maxValueBytes(cluster, node, timeout).stream())
+                .mapToLong(limit -> Math.min(limit, Limits.VALUE_BYTES_CEILING))
+                .min()
+                .orElse(Limits.DEFAULT.valueBytesMax());
+    }
+
     /** Returns the node's {@code --max-value-bytes}; empty if it does not reply. */
-    public static Optional<Long> maxValueBytes(Cluster cluster, Member node, Duration timeout) {
+    private static Optional<Long> maxValueBytes(Cluster cluster, Member node, Duration timeout) {
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
         try {
             Reply reply = cluster.send(hello, new HostAndPort(node.host(), node.port()), timeout);

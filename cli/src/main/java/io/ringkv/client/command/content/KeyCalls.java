@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.IntFunction;
 
 /** Sends the commands that read one collection, with pages whose size follows that of the elements. */
-final class KeyCalls {
+public final class KeyCalls {
     /** Small, because each element may be as large as a string. */
     static final int FIRST_COUNT = 16;
 
@@ -33,7 +33,7 @@ final class KeyCalls {
     }
 
     /** Returns byte arrays as they are, and anything else as its text. */
-    static List<byte[]> words(Object... words) {
+    public static List<byte[]> words(Object... words) {
         List<byte[]> all = new ArrayList<>(words.length);
         for (Object word : words) {
             all.add(

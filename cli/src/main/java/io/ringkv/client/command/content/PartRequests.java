@@ -1,9 +1,11 @@
 package io.ringkv.client.command.content;
 
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.redis.CallRequests;
 
 import org.jspecify.annotations.Nullable;
@@ -43,5 +45,13 @@ public final class PartRequests {
         }
         requests.add(Request.of(Verb.EXISTS, part.key(), null));
         return Request.builder(Verb.BATCH).parts(requests).build();
+    }
+
+    /** Returns why RingKV cannot store a key of this name; empty if it can. */
+    public static String keyProblem(byte[] key) {
+        if (key.length == 0 || key.length > Limits.DEFAULT.keyBytesMax()) {
+            return "key not of 1 to " + Limits.DEFAULT.keyBytesMax() + " bytes";
+        }
+        return PageKeys.isReserved(key) ? PageKeys.RESERVED : "";
     }
 }

@@ -2,6 +2,7 @@ package io.ringkv.client.command.content;
 
 import static io.ringkv.client.command.content.KeyCalls.words;
 
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -39,8 +40,7 @@ final class StreamReader {
                 (from, count) -> calls.send("XRANGE", key, from, lastId, "COUNT", count),
                 page -> page.forEach(this::addEntry));
         if (entries == 0) {
-            // No command creates just an empty stream.
-            commands.accept(words("XADD", "MAXLEN", 0, "0-1", "x", "y"));
+            commands.accept(CollectionPart.emptyStream());
         }
         List<byte[]> setId = words("XSETID", lastId);
         addOption(setId, "ENTRIESADDED", field(info, "entries-added"));

@@ -111,6 +111,10 @@ public abstract class CommonOptions {
         return Duration.ofNanos(nanos);
     }
 
+    public final boolean namesDatabase() {
+        return database != null;
+    }
+
     /** Returns the selected database. */
     public final int database() {
         String given = database;

@@ -43,6 +43,12 @@ public final class TransferProgress {
         options.printMessage(text(keys, System.nanoTime()));
     }
 
+    /** Prints a message on a line of its own. */
+    public void print(String message) {
+        line.end();
+        options.printMessage(message);
+    }
+
     public void clearLine() {
         line.end();
     }

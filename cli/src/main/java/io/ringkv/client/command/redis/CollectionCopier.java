@@ -4,6 +4,7 @@ import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.rdb.RdbReader;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,9 @@ final class CollectionCopier implements AutoCloseable {
             return type == null
                     ? CompletableFuture.completedFuture(info)
                     : submit(() -> new RedisKeyInfo(
-                            info.type(),
+                            redis.hasExpiringFields(key, type)
+                                    ? RdbReader.FIELD_EXPIRY
+                                    : info.type(),
                             CollectionSummary.read(redis, key, type).longestElement()));
         });
     }
@@ -55,7 +58,7 @@ final class CollectionCopier implements AutoCloseable {
             byte[] key, ValueType type, boolean compares, long valueBytesMax) {
         return submit(() -> {
             CollectionSummary summary = CollectionSummary.read(redis, key, type);
-            if (summary.longestElement() > valueBytesMax) {
+            if (summary.longestElement() > valueBytesMax || redis.hasExpiringFields(key, type)) {
                 return CopyResult.leftOut(key);
             }
             Entry inRedis = entry(type, summary, Window.await(redis.ttlMs(key)));

@@ -3,9 +3,6 @@ package io.ringkv.client.command.redis;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.View;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,20 +14,13 @@ import java.util.Map;
  * @param database the target database
  * @param valueBytesMax the largest value that every node accepts
  */
-record Destination(String cluster, int database, long valueBytesMax) {
-    static Destination of(CommonOptions options) {
+record Destination(String cluster, int database, int valueBytesMax) {
+    static Destination of(CommonOptions options, int database) {
         try (Cluster cluster = Cluster.of(options)) {
-            View view = cluster.view();
-            // Ignore a node that does not reply. If it is reached through another node, it refuses
-            // an oversized value then.
-            long minLimit = view.members().stream()
-                    .filter(Member::isUp)
-                    .mapToLong(node -> LargeValues.maxValueBytes(
-                                    cluster, node, options.requestTimeout())
-                            .orElse(Long.MAX_VALUE))
-                    .min()
-                    .orElse(Limits.DEFAULT.valueBytesMax());
-            return new Destination(view.clusterId(), options.database(), minLimit);
+            return new Destination(
+                    cluster.view().clusterId(),
+                    database,
+                    LargeValues.smallestLimit(cluster, options.requestTimeout()));
         }
     }
 

@@ -1,9 +1,11 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.core.HostAndPort;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -78,6 +80,17 @@ record RedisAddress(
     /** Whether a text starts like a Redis URL, and so may contain a password. */
     static boolean isUrl(String text) {
         return SCHEME.matcher(text).lookingAt();
+    }
+
+    /** Returns the address of another server or database, with the same credentials. */
+    RedisAddress at(HostAndPort other, int otherDatabase) {
+        return new RedisAddress(other, secure, otherDatabase, user, password);
+    }
+
+    List<byte[]> authCommand() {
+        return user.isEmpty()
+                ? KeyCalls.words("AUTH", password)
+                : KeyCalls.words("AUTH", user, password);
     }
 
     RedisAddress withPassword(String other) {

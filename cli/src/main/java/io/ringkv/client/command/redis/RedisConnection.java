@@ -1,26 +1,13 @@
 package io.ringkv.client.command.redis;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.redis.RedisArrayAggregator;
 import io.netty.handler.codec.redis.RedisBulkStringAggregator;
 import io.netty.handler.codec.redis.RedisDecoder;
 import io.netty.handler.codec.redis.RedisEncoder;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.client.Tls;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.core.HostAndPort;
-import io.ringkv.transport.IoThread;
-import io.ringkv.transport.tls.HandshakeProblem;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,51 +20,18 @@ final class RedisConnection implements AutoCloseable {
     /** The limit on array elements. A SCAN page may have more keys than requested. */
     private static final int ELEMENTS_MAX = 1 << 20;
 
-    private static final int DEPTH_MAX = 4;
+    private static final int DEPTH_MAX = 5;
 
-    private final IoThread thread =
-            new IoThread(new DefaultThreadFactory("redis", true), NioIoHandler.newFactory());
     private final RedisCalls calls;
-    private final Channel channel;
+    private final RedisChannel channel;
 
     /**
      * @param tls null for plaintext
      * @param timeout the timeout for connecting, and for each reply
      */
     RedisConnection(HostAndPort server, @Nullable Tls tls, Duration timeout) {
-        SslHandler secure = tls == null
-                ? null
-                : new SslHandler(tls.protection().newEngine(server.host(), server.port()));
         calls = new RedisCalls(server.toString(), timeout);
-        ChannelFuture connected = new Bootstrap()
-                .group(thread)
-                .channel(NioSocketChannel.class)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
-                        Math.min(Integer.MAX_VALUE, timeout.toMillis()))
-                .option(ChannelOption.TCP_NODELAY, true)
-                .handler(new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel opened) {
-                        if (secure != null) {
-                            secure.setHandshakeTimeoutMillis(timeout.toMillis());
-                            opened.pipeline().addLast(secure);
-                        }
-                        opened.pipeline().addLast(handlers(calls));
-                    }
-                })
-                .connect(server.host(), server.port())
-                .awaitUninterruptibly();
-        channel = connected.channel();
-        if (!connected.isSuccess()) {
-            throw unreachable(
-                    server, describe(connected.cause()) + "; check the address, and that it runs");
-        }
-        if (secure != null && !secure.handshakeFuture().awaitUninterruptibly().isSuccess()) {
-            Throwable cause = secure.handshakeFuture().cause();
-            throw unreachable(
-                    server,
-                    HandshakeProblem.why(cause, server.host(), RedisOptions.CA_OPTION + "=FILE"));
-        }
+        channel = new RedisChannel(server, tls, timeout, handlers(calls));
     }
 
     static ChannelHandler[] handlers(RedisCalls calls) {
@@ -91,20 +45,9 @@ final class RedisConnection implements AutoCloseable {
         };
     }
 
-    private CommandException unreachable(HostAndPort server, String reason) {
-        close();
-        return new CommandException(
-                ExitCode.CANNOT_CONNECT, "cannot reach the Redis at " + server + ": " + reason);
-    }
-
-    private static String describe(Throwable cause) {
-        String text = String.valueOf(cause.getMessage());
-        return text.startsWith("Connection refused") ? "it refuses connections" : text;
-    }
-
     CompletableFuture<RedisReply> send(byte[]... words) {
         RedisCalls.Call call = new RedisCalls.Call(words);
-        channel.writeAndFlush(call).addListener(sent -> {
+        channel.get().writeAndFlush(call).addListener(sent -> {
             if (!sent.isSuccess()) {
                 calls.fail(call, sent.cause());
             }
@@ -114,6 +57,6 @@ final class RedisConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.stop();
+        channel.close();
     }
 }

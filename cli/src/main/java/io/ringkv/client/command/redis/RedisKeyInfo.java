@@ -1,6 +1,6 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.protocol.Limits;
+import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,8 @@ record RedisKeyInfo(String type, long length) {
         if (ValueType.named(type) == null) {
             return "type " + type;
         }
-        if (key.length == 0 || key.length > Limits.DEFAULT.keyBytesMax()) {
-            return "key not of 1 to " + Limits.DEFAULT.keyBytesMax() + " bytes";
-        }
-        return length > valueBytesMax ? "value longer than " + valueBytesMax + " bytes" : "";
+        return length > valueBytesMax
+                ? "value longer than " + valueBytesMax + " bytes"
+                : PartRequests.keyProblem(key);
     }
 }

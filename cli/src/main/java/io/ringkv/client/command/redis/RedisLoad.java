@@ -14,6 +14,7 @@ import io.ringkv.client.command.invocation.TransferProgress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /** Copies a Redis in passes, until few keys change. Before the final passes, all writers to Redis must be stopped. */
 final class RedisLoad {
@@ -26,6 +27,7 @@ final class RedisLoad {
     private final Target target;
     private final CollectionCopier collections;
     private final long valueBytesMax;
+    private final int database;
     private final CopiedKeys copied;
     private int passes;
 
@@ -34,76 +36,99 @@ final class RedisLoad {
             RedisOptions redisOptions,
             RedisSource redis,
             Target target,
-            long valueBytesMax,
+            Destination destination,
             CopiedKeys copied) {
         this.options = options;
         this.redisOptions = redisOptions;
         this.redis = redis;
         this.target = target;
         this.collections = new CollectionCopier(redis, target);
-        this.valueBytesMax = valueBytesMax;
+        this.valueBytesMax = destination.valueBytesMax();
+        this.database = destination.database();
         this.copied = copied;
     }
 
     /** Returns the exit code. */
     static int run(CommonOptions options, RedisOptions redisOptions, RedisAddress address) {
+        return run(options, redisOptions, address, options.database(), RedisLoad::copy);
+    }
+
+    /** Compares one database after a live copy, and repairs what differs. Returns the exit code. */
+    static int compare(
+            CommonOptions options, RedisOptions redisOptions, RedisAddress address, int database) {
+        return run(
+                options,
+                redisOptions,
+                address.at(address.server(), database),
+                database,
+                RedisLoad::finish);
+    }
+
+    private static int run(
+            CommonOptions options,
+            RedisOptions redisOptions,
+            RedisAddress address,
+            int database,
+            ToIntFunction<RedisLoad> steps) {
         try (RedisSource redis =
                 new RedisSource(address, redisOptions.tls(address), options.requestTimeout())) {
-            Destination destination = Destination.of(options);
+            Destination destination = Destination.of(options, database);
             try (CopiedKeys copied = CopiedKeys.open(destination.copiedKeysFile(
                             address, options.streams().env()));
                     RingKvClient client = options.connect("kv-load");
                     InterruptHook interruption = new InterruptHook(() -> {
                         copied.flush();
-                        options.printMessage("interrupted; " + resumeHint(copied));
+                        options.printMessage("interrupted; " + resumeHint(redisOptions, copied));
                     })) {
                 Objects.requireNonNull(interruption);
                 Target target = new Target(
-                        client.database(options.database()),
+                        client.database(database),
                         LargeValues.timeout(options.requestTimeout(), destination.valueBytesMax()));
-                return new RedisLoad(
-                                options,
-                                redisOptions,
-                                redis,
-                                target,
-                                destination.valueBytesMax(),
-                                copied)
-                        .run();
+                return new RedisLoad(options, redisOptions, redis, target, destination, copied)
+                        .run(steps);
             }
         }
     }
 
-    private static String resumeHint(CopiedKeys copied) {
+    private static String resumeHint(RedisOptions redisOptions, CopiedKeys copied) {
+        if (redisOptions.isLive()) {
+            return "the copy is not verified; for each database, repeat the command with --final instead of --live";
+        }
         return copied.added() == 0
                 ? "nothing is written"
                 : copied.added() + " keys are written; the same command resumes, and does not write"
                         + " unchanged keys again";
     }
 
-    private int run() {
+    private int run(ToIntFunction<RedisLoad> steps) {
         try (collections) {
-            warnOfOtherDatabases();
-            preflight();
-            if (redisOptions.isFinal()) {
-                warnIfNoCopiedKeys();
-                return finish();
-            }
-            CopyPass pass = copyUntilConverged();
-            Prompter prompter = options.context().prompter();
-            String answer = prompter.isInteractive()
-                    ? prompter.prompt("Stop every program that writes to " + redis
-                            + ", then answer y for the last pass. [y/N] ")
-                    : null;
-            if (answer != null && (answer.startsWith("y") || answer.startsWith("Y"))) {
-                return finish();
-            }
-            options.printMessage("for the last pass, stop every program that writes to " + redis
-                    + ", and repeat the command with --final");
-            return new RedisLoadReport(options, passes, copied).copied(pass);
+            return steps.applyAsInt(this);
         } catch (CommandException | KvException e) {
             throw new CommandException(
-                    ExitCode.of(e), FailureMessage.text(e) + "; " + resumeHint(copied));
+                    ExitCode.of(e),
+                    FailureMessage.text(e) + "; " + resumeHint(redisOptions, copied));
         }
+    }
+
+    private int copy() {
+        warnOfOtherDatabases();
+        preflight();
+        if (redisOptions.isFinal()) {
+            warnIfNoCopiedKeys();
+            return finish();
+        }
+        CopyPass pass = copyUntilConverged();
+        Prompter prompter = options.context().prompter();
+        String answer = prompter.isInteractive()
+                ? prompter.prompt("Stop every program that writes to " + redis
+                        + ", then answer y for the last pass. [y/N] ")
+                : null;
+        if (answer != null && (answer.startsWith("y") || answer.startsWith("Y"))) {
+            return finish();
+        }
+        options.printMessage("for the last pass, stop every program that writes to " + redis
+                + ", and repeat the command with --final");
+        return new RedisLoadReport(options, database, passes, copied).copied(pass);
     }
 
     /** Points out other Redis databases that have keys, since each must be copied separately. */
@@ -185,11 +210,11 @@ final class RedisLoad {
                     ExitCode.REJECTED,
                     redis + " has no keys any more, and nothing was deleted in RingKV; did it start"
                             + " without its data? To delete all keys here: kv delete-all"
-                            + (options.database() == 0 ? "" : " --database=" + options.database()));
+                            + (database == 0 ? "" : " --database=" + database));
         }
         ExtraKeys extraKeys = new ExtraKeys(redis, target, copied);
         extraKeys.reconcile();
-        return new RedisLoadReport(options, passes, copied)
+        return new RedisLoadReport(options, database, passes, copied)
                 .compared(pass, extraKeys, redisOptions.amongOthers());
     }
 }

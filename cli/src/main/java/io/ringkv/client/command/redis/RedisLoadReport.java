@@ -11,10 +11,12 @@ import java.util.List;
 /** Reports what a load has done, and whether Redis and RingKV are equal. */
 final class RedisLoadReport {
     private final CommonOptions options;
+    private final int database;
     private final int passes;
     private final long written;
 
-    RedisLoadReport(CommonOptions options, int passes, CopiedKeys copied) {
+    RedisLoadReport(CommonOptions options, int database, int passes, CopiedKeys copied) {
+        this.database = database;
         this.options = options;
         this.passes = passes;
         this.written = copied.added();
@@ -66,7 +68,8 @@ final class RedisLoadReport {
                 .field("passes", passes)
                 .field("keys", pass.keys())
                 .field("left-out", pass.skipped())
-                .field("written", written);
+                .field("written", written)
+                .field("database", database);
     }
 
     private static void add(Report report, List<Difference> differences) {

@@ -27,8 +27,9 @@ public final class RedisOptions {
     @Option(
             names = "--from-redis",
             paramLabel = "HOST:PORT",
-            description = "Copies a running Redis; redis://HOST:PORT/N names a database,"
-                    + " rediss:// speaks TLS.")
+            description =
+                    "Copies a running Redis or Redis Cluster; redis://HOST:PORT/N names a database,"
+                            + " rediss:// speaks TLS.")
     private @Nullable String from;
 
     @Option(
@@ -54,6 +55,12 @@ public final class RedisOptions {
             paramLabel = "N",
             description = "The maximum number of passes (default: " + PASSES + ").")
     private @Nullable Integer passes;
+
+    @Option(
+            names = "--live",
+            description =
+                    "Follows Redis as a replica, with all databases, until you press Enter; then verifies.")
+    private boolean isLive;
 
     @Option(
             names = "--final",
@@ -98,8 +105,8 @@ public final class RedisOptions {
         if (passes != null) {
             return "--passes";
         }
-        if (partial) {
-            return "--partial";
+        if (isLive) {
+            return "--live";
         }
         if (isFinal) {
             return "--final";
@@ -125,7 +132,10 @@ public final class RedisOptions {
     /** Copies the Redis, and returns the exit code. */
     public int load(CommonOptions options) {
         Bounds.number("--passes", passes(), 1, 1_000);
-        return RedisLoad.run(options, this, address(options));
+        RedisAddress address = address(options);
+        return isLive
+                ? new LiveLoad(options, this, address).run()
+                : RedisLoad.run(options, this, address);
     }
 
     private RedisAddress address(CommonOptions options) {
@@ -165,7 +175,11 @@ public final class RedisOptions {
         return file == null ? Tls.system() : TlsFiles.trusting(CA_OPTION, file);
     }
 
-    boolean partial() {
+    boolean isLive() {
+        return isLive;
+    }
+
+    public boolean partial() {
         return partial;
     }
 

@@ -1,16 +1,17 @@
 package io.ringkv.client.command.redis;
 
 import io.ringkv.client.Tls;
+import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.CommandServer;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.redis.RedisReply.ReplyType;
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,110 +19,95 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Read-only access to the Redis server that is being copied. */
+/** Read-only access to one database of the Redis or Redis Cluster that is being copied. */
 final class RedisSource implements CommandServer, AutoCloseable {
-    private static final String PAGE_KEYS = "500";
+    private static final int PAGE_KEYS = 500;
     private static final String START_CURSOR = "0";
     private static final String WRONG_TYPE = "WRONGTYPE";
-    private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]+):");
+    private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]{1,9}):");
 
-    private final RedisAddress address;
-    private final RedisConnection connection;
+    /** How Redis and Valkey count the hashes with expiring fields. */
+    private static final Pattern EXPIRING_FIELDS =
+            Pattern.compile("(subexpiry|keys_with_volatile_items)=[1-9]");
+
+    private final RedisShards shards;
+    private final RedisServer seed;
+
+    /** That section of all servers' INFO when the load began; empty if it is unavailable. */
+    private final Optional<String> keyspace;
 
     /** @param tls null for none */
     RedisSource(RedisAddress address, @Nullable Tls tls, Duration timeout) {
-        this.address = address;
-        connection = new RedisConnection(address.server(), tls, timeout);
+        shards = new RedisShards(address, tls, timeout);
+        seed = shards.seed();
         try {
-            handshake();
+            List<String> sections = shards.all().stream()
+                    .flatMap(server -> server.info("keyspace").stream())
+                    .toList();
+            keyspace = sections.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(String.join("\n", sections));
         } catch (RuntimeException e) {
-            connection.close();
+            shards.close();
             throw e;
         }
     }
 
-    private void handshake() {
-        if (!address.password().isEmpty()) {
-            byte[] password = bytes(address.password());
-            Window.await(
-                    address.user().isEmpty()
-                            ? sendExpecting(ReplyType.STRING, "AUTH", password)
-                            : sendExpecting(
-                                    ReplyType.STRING, "AUTH", bytes(address.user()), password));
-        }
-        if (address.database() > 0) {
-            Window.await(sendExpecting(
-                    ReplyType.STRING, "SELECT", bytes(Integer.toString(address.database()))));
-        }
-        if (isClusterNode()) {
-            throw new CommandException(
-                    ExitCode.REJECTED,
-                    address + " is a node of a Redis Cluster, and has only some of its keys; write"
-                            + " the keys of all nodes to a file, and load that: kv load FILE");
-        }
-    }
-
-    /** HELLO needs no permission, but servers before Redis 6 lack it. */
-    private boolean isClusterNode() {
-        return info("cluster")
-                .map(text -> text.contains("cluster_enabled:1"))
-                .orElseGet(() ->
-                        Window.await(sendExpecting(ReplyType.ARRAY, "HELLO", bytes("2")))
-                                .list()
-                                .stream()
-                                .anyMatch(field -> field.text().equals("cluster")));
-    }
-
-    /** Returns a section of INFO; empty if the command is forbidden or disabled. */
-    private Optional<String> info(String section) {
-        RedisReply reply = Window.await(send("INFO", bytes(section)));
-        return reply.isError("NOPERM") || reply.isError("ERR unknown command")
-                ? Optional.empty()
-                : Optional.of(require(ReplyType.STRING, "INFO", reply).text());
+    /** Returns the numbers of the databases that have keys; empty if INFO is unavailable. */
+    Optional<List<Integer>> databases() {
+        return keyspace.map(text -> DATABASE.matcher(text)
+                .results()
+                .map(found -> Integer.valueOf(found.group(1)))
+                .distinct()
+                .toList());
     }
 
     /** Returns the numbers of the other databases that have keys; empty if INFO is unavailable. */
     Optional<List<String>> otherDatabases() {
-        return info("keyspace")
-                .map(text -> DATABASE.matcher(text)
-                        .results()
-                        .map(found -> found.group(1))
-                        .filter(number -> !number.equals(Integer.toString(address.database())))
+        return databases()
+                .map(all -> all.stream()
+                        .filter(number -> number != seed.address().database())
+                        .map(String::valueOf)
                         .toList());
     }
 
     /** Passes the keys to the consumer page by page, while prefetching the next page. */
     void forEachPage(Consumer<List<byte[]>> page) {
-        CompletableFuture<RedisReply> next = scan(START_CURSOR);
+        shards.all().forEach(server -> forEachPage(server, page));
+    }
+
+    private static void forEachPage(RedisServer server, Consumer<List<byte[]>> page) {
+        CompletableFuture<RedisReply> next = scan(server, START_CURSOR);
         boolean more = true;
         while (more) {
             RedisReply reply = Window.await(next);
             if (!reply.isPage()) {
-                throw unexpected("SCAN");
+                throw server.unexpected("SCAN");
             }
             String cursor = reply.list().get(0).text();
             more = !cursor.equals(START_CURSOR);
             if (more) {
-                next = scan(cursor);
+                next = scan(server, cursor);
             }
             page.accept(
                     reply.list().get(1).list().stream().map(RedisReply::bytes).toList());
         }
     }
 
-    private CompletableFuture<RedisReply> scan(String cursor) {
-        return sendExpecting(
-                ReplyType.ARRAY, "SCAN", bytes(cursor), bytes("COUNT"), bytes(PAGE_KEYS));
+    private static CompletableFuture<RedisReply> scan(RedisServer server, String cursor) {
+        return server.expect(ReplyType.ARRAY, "SCAN", cursor, "COUNT", PAGE_KEYS);
     }
 
     /** Completes with the key's type and length. A missing key looks like an empty string. */
     CompletableFuture<RedisKeyInfo> keyInfo(byte[] key) {
-        return send("STRLEN", key)
+        RedisServer server = shards.of(key);
+        return server.send(KeyCalls.words("STRLEN", key))
                 .thenCompose(length -> length.isError(WRONG_TYPE)
                         ? type(key).thenApply(type -> new RedisKeyInfo(type, 0))
                         : CompletableFuture.completedFuture(new RedisKeyInfo(
                                 RedisKeyInfo.STRING,
-                                require(ReplyType.NUMBER, "STRLEN", length).number())));
+                                server.require(ReplyType.NUMBER, "STRLEN", length)
+                                        .number())));
     }
 
     /** Completes with whether Redis has the key, with a type that RingKV has too. */
@@ -130,92 +116,77 @@ final class RedisSource implements CommandServer, AutoCloseable {
     }
 
     CompletableFuture<Long> ttlMs(byte[] key) {
-        return sendExpecting(ReplyType.NUMBER, "PTTL", key).thenApply(RedisReply::number);
+        return shards.of(key).expect(ReplyType.NUMBER, "PTTL", key).thenApply(RedisReply::number);
+    }
+
+    /** Reads the whole hash if the server has any such hash, and blocks meanwhile. */
+    boolean hasExpiringFields(byte[] key, ValueType type) {
+        if (type != ValueType.HASH
+                || !EXPIRING_FIELDS.matcher(keyspace.orElse("")).find()) {
+            return false;
+        }
+        boolean[] found = {false};
+        new CollectionReader(this, key, type)
+                .read(
+                        Row.NEVER,
+                        part -> found[0] = found[0]
+                                || part.commands().stream()
+                                        .anyMatch(command -> anyExpires(key, command)));
+        return found[0];
+    }
+
+    private boolean anyExpires(byte[] key, List<byte[]> hset) {
+        List<byte[]> command = KeyCalls.words("HPTTL", key, "FIELDS", hset.size() / 2);
+        for (int i = 1; i < hset.size(); i += 2) {
+            command.add(hset.get(i));
+        }
+        RedisServer server = shards.of(key);
+        return server
+                .require(ReplyType.ARRAY, "HPTTL", Window.await(server.send(command)))
+                .list()
+                .stream()
+                .anyMatch(ttl -> ttl.number() >= 0);
     }
 
     @Override
     public CompletableFuture<RespValue> send(List<byte[]> command) {
-        return connection.send(command.toArray(byte[][]::new)).thenApply(RedisReply::toValue);
+        byte[] key = command.get(CollectionPart.name(command).equals("XINFO") ? 2 : 1);
+        return shards.of(key).send(command).thenApply(RedisReply::toValue);
     }
 
     @Override
     public RuntimeException failure(String command, RespValue reply) {
-        return reply.type() == RespValue.Type.ERROR ? refused(reply.text()) : unexpected(command);
+        return reply.type() == RespValue.Type.ERROR
+                ? seed.refused(reply.text())
+                : seed.unexpected(command);
     }
 
     private CompletableFuture<String> type(byte[] key) {
-        return sendExpecting(ReplyType.STRING, "TYPE", key).thenApply(RedisReply::text);
+        return shards.of(key).expect(ReplyType.STRING, "TYPE", key).thenApply(RedisReply::text);
     }
 
     /** Completes with a key's value and TTL; empty if the key is no longer a string. */
     CompletableFuture<Optional<Entry>> entry(byte[] key) {
-        CompletableFuture<RedisReply> value = send("GET", key);
+        RedisServer server = shards.of(key);
+        CompletableFuture<RedisReply> value = server.send(KeyCalls.words("GET", key));
         return ttlMs(key).thenCombine(value, (ttl, found) -> {
             if (found.type() == ReplyType.NIL || found.isError(WRONG_TYPE)) {
                 return Optional.empty();
             }
-            byte[] bytes = require(ReplyType.STRING, "GET", found).bytes();
+            byte[] bytes = server.require(ReplyType.STRING, "GET", found).bytes();
             return ttl == Entry.PTTL_NO_KEY
                     ? Optional.empty()
                     : Optional.of(Entry.of(RedisKeyInfo.STRING, bytes, ttl));
         });
     }
 
-    private CompletableFuture<RedisReply> sendExpecting(
-            ReplyType expected, String command, byte[]... arguments) {
-        return send(command, arguments).thenApply(reply -> require(expected, command, reply));
-    }
-
-    private CompletableFuture<RedisReply> send(String command, byte[]... arguments) {
-        byte[][] words = new byte[arguments.length + 1][];
-        words[0] = bytes(command);
-        System.arraycopy(arguments, 0, words, 1, arguments.length);
-        return connection.send(words);
-    }
-
-    private RedisReply require(ReplyType expected, String command, RedisReply reply) {
-        if (reply.type() == expected) {
-            return reply;
-        }
-        throw reply.type() == ReplyType.ERROR ? refused(reply.text()) : unexpected(command);
-    }
-
-    private CommandException refused(String error) {
-        String message = address + " refuses: " + error.replaceFirst("\\.$", "");
-        if (error.startsWith("NOPERM")) {
-            return new CommandException(
-                    ExitCode.NOT_ALLOWED,
-                    message
-                            + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
-                            + " +hscan +sscan +zscan +lrange +xrange +xinfo +xpending"
-                            + (address.database() > 0 ? " +select" : ""));
-        }
-        if (error.startsWith("NOAUTH") || error.startsWith("WRONGPASS")) {
-            return new CommandException(
-                    ExitCode.NOT_ALLOWED,
-                    message + "; give the password by --redis-password-file or $"
-                            + RedisOptions.PASSWORD_VARIABLE);
-        }
-        return new CommandException(ExitCode.REJECTED, message);
-    }
-
-    private CommandException unexpected(String command) {
-        return new CommandException(
-                ExitCode.REJECTED,
-                address + " sent an unexpected reply to " + command + "; check that it is a Redis");
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
     @Override
     public String toString() {
-        return address.toString();
+        return seed.address().toString();
     }
 
     @Override
     public void close() {
-        connection.close();
+        shards.close();
     }
 }

@@ -157,7 +157,7 @@ class KvLoadTest extends InProcessKv {
                 arguments("a.jsonl", part(1, false).replace("RPUSH", "DEL"), "commands RPUSH", 0),
                 arguments("a.jsonl", part(1, false).replace("list", "string"), "has a value", 0),
                 arguments("a.jsonl", part(1, false).replace("[[", "["), "array of arrays", 0),
-                arguments("a.resp", "REDIS0010\u00fa\tredis-ver", "kv load --from-redis", 0),
+                arguments("a.csv", "REDIS0010\u00fa\tredis-ver", "write --format=rdb", 0),
                 arguments("a.csv", "\u001f\u008b\b\0", "the file is compressed", 0),
                 arguments(
                         "a.csv",
@@ -186,8 +186,7 @@ class KvLoadTest extends InProcessKv {
     @ParameterizedTest
     @CsvSource({
         "x.csv.gz, zcat x.csv.gz | kv load - --format=csv",
-        "x.txt.zst, zstdcat x.txt.zst | kv load - --format=lines",
-        "dump.rdb, kv load --from-redis"
+        "x.txt.zst, zstdcat x.txt.zst | kv load - --format=lines"
     })
     void anUnsupportedFileExtensionYieldsAdvice(String name, String advice) {
         assertThat(kv("load", name)).isEqualTo(2);

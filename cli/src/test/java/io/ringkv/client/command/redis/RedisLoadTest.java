@@ -226,10 +226,11 @@ class RedisLoadTest {
     }
 
     @Test
-    void aNodeOfAClusterIsRefused() {
+    void aClusterThatReportsImpossibleSlotsIsRefused() {
         redis.info = "# Cluster\r\ncluster_enabled:1\r\n";
+        redis.replies.put("CLUSTER", "*1\r\n*3\r\n:0\r\n:16384\r\n*2\r\n+\r\n:1\r\n");
         assertThat(load()).isEqualTo(4);
-        assertThat(err).contains("is a node of a Redis Cluster", "kv load FILE");
+        assertThat(err).contains("unexpected reply to CLUSTER SLOTS");
     }
 
     @Test
@@ -327,12 +328,13 @@ class RedisLoadTest {
     }
 
     @Test
-    void withoutInfoPermissionTheLoadWorksAndStillRejectsACluster() {
+    void withoutInfoPermissionTheLoadWorksAndStillDetectsACluster() {
         redis.strings.put("key", "1");
         redis.replies.put("INFO", "-NOPERM no permission to run info\r\n");
         redis.replies.put("HELLO", "*2\r\n+mode\r\n+cluster\r\n");
+        redis.replies.put("CLUSTER", "-CLUSTERDOWN\r\n");
         assertThat(load("--final")).isEqualTo(4);
-        assertThat(err).contains("is a node of a Redis Cluster");
+        assertThat(err).contains("CLUSTERDOWN");
         redis.replies.put("HELLO", "*2\r\n+mode\r\n+standalone\r\n");
         assertThat(load("--final")).as(err).isZero();
         assertThat(err).contains("refuses INFO", "other databases");

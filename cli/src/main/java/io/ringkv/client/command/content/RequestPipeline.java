@@ -1,4 +1,4 @@
-package io.ringkv.client.command.bulk;
+package io.ringkv.client.command.content;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;

@@ -1,0 +1,66 @@
+package io.ringkv.client.command.rdb;
+
+import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.protocol.keys.KeyText;
+
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** Names everything of a Redis that RingKV does not take. Thread-safe. */
+public final class LeftOut {
+    private static final int NAME_BYTES_MAX = 200;
+
+    private final Consumer<String> messages;
+    private final boolean isTolerated;
+    private final boolean isListed;
+    private final AtomicLong count = new AtomicLong();
+
+    /** @param isTolerated false to end the load at the first one */
+    public LeftOut(Consumer<String> messages, boolean isTolerated) {
+        this(messages, isTolerated, false);
+    }
+
+    /** @param isListed whether an earlier pass has named the keys */
+    LeftOut(Consumer<String> messages, boolean isTolerated, boolean isListed) {
+        this.isListed = isListed;
+        this.messages = messages;
+        this.isTolerated = isTolerated;
+    }
+
+    /** Returns a key as messages show it. */
+    public static String name(long database, byte[] key) {
+        String text = key.length > NAME_BYTES_MAX
+                ? KeyText.of(Arrays.copyOf(key, NAME_BYTES_MAX)) + "..."
+                : KeyText.of(key);
+        return database == 0 ? text : text + " in database " + database;
+    }
+
+    void addKey(String name, String reason) {
+        if (isListed && isTolerated) {
+            count.incrementAndGet();
+        } else {
+            add(name, reason);
+        }
+    }
+
+    public void add(String name, String reason) {
+        String message = "cannot take " + name + ": " + reason;
+        if (!isTolerated) {
+            throw new CommandException(
+                    ExitCode.REJECTED, message + "; add --partial to load the rest");
+        }
+        count.incrementAndGet();
+        messages.accept(message);
+    }
+
+    /** Reports something that does not keep a key from being loaded. */
+    public void warn(String message) {
+        messages.accept(message);
+    }
+
+    public long count() {
+        return count.get();
+    }
+}

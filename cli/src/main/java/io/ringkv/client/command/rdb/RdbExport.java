@@ -1,0 +1,142 @@
+package io.ringkv.client.command.rdb;
+
+import io.ringkv.client.command.content.CommandServer;
+import io.ringkv.client.command.content.KeyCalls;
+import io.ringkv.client.command.content.KeyWriter;
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.ConsumerGroup;
+import io.ringkv.redis.collection.StreamEntry;
+import io.ringkv.redis.collection.StreamId;
+import io.ringkv.redis.collection.StreamValue;
+import io.ringkv.redis.rdb.RdbWriter;
+import io.ringkv.redis.rdb.ValueWriter;
+import io.ringkv.redis.wire.Doubles;
+import io.ringkv.redis.wire.RespValue;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+
+/** Writes strings and the parts of collections as an RDB file. */
+public final class RdbExport implements KeyWriter {
+    private final RdbWriter file;
+    private final Spool spool = new Spool();
+    private ValueWriter value = new ValueWriter(spool);
+    private int database;
+
+    public RdbExport(OutputStream out) {
+        file = new RdbWriter(new BufferedOutputStream(out));
+    }
+
+    /** Writes the server's function libraries. */
+    public void libraries(CommandServer server) {
+        RespValue reply =
+                server.send(KeyCalls.words("FUNCTION", "LIST", "WITHCODE")).join();
+        if (reply.type() != RespValue.Type.ARRAY) {
+            throw server.failure("FUNCTION LIST", reply);
+        }
+        // The source is the last field.
+        reply.elements()
+                .forEach(library -> file.library(
+                        library.elements().get(library.elements().size() - 1).bytes()));
+    }
+
+    /** Sets the database of the keys that follow. */
+    public void select(int number) {
+        database = number;
+    }
+
+    @Override
+    public void write(List<ListedKey> page) {
+        for (ListedKey string : page) {
+            value.element(Objects.requireNonNullElse(string.value(), new byte[0]));
+            endKey(string.key(), string.expiryMs());
+        }
+    }
+
+    @Override
+    public void write(CollectionPart part) {
+        value.begin(part.type());
+        for (List<byte[]> command : part.commands()) {
+            if (part.type() == ValueType.STREAM) {
+                streamCommand(command);
+            } else {
+                elements(part.type(), command);
+            }
+        }
+        if (!part.more()) {
+            endKey(part.key(), part.expiryMs());
+        }
+    }
+
+    private void elements(ValueType type, List<byte[]> command) {
+        for (int i = 1; i < command.size(); i++) {
+            switch (type) {
+                case HASH -> value.field(command.get(i), command.get(++i));
+                case ZSET -> value.scored(command.get(i + 1), Doubles.parse(command.get(i++)));
+                default -> value.element(command.get(i));
+            }
+        }
+    }
+
+    /** Takes the commands of a {@code CollectionReader}, whose options have a fixed order. */
+    private void streamCommand(List<byte[]> words) {
+        switch (CollectionPart.name(words)) {
+            case "XADD" -> {
+                if (!text(words, 1).equals("MAXLEN")) {
+                    value.entry(new StreamEntry(id(words, 1), words.subList(2, words.size())));
+                }
+            }
+            case "XSETID" -> value.counters(id(words, 1), id(words, 5), number(words, 3));
+            case "XGROUP" -> {
+                if (text(words, 1).equals("CREATE")) {
+                    value.group(
+                            words.get(2),
+                            id(words, 3),
+                            words.size() > 5 ? number(words, 5) : StreamValue.UNKNOWN);
+                } else {
+                    value.consumer(words.get(3), System.currentTimeMillis(), -1);
+                }
+            }
+            default ->
+                value.pending(new ConsumerGroup.Pending(
+                        id(words, 4), words.get(2), number(words, 10), number(words, 6)));
+        }
+    }
+
+    private static String text(List<byte[]> words, int i) {
+        return new String(words.get(i), StandardCharsets.US_ASCII);
+    }
+
+    private static long number(List<byte[]> words, int i) {
+        return Long.parseLong(text(words, i));
+    }
+
+    private static StreamId id(List<byte[]> words, int i) {
+        String[] parts = text(words, i).split("-", 2);
+        return new StreamId(Long.parseUnsignedLong(parts[0]), Long.parseUnsignedLong(parts[1]));
+    }
+
+    private void endKey(byte[] key, long expiryMs) {
+        try {
+            file.key(database, key, expiryMs, value, spool);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        value = new ValueWriter(spool);
+    }
+
+    public void finish() {
+        try {
+            file.finish();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.ringkv.client.command.rdb;
+
+import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.client.command.invocation.CommonOptions;
+import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.invocation.InterruptHook;
+import io.ringkv.client.command.invocation.TransferProgress;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** {@code kv load} of an RDB file. */
+public final class RdbLoad {
+    private static final String NOTHING = "nothing is written";
+    private static final String SOME =
+            "some keys may be written; loading the file again overwrites them";
+
+    private final CommonOptions options;
+    private final boolean isPartial;
+    private final int valueBytesMax;
+    private boolean isChecked;
+
+    /** @param isPartial whether to go on after a key that RingKV cannot store */
+    public RdbLoad(CommonOptions options, boolean isPartial) {
+        if (options.database() != 0) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "an RDB file names the database of each key; leave out "
+                            + CommonOptions.DATABASE);
+        }
+        this.options = options;
+        this.isPartial = isPartial;
+        try (Cluster cluster = Cluster.of(options)) {
+            valueBytesMax = LargeValues.smallestLimit(cluster, options.requestTimeout());
+        }
+    }
+
+    /** Reads the whole file without writing, because its checksum comes last. Lists what cannot be loaded. */
+    public void check(Path file) {
+        TransferProgress progress = new TransferProgress(options, "checked");
+        LeftOut leftOut = new LeftOut(progress::print, true);
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            progress.end(read(in, null, leftOut, progress).keys());
+        } catch (IOException e) {
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    file + " cannot be read: " + e.getMessage() + "; " + NOTHING);
+        }
+        if (leftOut.count() > 0 && !isPartial) {
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    leftOut.count() + " keys cannot be loaded; " + NOTHING
+                            + "; add --partial to load the others");
+        }
+        isChecked = true;
+    }
+
+    /** Leaves the input right after the snapshot. */
+    public void load(InputStream in, RingKvClient client) {
+        TransferProgress progress = new TransferProgress(options, "loaded");
+        LeftOut leftOut = new LeftOut(progress::print, isPartial, isChecked);
+        try (InterruptHook interruption =
+                new InterruptHook(() -> options.printMessage("interrupted; " + SOME))) {
+            Objects.requireNonNull(interruption);
+            SnapshotLoader loader = read(in, client, leftOut, progress);
+            progress.end(loader.keys());
+            if (loader.expired() > 0) {
+                options.printMessage(
+                        loader.expired() + " keys had already expired, and are not stored");
+            }
+        }
+        if (leftOut.count() > 0) {
+            options.printMessage(leftOut.count() + " are left out, as listed above");
+        }
+    }
+
+    private SnapshotLoader read(
+            InputStream in,
+            @Nullable RingKvClient client,
+            LeftOut leftOut,
+            TransferProgress progress) {
+        SnapshotLoader loader = new SnapshotLoader(
+                client, options.requestTimeout(), valueBytesMax, leftOut, progress::show);
+        try {
+            loader.load(in);
+            return loader;
+        } catch (CommandException | IOException e) {
+            progress.clearLine();
+            throw new CommandException(
+                    e instanceof CommandException failure ? failure.exitCode() : ExitCode.REJECTED,
+                    e.getMessage() + "; " + (client == null ? NOTHING : SOME));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.ringkv.client.command.redis;
+
+import io.ringkv.client.Tls;
+import io.ringkv.client.command.content.KeyCalls;
+import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.client.command.redis.RedisReply.ReplyType;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** An authenticated connection to one Redis server. */
+final class RedisServer implements AutoCloseable {
+    private final RedisAddress address;
+    private final RedisConnection connection;
+
+    /** @param tls null for none */
+    RedisServer(RedisAddress address, @Nullable Tls tls, Duration timeout) {
+        this.address = address;
+        connection = new RedisConnection(address.server(), tls, timeout);
+        try {
+            if (!address.password().isEmpty()) {
+                Window.await(expect(ReplyType.STRING, address.authCommand().toArray()));
+            }
+            if (address.database() > 0) {
+                Window.await(expect(ReplyType.STRING, "SELECT", address.database()));
+            }
+        } catch (RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    RedisAddress address() {
+        return address;
+    }
+
+    /** HELLO needs no permission, but servers before Redis 6 lack it. */
+    boolean isClusterNode() {
+        return info("cluster")
+                .map(text -> text.contains("cluster_enabled:1"))
+                .orElseGet(() -> Window.await(expect(ReplyType.ARRAY, "HELLO", 2)).list().stream()
+                        .anyMatch(field -> field.text().equals("cluster")));
+    }
+
+    /** Returns a section of INFO; empty if the command is forbidden or disabled. */
+    Optional<String> info(String section) {
+        RedisReply reply = Window.await(send(KeyCalls.words("INFO", section)));
+        return reply.isError("NOPERM") || reply.isError("ERR unknown command")
+                ? Optional.empty()
+                : Optional.of(require(ReplyType.STRING, "INFO", reply).text());
+    }
+
+    CompletableFuture<RedisReply> send(List<byte[]> command) {
+        return connection.send(command.toArray(byte[][]::new));
+    }
+
+    /** Completes with a reply of this type, and fails for any other. */
+    CompletableFuture<RedisReply> expect(ReplyType expected, Object... command) {
+        return send(KeyCalls.words(command))
+                .thenApply(reply -> require(expected, command[0].toString(), reply));
+    }
+
+    RedisReply require(ReplyType expected, String command, RedisReply reply) {
+        if (reply.type() == expected) {
+            return reply;
+        }
+        throw reply.type() == ReplyType.ERROR ? refused(reply.text()) : unexpected(command);
+    }
+
+    CommandException refused(String error) {
+        String message = address + " refuses: " + error.replaceFirst("\\.$", "");
+        if (error.startsWith("NOPERM")) {
+            return new CommandException(
+                    ExitCode.NOT_ALLOWED,
+                    message
+                            + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
+                            + " +hscan +sscan +zscan +lrange +xrange +xinfo +xpending"
+                            + (address.database() > 0 ? " +select" : "")
+                            + ", in a cluster +cluster|slots, and for --live +info +psync +replconf +select");
+        }
+        if (error.startsWith("NOAUTH") || error.startsWith("WRONGPASS")) {
+            return new CommandException(
+                    ExitCode.NOT_ALLOWED,
+                    message + "; give the password by --redis-password-file or $"
+                            + RedisOptions.PASSWORD_VARIABLE);
+        }
+        boolean hasMoved = error.startsWith("MOVED") || error.startsWith("ASK");
+        return new CommandException(
+                ExitCode.REJECTED,
+                message
+                        + (hasMoved
+                                ? "; wait until the Redis Cluster has stopped moving slots"
+                                : ""));
+    }
+
+    CommandException unexpected(String command) {
+        return new CommandException(
+                ExitCode.REJECTED,
+                address + " sent an unexpected reply to " + command + "; check that it is a Redis");
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

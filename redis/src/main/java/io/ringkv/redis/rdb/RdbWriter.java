@@ -1,0 +1,54 @@
+package io.ringkv.redis.rdb;
+
+import io.ringkv.protocol.record.Row;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.zip.CheckedOutputStream;
+
+/** Writes an RDB file. It is incomplete, and Redis refuses it, until {@link #finish}. */
+public final class RdbWriter {
+    /** The buffer into which a {@link ValueWriter} has written. */
+    @FunctionalInterface
+    public interface Buffer {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private final Crc64 checksum = new Crc64();
+    private final OutputStream checked;
+    private final RdbOutput out;
+    private int selected = -1;
+
+    public RdbWriter(OutputStream file) {
+        checked = new CheckedOutputStream(file, checksum);
+        out = new RdbOutput(checked);
+        out.bytes(String.format(Locale.ROOT, "REDIS%04d", RdbOutput.VERSION)
+                .getBytes(StandardCharsets.US_ASCII));
+    }
+
+    public void library(byte[] source) {
+        out.unsignedByte(RdbReader.FUNCTION).string(source);
+    }
+
+    /** @param expiryMs {@link Row#NEVER} for none */
+    public void key(int database, byte[] key, long expiryMs, ValueWriter value, Buffer buffer)
+            throws IOException {
+        if (database != selected) {
+            selected = database;
+            out.unsignedByte(RdbReader.SELECT).number(database);
+        }
+        if (expiryMs != Row.NEVER) {
+            out.unsignedByte(RdbReader.EXPIRY_MS).littleEndian(expiryMs, Long.BYTES);
+        }
+        out.unsignedByte(value.encoding().code).string(key);
+        value.finish(out);
+        buffer.writeTo(checked);
+    }
+
+    public void finish() throws IOException {
+        out.unsignedByte(RdbReader.END).littleEndian(checksum.getValue(), Long.BYTES);
+        checked.flush();
+    }
+}

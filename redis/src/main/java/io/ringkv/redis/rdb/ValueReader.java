@@ -1,0 +1,218 @@
+package io.ringkv.redis.rdb;
+
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.rdb.PackedList.Layout;
+import io.ringkv.redis.wire.Doubles;
+
+import java.io.IOException;
+
+/** Reads one value in any encoding. It reads to the end even of a value that RingKV cannot store. */
+final class ValueReader {
+    private static final byte[] EMPTY = {};
+    private static final int PLAIN_NODE = 1;
+    private static final int PACKED_NODE = 2;
+    private static final int SCORE_NAN = 253;
+    private static final int SCORE_INFINITE = 254;
+
+    @FunctionalInterface
+    interface Step {
+        void read() throws IOException;
+    }
+
+    @FunctionalInterface
+    interface PackedStep {
+        void read(PackedList list) throws IOException;
+    }
+
+    private final RdbInput in;
+    private final int elementBytesMax;
+    private ValueSink sink;
+    private String unsupported = "";
+
+    private ValueReader(RdbInput in, int elementBytesMax, ValueSink sink) {
+        this.in = in;
+        this.elementBytesMax = elementBytesMax;
+        this.sink = sink;
+    }
+
+    /** Returns why RingKV cannot store the value, of which the sink may have got a part; empty if it can. */
+    static String read(RdbInput in, Encoding encoding, int elementBytesMax, ValueSink sink)
+            throws IOException {
+        ValueReader reader = new ValueReader(in, elementBytesMax, sink);
+        reader.read(encoding);
+        return reader.unsupported;
+    }
+
+    private void read(Encoding encoding) throws IOException {
+        switch (encoding) {
+            case STRING -> begin(ValueType.STRING).element();
+            case LIST -> begin(ValueType.LIST).repeat(this::element);
+            case LIST_ZIPLIST -> begin(ValueType.LIST).elements(Layout.ZIPLIST);
+            case LIST_OF_ZIPLISTS -> begin(ValueType.LIST).repeat(() -> elements(Layout.ZIPLIST));
+            case LIST_OF_LISTPACKS -> begin(ValueType.LIST).repeat(this::listNode);
+            case SET -> begin(ValueType.SET).repeat(this::element);
+            case SET_INTSET -> begin(ValueType.SET).elements(Layout.INTSET);
+            case SET_LISTPACK -> begin(ValueType.SET).elements(Layout.LISTPACK);
+            case ZSET_TEXT_SCORES ->
+                begin(ValueType.ZSET).repeat(() -> scored(string(), textScore()));
+            case ZSET -> begin(ValueType.ZSET).repeat(() -> scored(string(), binaryScore()));
+            case ZSET_ZIPLIST -> begin(ValueType.ZSET).packed(Layout.ZIPLIST, this::scored);
+            case ZSET_LISTPACK -> begin(ValueType.ZSET).packed(Layout.LISTPACK, this::scored);
+            case HASH -> begin(ValueType.HASH).repeat(this::field);
+            case HASH_ZIPLIST -> begin(ValueType.HASH).packed(Layout.ZIPLIST, this::field);
+            case HASH_LISTPACK -> begin(ValueType.HASH).packed(Layout.LISTPACK, this::field);
+            case VALKEY_HASH_WITH_EXPIRY, HASH_WITH_EXPIRY, HASH_LISTPACK_WITH_EXPIRY ->
+                begin(ValueType.HASH).fieldsWithExpiry(encoding);
+            case STREAM,
+                    STREAM_WITH_COUNTERS,
+                    STREAM_WITH_ACTIVE_TIMES,
+                    STREAM_WITH_PRODUCERS,
+                    STREAM_WITH_NACKS ->
+                new StreamReader(in, encoding, begin(ValueType.STREAM)).read();
+            case MODULE -> refuse("type " + ForeignTypes.skipModule(in));
+            case ARRAY -> {
+                ForeignTypes.skipArray(in);
+                refuse("type array");
+            }
+        }
+    }
+
+    private ValueReader begin(ValueType type) {
+        sink.begin(type);
+        return this;
+    }
+
+    /** Ask again for each piece: the sink gets nothing after {@link #refuse}. */
+    ValueSink sink() {
+        return sink;
+    }
+
+    void refuse(String reason) {
+        unsupported = unsupported.isEmpty() ? reason : unsupported;
+        sink = ValueSink.NONE;
+    }
+
+    boolean isRefused() {
+        return !unsupported.isEmpty();
+    }
+
+    /** Reads a count, and then that many items. */
+    void repeat(Step item) throws IOException {
+        for (long left = in.length(); left > 0; left--) {
+            item.read();
+        }
+    }
+
+    /** Reads a compact encoding, with one step for each of its items. */
+    void packed(Layout layout, PackedStep item) throws IOException {
+        // It may hold one element of the maximum length, and small ones.
+        byte[] bytes = in.string(2 * elementBytesMax);
+        if (bytes == null) {
+            tooLong();
+            return;
+        }
+        for (PackedList list = new PackedList(layout, bytes); list.hasNext(); ) {
+            item.read(list);
+        }
+    }
+
+    byte[] string() throws IOException {
+        byte[] string = in.string(elementBytesMax);
+        return string == null ? tooLong() : string;
+    }
+
+    byte[] string(PackedList list) throws IOException {
+        byte[] string = list.next();
+        return string.length > elementBytesMax ? tooLong() : string;
+    }
+
+    private byte[] tooLong() {
+        refuse("value longer than " + elementBytesMax + " bytes");
+        return EMPTY;
+    }
+
+    private void element() throws IOException {
+        element(string());
+    }
+
+    private void element(byte[] element) {
+        sink.element(element);
+    }
+
+    private void elements(Layout layout) throws IOException {
+        packed(layout, list -> element(string(list)));
+    }
+
+    private void listNode() throws IOException {
+        long kind = in.length();
+        RdbException.require(kind == PLAIN_NODE || kind == PACKED_NODE, "a list");
+        if (kind == PLAIN_NODE) {
+            element();
+        } else {
+            elements(Layout.LISTPACK);
+        }
+    }
+
+    private double binaryScore() throws IOException {
+        return Double.longBitsToDouble(in.littleEndian(Long.BYTES));
+    }
+
+    private double textScore() throws IOException {
+        int length = in.unsignedByte();
+        if (length <= SCORE_NAN) {
+            return length == SCORE_NAN ? Double.NaN : Doubles.parse(in.bytes(length));
+        }
+        return length == SCORE_INFINITE ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY;
+    }
+
+    private void scored(PackedList list) throws IOException {
+        scored(string(list), Doubles.parse(list.next()));
+    }
+
+    private void scored(byte[] member, double score) throws RdbException {
+        RdbException.require(!Double.isNaN(score), "a score");
+        sink.scored(member, score);
+    }
+
+    private void field() throws IOException {
+        field(string(), string());
+    }
+
+    private void field(PackedList list) throws IOException {
+        field(string(list), string(list));
+    }
+
+    private void field(byte[] name, byte[] value) {
+        sink.field(name, value);
+    }
+
+    /** A hash keeps such an encoding after its last expiry time is removed. */
+    private void fieldsWithExpiry(Encoding encoding) throws IOException {
+        if (encoding == Encoding.VALKEY_HASH_WITH_EXPIRY) {
+            repeat(() -> {
+                field();
+                refuseIfExpires(in.littleEndian(Long.BYTES) != -1);
+            });
+            return;
+        }
+        // The earliest expiry time.
+        in.skip(Long.BYTES);
+        if (encoding == Encoding.HASH_WITH_EXPIRY) {
+            repeat(() -> {
+                refuseIfExpires(in.number() != 0);
+                field();
+            });
+        } else {
+            packed(Layout.LISTPACK, list -> {
+                field(list);
+                refuseIfExpires(list.nextNumber() != 0);
+            });
+        }
+    }
+
+    private void refuseIfExpires(boolean expires) {
+        if (expires) {
+            refuse(RdbReader.FIELD_EXPIRY);
+        }
+    }
+}

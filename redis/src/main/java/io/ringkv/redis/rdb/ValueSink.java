@@ -1,0 +1,38 @@
+package io.ringkv.redis.rdb;
+
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.ConsumerGroup;
+import io.ringkv.redis.collection.StreamEntry;
+import io.ringkv.redis.collection.StreamId;
+
+/**
+ * Receives one value piece by piece, so that nobody has to hold all of it. A stream has its entries in order, then its
+ * counters, then each group with its consumers and pending entries. A piece is ignored by default.
+ */
+public interface ValueSink {
+    ValueSink NONE = new ValueSink() {};
+
+    /** Comes first. */
+    default void begin(ValueType type) {}
+
+    /** Receives a string, or an element of a list or a set. */
+    default void element(byte[] element) {}
+
+    default void field(byte[] name, byte[] value) {}
+
+    default void scored(byte[] member, double score) {}
+
+    default void entry(StreamEntry entry) {}
+
+    default void counters(StreamId lastId, StreamId maxDeletedId, long entriesAdded) {}
+
+    default void group(byte[] name, StreamId lastDelivered, long entriesRead) {}
+
+    /** @param activeMs -1 for never */
+    default void consumer(byte[] name, long seenMs, long activeMs) {}
+
+    default void pending(ConsumerGroup.Pending pending) {}
+
+    /** Is told of a detail that RingKV lacks, and without which the value is still usable. */
+    default void omitted(String detail) {}
+}

@@ -1,0 +1,90 @@
+package io.ringkv.redis.rdb;
+
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.ConsumerGroup;
+import io.ringkv.redis.collection.StreamEntry;
+import io.ringkv.redis.collection.StreamId;
+
+import java.io.OutputStream;
+
+/**
+ * Encodes one value. RDB puts the number of elements before them, so the elements go to a buffer, and the count is
+ * written last.
+ */
+public final class ValueWriter implements ValueSink {
+    private final RdbOutput body;
+    private final StreamWriter stream;
+    private ValueType type = ValueType.STRING;
+    private long count;
+
+    public ValueWriter(OutputStream buffer) {
+        body = new RdbOutput(buffer);
+        stream = new StreamWriter(body);
+    }
+
+    @Override
+    public void begin(ValueType valueType) {
+        type = valueType;
+    }
+
+    @Override
+    public void element(byte[] element) {
+        count++;
+        body.string(element);
+    }
+
+    @Override
+    public void field(byte[] name, byte[] value) {
+        element(name);
+        body.string(value);
+    }
+
+    @Override
+    public void scored(byte[] member, double score) {
+        element(member);
+        body.littleEndian(Double.doubleToLongBits(score), Long.BYTES);
+    }
+
+    @Override
+    public void entry(StreamEntry entry) {
+        stream.entry(entry);
+    }
+
+    @Override
+    public void counters(StreamId lastId, StreamId maxDeletedId, long entriesAdded) {
+        stream.counters(lastId, maxDeletedId, entriesAdded);
+    }
+
+    @Override
+    public void group(byte[] name, StreamId lastDelivered, long entriesRead) {
+        stream.group(name, lastDelivered, entriesRead);
+    }
+
+    @Override
+    public void consumer(byte[] name, long seenMs, long activeMs) {
+        stream.consumer(name, seenMs);
+    }
+
+    @Override
+    public void pending(ConsumerGroup.Pending pending) {
+        stream.pending(pending);
+    }
+
+    Encoding encoding() {
+        return switch (type) {
+            case STRING -> Encoding.STRING;
+            case HASH -> Encoding.HASH;
+            case LIST -> Encoding.LIST;
+            case SET -> Encoding.SET;
+            case ZSET -> Encoding.ZSET;
+            case STREAM -> Encoding.STREAM_WITH_COUNTERS;
+        };
+    }
+
+    /** Completes the buffer, and writes what must precede it. */
+    void finish(RdbOutput before) {
+        if (type != ValueType.STRING) {
+            before.number(type == ValueType.STREAM ? stream.finish() : count);
+        }
+    }
+}
