@@ -88,6 +88,7 @@
     <antrun-plugin.version>3.1.0</antrun-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
+    <shade-plugin.version>3.6.2</shade-plugin.version>
     <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
@@ -226,6 +227,11 @@
       <dependency>
         <groupId>io.ringkv</groupId>
         <artifactId>ringkv-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -590,6 +596,7 @@
         </property>
       </activation>
       <modules>
+        <module>embedded</module>
         <module>examples</module>
         <module>benchmarks</module>
       </modules>
@@ -754,7 +761,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The Java library with sources and javadoc, as a Maven repository in distribution/target/packages/maven. Modules that
+      <!-- The Java library and the embedded server, with sources and javadoc, as a Maven repository in distribution/target/packages/maven. Modules that
            are no part of it skip maven-deploy-plugin. -->
       <id>release</id>
       <build>

@@ -26,6 +26,11 @@
       </dependency>
       <dependency>
         <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
         <artifactId>ringkv-transport</artifactId>
         <version>${project.version}</version>
       </dependency>

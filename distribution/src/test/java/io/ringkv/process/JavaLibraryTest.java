@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarFile;
 
-/** Builds a third-party program that gets RingKV only from the Maven repository of a release. */
+/** Builds third-party programs that get RingKV only from the Maven repository of a release. */
 @Tag("machine")
 class JavaLibraryTest {
     private static final Path RELEASED =
@@ -58,37 +60,67 @@ class JavaLibraryTest {
     @TempDir
     private Path program;
 
+    private String version() {
+        return Tool.run(program, "", Tool.KV, "--version").out().trim().replace("RingKV ", "");
+    }
+
+    /** Uses a separate local repository, which falls back to the user's repository for everything but RingKV. */
+    private String maven(String artifact, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Tool.ROOT.resolve("mvnw").toString(),
+                "-B",
+                "-ntp",
+                "-Dmaven.repo.local=" + program.resolve("repository"),
+                "-Dmaven.repo.local.tail="
+                        + Path.of(System.getProperty("user.home"), ".m2", "repository")));
+        command.addAll(List.of(arguments));
+        Tool.Result built = Tool.run(program, "", Duration.ofMinutes(10), command);
+        assertThat(built.exitCode()).as(built.out()).isZero();
+        assertThat(program.resolve("repository/io/ringkv").resolve(artifact))
+                .as("from the release")
+                .exists();
+        return built.out();
+    }
+
     private void build() throws IOException {
-        String version =
-                Tool.run(program, "", Tool.KV, "--version").out().trim().replace("RingKV ", "");
         Files.writeString(
-                program.resolve("pom.xml"), String.format(POM, RELEASED.toUri(), version));
+                program.resolve("pom.xml"), String.format(POM, RELEASED.toUri(), version()));
         Files.createDirectories(program.resolve(EXAMPLE).getParent());
         Files.copy(Tool.ROOT.resolve("examples").resolve(EXAMPLE), program.resolve(EXAMPLE));
-        // Use a separate local repository, which falls back to the user's repository for everything
-        // but RingKV.
-        Path userRepository = Path.of(System.getProperty("user.home"), ".m2", "repository");
-        Tool.Result built = Tool.run(
+        maven("ringkv-client", "compile", "dependency:copy-dependencies");
+    }
+
+    @Test
+    void a_spring_application_tests_itself_with_the_embedded_server_and_keeps_its_logging() {
+        Tool.runOrFail(
                 program,
-                "",
-                Duration.ofMinutes(5),
-                List.of(
-                        Tool.ROOT.resolve("mvnw").toString(),
-                        "-B",
-                        "-ntp",
-                        "-Dmaven.repo.local=" + program.resolve("repository"),
-                        "-Dmaven.repo.local.tail=" + userRepository,
-                        "compile",
-                        "dependency:copy-dependencies"));
-        assertThat(built.exitCode()).as(built.out()).isZero();
-        assertThat(program.resolve("repository/io/ringkv/ringkv-client"))
-                .as("the client, from the release")
-                .exists();
+                "cp",
+                "-R",
+                Tool.ROOT.resolve("distribution/src/test/resources/shop") + "/.",
+                ".");
+
+        String output = maven(
+                "ringkv-embedded",
+                "-Dringkv.repository=" + RELEASED.toUri(),
+                "-Dringkv.version=" + version(),
+                "test");
+
+        assertThat(output)
+                .contains(
+                        "Tests run: 2, Failures: 0", "shop-log INFO io.ringkv.embedded.internal.");
+        assertThat(program.resolve("repository/io/ringkv/ringkv-storage-node")).doesNotExist();
     }
 
     @Test
     void a_program_uses_a_cluster_with_the_released_library_alone() throws IOException {
         build();
+        try (JarFile jar = new JarFile(
+                program.resolve("target/dependency/ringkv-transport-" + version() + ".jar")
+                        .toFile())) {
+            assertThat(jar.stream())
+                    .as("the application's logging is its own")
+                    .noneMatch(entry -> entry.getName().contains("logback"));
+        }
         try (RealCluster cluster = RealCluster.embedded(1)) {
             String dependencies = program.resolve("target/dependency") + "/*";
             Tool.Result ran = Tool.run(

@@ -16,6 +16,7 @@ import io.ringkv.transport.stats.RequestCounts;
 import io.ringkv.transport.stats.SlowLog;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,9 @@ import java.util.Locale;
  * the verb table and from the transport's statistics.
  */
 final class LocalReplies {
+    private static final Reply NO_LOG_LEVELS =
+            Reply.error(ErrorCode.UNSUPPORTED, "the logging library of this process has no levels");
+
     /** The section of INFO that generates a random password. */
     private static final String PASSWORD = "password";
 
@@ -55,7 +59,7 @@ final class LocalReplies {
             case INFO -> info(request);
             case QUIT -> Reply.ok();
             case SLOWLOG -> slowLog(request);
-            case LOG_LEVEL -> LogLevels.set(request, trusted);
+            case LOG_LEVEL -> usesLogback() ? LogLevels.set(request, trusted) : NO_LOG_LEVELS;
             case AUTH ->
                 Reply.error(
                         ErrorCode.UNSUPPORTED,
@@ -148,5 +152,10 @@ final class LocalReplies {
             }
         }
         return Reply.ok().withItems(items);
+    }
+
+    /** Goes by the name, because an application that embeds a server may not have Logback's classes. */
+    private static boolean usesLogback() {
+        return LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.");
     }
 }

@@ -2,7 +2,6 @@ package io.ringkv.transport;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
 
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -41,11 +40,7 @@ final class LogLevels {
                     ErrorCode.BAD_ARGUMENT,
                     "a logger has the name of a class or a package, such as io.ringkv.node, or root");
         }
-        if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
-            return Reply.error(
-                    ErrorCode.UNSUPPORTED, "the logging library of this process has no levels");
-        }
-        Logger changed = context.getLogger(logger);
+        Logger changed = (Logger) LoggerFactory.getLogger(logger);
         Level before = changed.getEffectiveLevel();
         changed.setLevel(level);
         return Reply.ok()

@@ -1,5 +1,7 @@
 package io.ringkv.client.quickstart;
 
+import io.ringkv.transport.process.DirectoryTrees;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.ringkv.client.quickstart;
 
+import io.ringkv.transport.process.DirectoryTrees;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.ringkv.client.quickstart;
 
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.transport.process.Address;
+import io.ringkv.transport.process.DirectoryTrees;
 
 import java.io.IOException;
 import java.io.PrintStream;

@@ -68,9 +68,7 @@ final class CoordinatorDirectory implements AutoCloseable {
                         + IDENTITY + ", so its owner is unknown; put that file back");
             }
             found.setProperty(ID, id);
-            found.setProperty(
-                    NEW_CLUSTER_ID,
-                    Long.toHexString(new SecureRandom().nextLong(1L << 60, 1L << 62)));
+            found.setProperty(NEW_CLUSTER_ID, randomId());
             write(file, found);
             return found;
         }
@@ -117,6 +115,10 @@ final class CoordinatorDirectory implements AutoCloseable {
     /** Returns the random id that a cluster gets if this coordinator creates it. */
     String newClusterId() {
         return identity.getProperty(NEW_CLUSTER_ID, "");
+    }
+
+    static String randomId() {
+        return Long.toHexString(new SecureRandom().nextLong(1L << 60, 1L << 62));
     }
 
     /** Returns the cluster of this directory; empty while it is unknown. */

@@ -155,7 +155,7 @@ public final class CoordinatorOptions {
     /** Reads and checks the options. */
     public CoordinatorSettings read(Problems problems, ProcessIdentity identity) {
         Listen where = identity.coordinator();
-        CoordinatorConfig config = config(problems, identity);
+        CoordinatorConfig config = config(problems, identity.replicas(), where.secret());
         Peer listed = listed(new Problems(), identity.peers(), identity.id());
         LogMember self = listed == null ? singleMember(problems, identity) : listed.member();
         if (listed != null) {
@@ -172,21 +172,24 @@ public final class CoordinatorOptions {
                 lostNodes(problems));
     }
 
-    private CoordinatorConfig config(Problems problems, ProcessIdentity identity) {
+    /** Returns the configuration of a coordinator without options or secret. */
+    static CoordinatorConfig defaults(int replicas) {
+        return new CoordinatorOptions().config(new Problems(), replicas, "");
+    }
+
+    private CoordinatorConfig config(Problems problems, int defaultReplicas, String secret) {
         String name = problems.name("--cluster", cluster);
         return new CoordinatorConfig(
                 "",
                 name == null ? "" : name,
-                replicas == null
-                        ? identity.replicas()
-                        : problems.number("--replicas", replicas, 1, 7),
+                replicas == null ? defaultReplicas : problems.number("--replicas", replicas, 1, 7),
                 problems.number("--virtual-nodes", virtualNodes, 1, 10_000),
                 problems.nanos("--form-after", formAfter),
                 nodeTimeout(problems),
                 problems.nanos("--restart-wait", restartWait),
                 problems.nanos("--remove-after", removeAfter),
                 manualMoves,
-                identity.coordinator().secret(),
+                secret,
                 0,
                 SlotSet.ALL);
     }

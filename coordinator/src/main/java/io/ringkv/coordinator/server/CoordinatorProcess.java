@@ -142,7 +142,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     private CoordinatorCore core() {
         CoordinatorCore core = new CoordinatorCore(
-                settings.configFor(directory.newClusterId()),
+                CoordinatorSettings.configFor(settings.cluster(), directory.newClusterId()),
                 loop.network(),
                 log,
                 System::currentTimeMillis,

@@ -34,7 +34,8 @@ public record CoordinatorSettings(
         return peers.size() < 2;
     }
 
-    CoordinatorConfig configFor(String clusterId) {
+    /** Completes a configuration for one run of a coordinator. */
+    static CoordinatorConfig configFor(CoordinatorConfig cluster, String clusterId) {
         return new CoordinatorConfig(
                 clusterId,
                 cluster.clusterName(),

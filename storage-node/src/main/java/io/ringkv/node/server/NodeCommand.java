@@ -3,6 +3,7 @@ package io.ringkv.node.server;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.transport.process.Address;
 import io.ringkv.transport.process.ListenOptions;
+import io.ringkv.transport.process.LogSetup;
 import io.ringkv.transport.process.Problems;
 import io.ringkv.transport.process.ServerCommand;
 import io.ringkv.transport.process.ServerMain;
@@ -77,6 +78,8 @@ public final class NodeCommand implements ServerCommand {
 
     @Override
     public Running start(Consumer<Throwable> onFailure) throws Exception {
-        return NodeProcess.start(Objects.requireNonNull(settings, "checked before"), onFailure);
+        NodeSettings checked = Objects.requireNonNull(settings, "checked before");
+        LogSetup.startAsync(checked.listen().logFormat());
+        return NodeProcess.start(checked, onFailure);
     }
 }

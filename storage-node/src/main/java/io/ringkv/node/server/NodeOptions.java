@@ -151,6 +151,16 @@ public final class NodeOptions {
                     "Nodes to gossip with in each round, 1 to 16 (default: ${DEFAULT-VALUE}).")
     private String gossipFanout = "3";
 
+    private final Heap heap;
+
+    public NodeOptions() {
+        this(Heap.ofProcess());
+    }
+
+    public NodeOptions(Heap heap) {
+        this.heap = heap;
+    }
+
     /**
      * Reads and checks the options.
      *
@@ -179,8 +189,7 @@ public final class NodeOptions {
                 problems.enumValue("--reads", reads, Reads.class) == Reads.LEASE,
                 Limits.DEFAULT
                         .withValueBytesMax(valueBytesMax)
-                        .withTransactionsFor(Runtime.getRuntime().maxMemory()
-                                / (kind == StoreKind.MEMORY ? 2 : 1)),
+                        .withTransactionsFor(heap.bytes() / (kind == StoreKind.MEMORY ? 2 : 1)),
                 problems.number("--page-bytes", pageBytes, 64, 4_096),
                 atLeast(
                         problems,
@@ -188,7 +197,8 @@ public final class NodeOptions {
                         sweepInterval,
                         SCRUB_INTERVAL_NANOS_MIN,
                         "a scrub reads every row; give 1m or more"),
-                gossipSettings(problems));
+                gossipSettings(problems),
+                heap);
     }
 
     private @Nullable Integer shards(Problems problems, @Nullable StoreKind kind) {
@@ -207,7 +217,7 @@ public final class NodeOptions {
         // A store with a size limit keeps space for the largest value, and would hold less.
         return kind == StoreKind.MEMORY || maxStoreBytes != null
                 ? Limits.DEFAULT.valueBytesMax()
-                : NodeBounds.defaultValueBytesMax(Runtime.getRuntime().maxMemory());
+                : NodeBounds.defaultValueBytesMax(heap.bytes());
     }
 
     /** Whether the node cannot start unless this port is free for {@code --redis-port}. */
@@ -253,7 +263,7 @@ public final class NodeOptions {
 
     private StoreLimit storeLimit(Problems problems, boolean memory, int valueBytesMax) {
         Eviction policy = problems.enumValue("--eviction", eviction, Eviction.class);
-        long heapBytes = Runtime.getRuntime().maxMemory();
+        long heapBytes = heap.bytes();
         long bytes = memory ? HeapCheck.storeBytes(valueBytesMax, heapBytes) : Long.MAX_VALUE;
         if (maxStoreBytes != null) {
             bytes = maxStoreBytes.matches("[0-9]{1,15}") ? Long.parseLong(maxStoreBytes) : 0;

@@ -4,11 +4,12 @@ import io.ringkv.http.EventsEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.ShardGroup;
 import io.ringkv.transport.process.Address;
 import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.process.LogSetup;
 import io.ringkv.transport.process.ServerCommand;
 import io.ringkv.transport.process.ServerMain;
 import io.ringkv.transport.tls.ServerTls;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Wires up a storage node: its ports and its shards. It also defines the order in which they start and stop. */
@@ -47,8 +49,14 @@ public final class NodeProcess implements ServerCommand.Running {
                 Shard.Opened.of(settings, group, 0, openStore, listen.dataDir(), onFailure);
         loop = first.loop();
         tls = ServerTls.open(listen.tls(), listen.secret());
-        loop.bind(listen.host(), listen.port());
-        redisPorts = RedisPorts.open(loop, settings);
+        try {
+            loop.bind(listen.host(), listen.port());
+            redisPorts = RedisPorts.open(loop, settings);
+        } catch (IOException e) {
+            loop.close();
+            tls.close();
+            throw e;
+        }
         EventsEndpoint events = new EventsEndpoint(loop);
         Shard.Host host = new Shard.Host(
                 settings,
@@ -73,10 +81,10 @@ public final class NodeProcess implements ServerCommand.Running {
     /** Starts the node. It listens before it joins, so that a coordinator never gets an address that does not respond. */
     public static NodeProcess start(NodeSettings settings, Consumer<Throwable> onFailure)
             throws IOException {
-        LogSetup.startAsync(settings.listen().logFormat());
+
         try {
             NodeProcess process = listen(settings, OpenStore.open(settings), onFailure);
-            process.shards.startExisting();
+            process.startShards();
             OpenStore store = process.openStore;
             if (!store.newlyCreated().isEmpty()) {
                 LOG.info("{} starts with {}", store.directory().nodeId(), store.newlyCreated());
@@ -84,6 +92,18 @@ public final class NodeProcess implements ServerCommand.Running {
             return process;
         } catch (StoreException e) {
             throw new ServerMain.OperatorError(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private void startShards() {
+        try {
+            shards.startExisting();
+        } catch (StoreException e) {
+            http.close();
+            loop.close();
+            tls.close();
+            openStore.directory().close();
+            throw e;
         }
     }
 
@@ -113,9 +133,28 @@ public final class NodeProcess implements ServerCommand.Running {
     public void stop() {
         http.stopping();
         shards.handOffSlots();
+        close();
+    }
+
+    /** Stops without handing off the slots, which then fail over. Everything is on disk when this returns. */
+    public void close() {
         http.close();
         shards.close();
         tls.close();
         LOG.info("stopped");
+    }
+
+    public int port() {
+        return loop.boundPort();
+    }
+
+    /** Returns the port for Redis Cluster clients. */
+    public int clusterPort() {
+        return redisPorts.cluster();
+    }
+
+    /** See {@link ActorLoop#submit(Request)}. */
+    public CompletableFuture<Reply> submit(Request request) {
+        return loop.submit(request);
     }
 }

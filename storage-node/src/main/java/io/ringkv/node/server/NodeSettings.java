@@ -41,7 +41,8 @@ public record NodeSettings(
         Limits limits,
         int pageBytes,
         long scrubIntervalNanos,
-        GossipSettings gossip) {
+        GossipSettings gossip,
+        Heap heap) {
     private static final int RESERVE_DIVISOR = 8;
 
     /** Returns the space that puts leave free in a memory store. Eviction starts when twice this space is left. */
@@ -62,8 +63,7 @@ public record NodeSettings(
 
     /** Returns the heap for each of these shards, excluding a memory store. */
     long heapBytes(int running) {
-        return (Runtime.getRuntime().maxMemory() - (inMemory() ? storeLimit.bytesMax() : 0))
-                / running;
+        return (heap.bytes() - (inMemory() ? storeLimit.bytesMax() : 0)) / running;
     }
 
     NodeBounds bounds(int running) {

@@ -171,9 +171,13 @@ final class OpenStore {
     }
 
     void closeCleanly() {
-        sync();
-        store.close();
-        directory.markCleanStop();
-        directory.close();
+        try (directory) {
+            try {
+                sync();
+            } finally {
+                store.close();
+            }
+            directory.markCleanStop();
+        }
     }
 }

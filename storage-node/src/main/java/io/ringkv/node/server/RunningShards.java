@@ -66,7 +66,9 @@ final class RunningShards {
         directories.existing().parallelStream().forEach(index -> running.put(index, open(index)));
         // Collect garbage before clients wait. The first collection under load has to move all
         // long-lived objects; after this one it takes a tenth of the time.
-        System.gc();
+        if (!host.settings().heap().isShared()) {
+            System.gc();
+        }
         running.descendingMap().values().forEach(Shard::start);
     }
 
@@ -176,7 +178,9 @@ final class RunningShards {
 
     /** The first shard is the last to close, because its lock protects the whole data directory. */
     void close() {
-        running.tailMap(1).values().parallelStream().forEach(Shard::close);
-        running.headMap(1).values().forEach(Shard::close);
+        stopping = true;
+        List<Shard> shards = all();
+        shards.subList(1, shards.size()).parallelStream().forEach(Shard::close);
+        shards.get(0).close();
     }
 }

@@ -26,14 +26,14 @@ record ShardCount(int configured, int running) {
     /** Takes the number from the options or the directory, or chooses one for a new directory, and saves it. */
     static ShardCount choose(
             NodeSettings settings, ShardDirectories directories, boolean isNewDirectory) {
-        Runtime jvm = Runtime.getRuntime();
+        long heapBytes = settings.heap().bytes();
         // Each RocksDB store has its own buffers and open files, for which the machine may be too
         // small.
         int fallback =
                 isNewDirectory && settings.allowsShards() && settings.store() != StoreKind.ROCKSDB
                         ? suitedTo(
-                                jvm.availableProcessors(),
-                                jvm.maxMemory(),
+                                Runtime.getRuntime().availableProcessors(),
+                                heapBytes,
                                 settings.limits().valueBytesMax())
                         : 1;
         Integer given = settings.shards();
@@ -45,7 +45,7 @@ record ShardCount(int configured, int running) {
                         + (int) existing.stream()
                                 .filter(shard -> shard >= configured)
                                 .count());
-        count.check(settings, jvm.maxMemory());
+        count.check(settings, heapBytes);
         directories.saveCount(configured);
         return count;
     }

@@ -17,10 +17,10 @@ public final class SerialIoExecutor {
         this.executor = executor;
     }
 
-    /** Returns a single-thread executor whose thread exits after some idle seconds. */
+    /** Returns a single-thread executor whose thread exits soon when it is idle, so it needs no shutdown. */
     public static Executor thread() {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
-                1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
+                1, 1, 200, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), work -> {
                     Thread created = new Thread(work, "store");
                     created.setDaemon(true);
                     return created;

@@ -1,4 +1,4 @@
-package io.ringkv.client.quickstart;
+package io.ringkv.transport.process;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Deletes directory trees, and checks whether a directory is empty. */
-final class DirectoryTrees {
+public final class DirectoryTrees {
     private DirectoryTrees() {}
 
-    static boolean isEmptyOrMissing(Path dir) throws IOException {
+    public static boolean isEmptyOrMissing(Path dir) throws IOException {
         if (!Files.isDirectory(dir)) {
             return true;
         }
@@ -20,7 +20,7 @@ final class DirectoryTrees {
         }
     }
 
-    static void delete(Path tree) throws IOException {
+    public static void delete(Path tree) throws IOException {
         if (!Files.exists(tree)) {
             return;
         }

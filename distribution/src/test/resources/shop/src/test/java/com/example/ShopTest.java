@@ -1,0 +1,61 @@
+package com.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.embedded.EmbeddedNode;
+import io.ringkv.embedded.EmbeddedRingKv;
+import io.ringkv.embedded.RingKvExtension;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+import redis.clients.jedis.Jedis;
+
+import java.time.Duration;
+
+@SpringBootTest
+@DirtiesContext
+class ShopTest {
+    @RegisterExtension
+    static final RingKvExtension KV = new RingKvExtension();
+
+    @SpringBootApplication
+    static class Shop {}
+
+    @DynamicPropertySource
+    static void redis(DynamicPropertyRegistry properties) {
+        properties.add("spring.data.redis.url", () -> KV.get().uri().toString());
+    }
+
+    @Test
+    void springDataRedis(@Autowired StringRedisTemplate redis, EmbeddedRingKv kv) {
+        redis.opsForHash().put("cart", "apples", "3");
+        redis.expire("cart", Duration.ofHours(1));
+        redis.rename("cart", "order");
+        try (Jedis jedis = new Jedis(kv.uri(), 60_000)) {
+            assertThat(jedis.hget("order", "apples")).isEqualTo("3");
+            assertThat(jedis.eval("return cjson.encode({redis.call('ttl', 'order') > 0})")).isEqualTo("[true]");
+            assertThat(jedis.info()).contains("redis_version");
+        }
+    }
+
+    @Test
+    void failover() {
+        try (EmbeddedRingKv kv = EmbeddedRingKv.builder().nodes(3).start()) {
+            EmbeddedNode primary = kv.primaryOf("stock");
+            try (Jedis jedis = new Jedis(kv.node(primary == kv.node(0) ? 1 : 0).uri(), 60_000)) {
+                jedis.incr("stock");
+                primary.stop();
+                assertThat(jedis.incr("stock")).isEqualTo(2);
+                primary.start();
+            }
+        }
+    }
+}
