@@ -4,27 +4,47 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
-/** Tests the cluster's web dashboard in a real browser. */
+/** Tests the console in a real browser. Screenshots go to {@code target}. The last tests change the cluster. */
 @Tag("process")
 @Tag("machine")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DashboardTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final String MARKUP = "<img/src=x/onerror=document.title=1>";
+    private static final String TYPE = "application/x-ringkv";
 
     private static RealCluster cluster;
+    private static RealServer node;
 
     @BeforeAll
     static void start() throws IOException {
         cluster = RealCluster.embedded(
                 3, new RealCluster.Options(Map.of("KV_SLOW_AFTER", "0"), List.of(), List.of()));
+        node = cluster.nodes().get(0);
+        assertThat(commands("""
+                        CALL SET session:1 text EX 3600
+                        HSET user:1 name Ada
+                        RPUSH jobs first %s
+                        SADD tags red
+                        ZADD scores 2.5 bob
+                        XADD log 1-1 level info
+                        CALL SET %s v
+                        SETRANGE big 500000 x
+                        """.formatted(MARKUP, MARKUP))).doesNotContain("ERR");
     }
 
     @AfterAll
@@ -32,55 +52,152 @@ class DashboardTest {
         cluster.close();
     }
 
-    /** Returns the page's DOM after a few seconds, and saves a screenshot in {@code target}. */
-    private static String page(RealServer server, String screenshot, String... browserOptions) {
-        List<String> command = new ArrayList<>(List.of(
-                "chromium",
-                "--headless",
-                "--disable-gpu",
-                "--disable-quic",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--user-data-dir=" + cluster.dir().resolve("browser-" + server.name()),
-                "--virtual-time-budget=8000",
-                "--screenshot=" + Tool.ROOT.resolve("distribution/target/" + screenshot + ".png"),
-                "--dump-dom"));
-        command.addAll(List.of(browserOptions));
-        if (System.getProperty("user.name").equals("root")) {
-            command.add("--no-sandbox");
-        }
-        command.add("http://127.0.0.1:" + server.httpPort() + "/");
-        return Tool.run(cluster.dir(), "", TIMEOUT, command).out();
+    private static String commands(String lines) {
+        return HttpTest.send(node, "POST", "/v1/commands", lines, "Content-Type", TYPE)
+                .body();
+    }
+
+    private static void browse(RealServer server, String steps) throws IOException {
+        Tool.Result result = Tool.run(
+                cluster.dir(),
+                steps.replace("URL", "http://127.0.0.1:" + server.httpPort())
+                        .replace(
+                                "TARGET",
+                                Tool.ROOT.resolve("distribution/target").toString()),
+                Duration.ofMinutes(5),
+                List.of(
+                        "node",
+                        Tool.ROOT
+                                .resolve("distribution/src/test/resources/browser.mjs")
+                                .toString(),
+                        Files.createTempDirectory(cluster.dir(), "browser").toString()));
+        assertThat(result.exitCode()).as(result.err()).isZero();
     }
 
     @Test
-    void it_shows_health_nodes_moves_and_events_and_escapes_keys() {
-        RealServer node = cluster.nodes().get(0);
-        String key = "<img/src=x/onerror=document.title=1>";
-        String server = "127.0.0.1:" + node.port();
-        assertThat(Tool.kv(cluster.dir(), server, "", "put", key, "v").exitCode())
+    @Order(1)
+    void the_keys_page_shows_every_type_as_text_and_the_prompt_runs_commands() throws IOException {
+        browse(node, """
+                size 1280 700
+                open URL/#keys
+                until /string\\ssession:1\\s\\d+ min/.test(text('keys')) && text('keys').includes('<img/src=x')
+                run click('user:1')
+                until /name\\sAda/.test(text('elements'))
+                run click('tags')
+                until text('elements').includes('red')
+                run click('scores')
+                until /bob\\s2.5/.test(text('elements'))
+                run click('log')
+                until /1-1\\slevel: info/.test(text('elements'))
+                run click('jobs')
+                until text('elements').includes('<img/src=x') && document.images.length === 0
+                screenshot TARGET/console-keys.png
+                run $('ttl').value = 7200; click('Set TTL')
+                until text('value-status').includes('expires in 2.0 h')
+                run click('Delete')
+                until text('keys').includes('tags') && !text('keys').includes('jobs')
+                run click('Find big keys')
+                until /string\\sbig/.test($('keys').tBodies[0].rows[0].innerText) && /^The biggest of 7 keys$/.test(text('search-status'))
+                open URL/#commands
+                run $('lines').value = 'SELECT 2'; click('Run')
+                until $('prompt-database').value === '2'
+                run $('lines').value = 'MULTI\\nINCRBY n 41\\nINCR n\\nEXEC'; click('Run')
+                until text('replies').includes('* 2 42')
+                """);
+        assertThat(commands("GET --db=2 n")).contains("42");
+    }
+
+    @Test
+    @Order(1)
+    void another_site_cannot_run_commands() throws IOException {
+        browse(node, """
+                open URL/livez
+                run window.target = 'URL/v1/commands'.replace('127.0.0.1', 'localhost')
+                run fetch(target, { method: 'POST', body: 'PUT forged 1', mode: 'no-cors', headers: { 'Content-Type': 'application/x-ringkv' } })
+                until fetch(target, { method: 'POST', body: 'PUT forged 2', headers: { 'Content-Type': 'application/x-ringkv' } }).then(() => false, () => true)
+                """);
+        assertThat(commands("GET forged")).startsWith("NOT_FOUND");
+        assertThat(HttpTest.send(node, "POST", "/v1/commands", "PING", "Content-Type", "text/plain")
+                        .statusCode())
+                .isEqualTo(415);
+    }
+
+    @Test
+    @Order(1)
+    void commands_over_http_are_bounded_and_cannot_act_as_a_server() {
+        for (String line : List.of("HELLO --role=node 1", "SUBSCRIBE news", "MONITOR", "FOLLOW")) {
+            assertThat(commands(line)).as(line).contains("needs a connection that stays open");
+        }
+        assertThat(commands("LOG_LEVEL debug\nCLIENTS"))
+                .matches("(?s)(ERR AUTH NOT_AUTHORIZED[^\n]*\n){2}");
+        assertThat(commands("GET big\n".repeat(5) + "PUT later 1"))
+                .endsWith("no later one was executed\r\n");
+        assertThat(commands("GET later")).startsWith("NOT_FOUND");
+    }
+
+    @Test
+    @Order(2)
+    void a_coordinator_shows_the_totals_servers_hot_keys_and_moves_of_the_cluster()
+            throws IOException {
+        assertThat(Tool.kv(cluster.dir(), node.address(), "", "rebalance", "pause")
+                        .exitCode())
                 .isZero();
-        assertThat(page(node, "dashboard-wide", "--window-size=1200,1700"))
-                .contains("Healthy: every key is served", "● up", "reads/s", "RingKV: healthy")
-                .contains("&lt;img/src=x/onerror=document.title=1&gt;")
-                .doesNotContain("<img");
-        assertThat(Tool.kv(cluster.dir(), server, "", "rebalance", "pause").exitCode())
-                .isZero();
-        RealServer newNode = cluster.join();
+        RealServer added = cluster.join();
+        ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
+        try {
+            var unused = load.scheduleWithFixedDelay(
+                    () -> commands(("GET " + MARKUP + "\n").repeat(50)),
+                    0,
+                    200,
+                    TimeUnit.MILLISECONDS);
+            browse(cluster.coordinator(), """
+                    size 1280 1200
+                    open URL/
+                    until /keys\\s8\\s/.test(text('totals')) && /requests.s\\s[1-9]/.test(text('totals'))
+                    until /n1\\s● up.* free/.test(text('servers')) && /c1, coordinator\\s● leader/.test(text('servers'))
+                    until text('events').includes('%s is UP') && text('moves').includes('moves are paused')
+                    until text('hot').includes('<img/src=x') && text('slow').includes('GET') && document.images.length === 0
+                    run $('dies-n1').click()
+                    until text('ring-hint').includes('If n1 dies, the other nodes take over')
+                    screenshot TARGET/console-wide.png
+                    size 400 2400
+                    screenshot TARGET/console-phone.png
+                    open URL/#keys
+                    until text('no-keys').includes('Use the console of a node')
+                    """.formatted(added.name()));
+        } finally {
+            load.shutdown();
+        }
+    }
+
+    @Test
+    @Order(3)
+    void the_console_has_only_the_permissions_of_its_user() throws IOException {
+        assertThat(commands("""
+                        ACL SETUSER reader on >a-long-password ~user:* +@read
+                        ACL SETUSER admin on >another-password ~* &* +@all
+                        ACL SETUSER default off
+                        """)).doesNotContain("ERR");
         Await.until(
-                "moves are pending",
-                TIMEOUT,
-                () -> !HttpTest.send(cluster.coordinator(), "GET", "/v1/moves", "")
-                        .body()
-                        .contains("\"copies\":0"));
-        assertThat(page(
-                        cluster.coordinator(),
-                        "dashboard-phone",
-                        "--window-size=400,2200",
-                        "--force-dark-mode"))
-                .contains(newNode.name(), "are pending; moves are paused")
-                .doesNotContain("<table id=\"events\"><tbody></tbody>");
+                "a login is needed",
+                Tool.TIMEOUT,
+                () -> commands("GET user:1").contains("NOT_LOGGED_IN"));
+        assertThat(HttpTest.send(node, "GET", "/v1/members", "").statusCode()).isEqualTo(401);
+        browse(node, """
+                login reader a-long-password
+                open URL/
+                until text('servers').includes('free') && text('hot').includes('needs the permission') && !text('events').includes('UP')
+                open URL/#keys
+                until text('keys').includes('session:1')
+                run click('session:1')
+                until /permission|pattern/i.test(text('value-status'))
+                run click('user:1')
+                until text('elements').includes('Ada')
+                run click('Delete')
+                until /permission/.test(text('value-status'))
+                open URL/#commands
+                run $('lines').value = 'FLUSHALL\\nHGET user:1 name'; click('Run')
+                until /permission[^]*Ada/.test(text('replies'))
+                """);
     }
 }

@@ -40,14 +40,16 @@ class HttpTest {
         cluster.close();
     }
 
-    static HttpResponse<String> send(RealServer to, String method, String path, String body) {
-        HttpRequest request = HttpRequest.newBuilder(
+    static HttpResponse<String> send(
+            RealServer to, String method, String path, String body, String... headers) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + to.httpPort() + path))
                 .timeout(TIMEOUT)
-                .method(method, BodyPublishers.ofString(body))
-                .build();
+                .method(method, BodyPublishers.ofString(body));
         try {
-            return CLIENT.send(request, BodyHandlers.ofString());
+            return CLIENT.send(
+                    (headers.length == 0 ? request : request.headers(headers)).build(),
+                    BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Fields;
-import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -35,14 +33,20 @@ public final class ClusterEndpoint implements Endpoint {
     private record Source(Request request, Function<Reply, HttpReply> writer) {}
 
     private static final Map<String, Source> SOURCES = Map.of(
-            "/v1/status", new Source(Request.of(Verb.STATUS), reply -> list(reply, "reasons")),
-            "/v1/nodes", new Source(Request.of(Verb.LIST_NODES), reply -> list(reply, "nodes")),
-            "/v1/slots", new Source(Request.of(Verb.GET_VIEW), ClusterEndpoint::slots),
+            "/v1/status",
+            new Source(Request.of(Verb.STATUS), reply -> ReplyJson.response(reply, "reasons")),
+            "/v1/nodes",
+            new Source(Request.of(Verb.LIST_NODES), reply -> ReplyJson.response(reply, "nodes")),
+            "/v1/slots",
+            new Source(Request.of(Verb.GET_VIEW), ClusterEndpoint::slots),
             "/v1/moves",
-                    new Source(
-                            Request.builder(Verb.REBALANCE).argument("STATUS").build(),
-                            reply -> list(reply, "nodes")),
-            "/v1/slowlog", new Source(Request.of(Verb.SLOWLOG), reply -> list(reply, "requests")));
+            new Source(
+                    Request.builder(Verb.REBALANCE).argument("STATUS").build(),
+                    reply -> ReplyJson.response(reply, "nodes")),
+            "/v1/events",
+            new Source(Request.of(Verb.EVENTS), reply -> ReplyJson.response(reply, "events")),
+            "/v1/slowlog",
+            new Source(Request.of(Verb.SLOWLOG), reply -> ReplyJson.response(reply, "requests")));
 
     /** Computed locally, since a key's slot depends only on the key. */
     private static final String SLOT = "/v1/slot";
@@ -98,50 +102,6 @@ public final class ClusterEndpoint implements Endpoint {
         return Reply.error(
                 ErrorCode.STARTING,
                 "this process did not respond within " + TIMEOUT_SECONDS + " s");
-    }
-
-    /** Converts a reply to JSON: its fields, and its items as an array with the given name. */
-    private static HttpReply list(Reply reply, String items) {
-        return JsonText.response(json -> {
-            for (int i = 0; i < reply.fields().size(); i++) {
-                if (!reply.fields().name(i).equals(items)) {
-                    writeField(json, reply.fields(), i);
-                }
-            }
-            json.writeArrayFieldStart(items);
-            for (Item item : reply.items()) {
-                writeItem(json, item);
-            }
-            json.writeEndArray();
-        });
-    }
-
-    /** Writes an item's words, such as a node's id and address, its fields, and its human-readable text. */
-    private static void writeItem(JsonGenerator json, Item item) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("kind", item.word(0));
-        if (!item.word(1).isEmpty()) {
-            json.writeStringField("id", item.word(1));
-        }
-        if (!item.word(2).isEmpty()) {
-            json.writeStringField("address", item.word(2));
-        }
-        for (int i = 0; i < item.fields().size(); i++) {
-            writeField(json, item.fields(), i);
-        }
-        if (!item.line().text().isEmpty()) {
-            json.writeStringField("text", item.line().text());
-        }
-        json.writeEndObject();
-    }
-
-    private static void writeField(JsonGenerator json, Fields fields, int i) throws IOException {
-        String value = fields.value(i);
-        if (value.matches("0|[1-9][0-9]{0,14}")) {
-            json.writeNumberField(fields.name(i), Long.parseLong(value));
-        } else {
-            json.writeStringField(fields.name(i), value);
-        }
     }
 
     /** Writes the slots, grouped by primary and replica set. */

@@ -10,18 +10,23 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The dashboard at {@code /}. Its files are read once. */
+/** The console at {@code /}. Its files are read once. */
 public final class DashboardEndpoint implements Endpoint {
     /** Allows no external resources, and no embedding in frames. */
     private static final String POLICY =
             "default-src 'self'; img-src data:; frame-ancestors 'none'";
+
+    private static final String MODULES =
+            "dashboard activity cluster commands health keys page prompt ring servers totals value";
 
     private final Map<String, HttpReply> files = new LinkedHashMap<>();
 
     public DashboardEndpoint() {
         add("/", "index.html", "text/html; charset=utf-8");
         add("/dashboard.css", "dashboard.css", "text/css; charset=utf-8");
-        add("/dashboard.js", "dashboard.js", "text/javascript; charset=utf-8");
+        for (String module : MODULES.split(" ", -1)) {
+            add("/" + module + ".js", module + ".js", "text/javascript; charset=utf-8");
+        }
     }
 
     private void add(String path, String file, String type) {

@@ -8,4 +8,7 @@ public interface Endpoint {
 
     /** Returns the response asynchronously. Must not block, because all connections share one thread. */
     CompletionStage<HttpReply> handle(HttpCall httpRequest);
+
+    /** Called when the port closes. */
+    default void close() {}
 }

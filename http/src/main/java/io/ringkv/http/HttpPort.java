@@ -200,5 +200,6 @@ public final class HttpPort implements AutoCloseable {
     @Override
     public void close() {
         thread.stop();
+        endpoints.forEach(Endpoint::close);
     }
 }

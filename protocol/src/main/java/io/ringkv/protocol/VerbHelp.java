@@ -51,6 +51,25 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "SLOWLOG 1",
                         "* PUT user:alice at-ms=1760000000000 took-us=131072 status=OK"
                                 + " from=10.0.0.7:51034\nOK slow-after-ms=100");
+            case HISTORY ->
+                help(
+                        "HISTORY [seconds]",
+                        "Lists this node's load and size in the last ten minutes, newest first.",
+                        "HISTORY 3",
+                        "* SAMPLE requests=5210 p99-us=815 keys-primary=1200 clients=4 heap-bytes=61865984"
+                                + " disk-bytes=2097152 disk-free-bytes=78383153152 number=9 at-ms=1760000000000\nOK");
+            case EVENTS ->
+                help(
+                        "EVENTS [seconds]",
+                        "Lists this server's last 200 events, such as failovers, newest first.",
+                        "EVENTS 60",
+                        "* EVENT number=7 at-ms=1760000000000 : n2 registered from 10.0.0.2:5002\nOK");
+            case HOT_KEYS ->
+                help(
+                        "HOT_KEYS",
+                        "Lists the keys that this node's clients have used most in the last seconds.",
+                        "HOT_KEYS",
+                        "* KEY user:alice db=0 per-second=1800\nOK");
             case LOG_LEVEL ->
                 help(
                         "LOG_LEVEL [logger] level",

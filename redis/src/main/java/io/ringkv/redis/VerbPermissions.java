@@ -141,13 +141,14 @@ public final class VerbPermissions {
             case BACKUP -> "backup";
             case FOLLOW -> "follow";
             case DELETE_ALL -> "flushall";
-            case SLOWLOG -> "slowlog|get";
+            // Traced requests are events, so all three reveal keys.
+            case SLOWLOG, EVENTS, HOT_KEYS -> "slowlog|get";
             case SET_CONFIG -> "config|set";
             case LOG_LEVEL -> "log_level";
             case LIST_USERS -> "acl|list";
             case SET_USER -> "acl|setuser";
             case DELETE_USER -> "acl|deluser";
-            case HELLO, AUTH, PING, HELP, INFO, QUIT, STATUS, STATS -> null;
+            case HELLO, AUTH, PING, HELP, INFO, QUIT, STATUS, STATS, HISTORY -> null;
             case GET_NODES_FOR_KEY, LIST_NODES, GET_VIEW, SUBSCRIBE_VIEW -> null;
             case SAFE_TO_STOP, LIST_COORDINATORS -> null;
             // Each part, or the command, is checked instead.

@@ -72,7 +72,7 @@ class RedisCommandsTest {
         return new String(
                 executor.execute(
                         RedisCommands.TABLE.parse(MapKeyStore.words(command)), keys, false),
-                StandardCharsets.UTF_8);
+                StandardCharsets.ISO_8859_1);
     }
 
     @Test
@@ -114,7 +114,7 @@ class RedisCommandsTest {
                         .append(ARGUMENTS.get(random.nextInt(i < 2 ? 3 : ARGUMENTS.size())));
             }
             int before = keys.changes();
-            byte[] reply = run(line.toString()).getBytes(StandardCharsets.UTF_8);
+            byte[] reply = run(line.toString()).getBytes(StandardCharsets.ISO_8859_1);
             RespCursor cursor = new RespCursor(reply);
             if (cursor.read().type() == RespValue.Type.ERROR || !command.has(Flag.WRITE)) {
                 assertThat(keys.changes()).as("%s", line).isEqualTo(before);
@@ -168,13 +168,13 @@ class RedisCommandsTest {
                 .endsWith(
                         "name source type key name destination type key name database type string token DB flags optional"
                                 + " name replace type pure-token token REPLACE flags optional");
-        assertThat(RespValue.parse(run("command docs").getBytes(StandardCharsets.UTF_8))
+        assertThat(RespValue.parse(run("command docs").getBytes(StandardCharsets.ISO_8859_1))
                         .elements())
                 .hasSize(2 * RedisCommands.TABLE.commands().size());
     }
 
     private static String flattened(String reply) {
-        return leaves(RespValue.parse(reply.getBytes(StandardCharsets.UTF_8)))
+        return leaves(RespValue.parse(reply.getBytes(StandardCharsets.ISO_8859_1)))
                 .collect(Collectors.joining(" "));
     }
 

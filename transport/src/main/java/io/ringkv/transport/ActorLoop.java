@@ -6,6 +6,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.transport.stats.Activity;
 import io.ringkv.transport.stats.LoopStats;
 import io.ringkv.transport.stats.SlowLog;
 import io.ringkv.transport.tls.Outgoing;
@@ -208,6 +209,18 @@ public final class ActorLoop implements AutoCloseable {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         execute(actor -> connections.inProcessRequests().submit(actor, request, caller, reply));
         return reply;
+    }
+
+    /** Executes lines of the text protocol for an HTTP client. Completes with their replies as a block, or with an error. */
+    public CompletableFuture<Reply> submitLines(byte[] lines, HttpCaller caller) {
+        CompletableFuture<Reply> replies = new CompletableFuture<>();
+        execute(actor -> connections.executeLines(lines, caller, replies::complete));
+        return replies;
+    }
+
+    /** Returns the recent activity of the whole process. */
+    public Activity activity() {
+        return shards.activity();
     }
 
     /**

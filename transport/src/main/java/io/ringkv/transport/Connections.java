@@ -69,6 +69,7 @@ final class Connections implements Network {
     private long nextId = 1;
     private final InProcessRequests inProcessRequests;
     private final InProcessSubscriptions subscriptions;
+    private final TypedRequests typedRequests;
     private final PasswordWorker passwordWorker;
     private final PasswordRequests passwordRequests;
     private Users users = Users.NONE;
@@ -84,7 +85,8 @@ final class Connections implements Network {
             LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
-        this.localReplies = new LocalReplies(slowLog, latencies, clientCounts, counts);
+        this.localReplies =
+                new LocalReplies(slowLog, latencies, clientCounts, counts, shards.activity());
         this.loop = loop;
         this.turns = turns;
         this.shards = shards;
@@ -102,8 +104,18 @@ final class Connections implements Network {
         this.passwordRequests = new PasswordRequests(passwordWorker);
         this.subscriptions =
                 new InProcessSubscriptions(input -> loop.execute(() -> turns.input(input)));
-        this.inProcessRequests = new InProcessRequests(
-                nextId++, localReplies, requestTimes("the HTTP port"), passwordRequests, shards);
+        this.inProcessRequests = newInProcessRequests(nextId++, true);
+        this.typedRequests = new TypedRequests(this, limits);
+    }
+
+    InProcessRequests newInProcessRequests(long connection, boolean isLocal) {
+        return new InProcessRequests(
+                connection,
+                isLocal,
+                localReplies,
+                requestTimes("the HTTP port"),
+                passwordRequests,
+                shards);
     }
 
     Turns turns() {
@@ -139,10 +151,18 @@ final class Connections implements Network {
     }
 
     ClientState newClient(long connection, Channel channel, boolean clusterMode) {
-        return new ClientState(
-                firstClientId + connection,
+        return newClient(
+                connection,
                 Sockets.text(channel.remoteAddress()),
                 Sockets.text(channel.localAddress()),
+                clusterMode);
+    }
+
+    ClientState newClient(long connection, String remote, String local, boolean clusterMode) {
+        return new ClientState(
+                firstClientId + connection,
+                remote,
+                local,
                 clusterMode,
                 monitor,
                 lastCommits,
@@ -154,7 +174,7 @@ final class Connections implements Network {
     }
 
     RequestTimes requestTimes(String from) {
-        return new RequestTimes(slowLog, latencies, counts, from);
+        return new RequestTimes(slowLog, latencies, counts, shards.activity().hotKeys(), from);
     }
 
     LocalReplies localReplies() {
@@ -205,6 +225,15 @@ final class Connections implements Network {
                 caller,
                 login -> subscriptions.open(actor, connection, request, login, subscriber),
                 subscriber::replied);
+    }
+
+    /** Authenticates an HTTP client, and then executes its lines of the text protocol. */
+    void executeLines(byte[] lines, HttpCaller caller, Consumer<Reply> done) {
+        inProcessRequests.authorize(
+                Request.of(Verb.INFO),
+                caller,
+                login -> typedRequests.start(nextId++, login, caller.address(), lines, done),
+                done);
     }
 
     InProcessSubscriptions subscriptions() {
@@ -305,6 +334,7 @@ final class Connections implements Network {
         } else {
             links.reply(connection, sequence, reply);
             inProcessRequests.onReply(connection, sequence, reply);
+            typedRequests.onReply(connection, sequence, reply);
             subscriptions.sendReply(connection, reply);
         }
     }

@@ -17,13 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Submits the requests of this process's HTTP port to its actor. The actor sees them as coming from one local client,
+ * Submits the requests of this process's HTTP port to its actor. The actor sees them as coming from one client,
  * which has no socket. Must be used only on the event loop thread.
  */
 final class InProcessRequests {
     private static final int PENDING_MAX = 1_000;
 
     private final long connection;
+    private final boolean isLocal;
     private final LocalReplies localReplies;
     private final RequestTimes times;
     private final PasswordRequests passwordRequests;
@@ -34,12 +35,14 @@ final class InProcessRequests {
 
     InProcessRequests(
             long connection,
+            boolean isLocal,
             LocalReplies localReplies,
             RequestTimes times,
             PasswordRequests passwordRequests,
             ShardGroup shards) {
         this.shards = shards;
         this.connection = connection;
+        this.isLocal = isLocal;
         this.localReplies = localReplies;
         this.times = times;
         this.passwordRequests = passwordRequests;
@@ -109,7 +112,7 @@ final class InProcessRequests {
         }
         long now = System.nanoTime();
         if (sequence == 0) {
-            actor.accepted(now, connection, true);
+            actor.accepted(now, connection, isLocal);
         }
         pending.put(++sequence, onReply);
         if (request.verb().isData()) {
@@ -127,6 +130,12 @@ final class InProcessRequests {
         if (onReply != null) {
             times.finished(replySequence, System.nanoTime(), reply);
             onReply.complete(reply);
+        }
+    }
+
+    void close(Actor actor) {
+        if (sequence > 0) {
+            actor.disconnected(System.nanoTime(), connection);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.ringkv.protocol.VerbHelp;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Command;
 import io.ringkv.transport.auth.PasswordHash;
+import io.ringkv.transport.stats.Activity;
 import io.ringkv.transport.stats.ClientCounts;
 import io.ringkv.transport.stats.Latencies;
 import io.ringkv.transport.stats.ProcessInfo;
@@ -39,8 +40,15 @@ final class LocalReplies {
     private final Latencies latencies;
     private final ClientCounts clients;
     private final RequestCounts counts;
+    private final Activity activity;
 
-    LocalReplies(SlowLog slowLog, Latencies latencies, ClientCounts clients, RequestCounts counts) {
+    LocalReplies(
+            SlowLog slowLog,
+            Latencies latencies,
+            ClientCounts clients,
+            RequestCounts counts,
+            Activity activity) {
+        this.activity = activity;
         this.counts = counts;
         this.clients = clients;
         this.slowLog = slowLog;
@@ -59,6 +67,9 @@ final class LocalReplies {
             case INFO -> info(request);
             case QUIT -> Reply.ok();
             case SLOWLOG -> slowLog(request);
+            case HISTORY -> activity.history().reply(request);
+            case EVENTS -> activity.events().reply(request);
+            case HOT_KEYS -> activity.hotKeys().reply(System.nanoTime());
             case LOG_LEVEL -> usesLogback() ? LogLevels.set(request, trusted) : NO_LOG_LEVELS;
             case AUTH ->
                 Reply.error(

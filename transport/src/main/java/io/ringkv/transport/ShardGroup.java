@@ -1,6 +1,7 @@
 package io.ringkv.transport;
 
 import io.ringkv.protocol.Request;
+import io.ringkv.transport.stats.Activity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class ShardGroup {
     private final int capacity;
+    private final Activity activity = new Activity();
     private final ConnectionLimit connectionLimit = new ConnectionLimit();
     private final NavigableMap<Integer, ActorLoop> running = new ConcurrentSkipListMap<>();
     private final Set<Integer> servingClients = ConcurrentHashMap.newKeySet();
@@ -33,6 +35,10 @@ public final class ShardGroup {
 
     public int capacity() {
         return capacity;
+    }
+
+    Activity activity() {
+        return activity;
     }
 
     ConnectionLimit connectionLimit() {

@@ -6,6 +6,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.transport.stats.Activity;
 import io.ringkv.transport.stats.ClientCounts;
 import io.ringkv.transport.stats.Latencies;
 import io.ringkv.transport.stats.RequestCounts;
@@ -21,7 +22,11 @@ class LogLevelsTest {
     private static final String LOGGER = "io.ringkv.transport.example";
 
     private final LocalReplies handler = new LocalReplies(
-            new SlowLog(Duration.ZERO), new Latencies(), new ClientCounts(), new RequestCounts());
+            new SlowLog(Duration.ZERO),
+            new Latencies(),
+            new ClientCounts(),
+            new RequestCounts(),
+            new Activity());
 
     private Reply setLevel(boolean trusted, String... words) {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);

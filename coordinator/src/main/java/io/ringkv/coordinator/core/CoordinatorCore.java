@@ -3,6 +3,7 @@ package io.ringkv.coordinator.core;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
+import io.ringkv.coordinator.core.status.ViewChanges;
 import io.ringkv.coordinator.port.LogEvents;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.Push;
@@ -210,7 +211,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         }
         publishChange(before);
         if (parts.metadata.view().epoch() != before.epoch()) {
-            parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": " + entry.summary());
+            parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": " + entry.summary()
+                    + ViewChanges.newStates(before, parts.metadata.view()));
         }
         parts.proposals.committed(entry, applied);
     }

@@ -7,10 +7,10 @@ import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.http.CertificateMetrics;
 import io.ringkv.http.ClusterEndpoint;
-import io.ringkv.http.EventsEndpoint;
 import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.LoopMetrics;
+import io.ringkv.http.MembersEndpoint;
 import io.ringkv.http.NoKeysEndpoint;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -34,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Wires up a coordinator: its directory, log, core and event loop. A single coordinator listens once it leads, so that
@@ -50,7 +51,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final Consumer<Throwable> onFailure;
     private final CoordinatorDirectory directory;
     private final ActorLoop loop;
-    private final EventsEndpoint events;
+    private volatile LongSupplier timesElected = () -> 0;
     private final ServerTls tls;
     private final DeferredLog log;
     private final MembershipCheck membershipCheck;
@@ -72,7 +73,6 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         }
         this.loop = ActorLoop.create(
                 "coordinator", Limits.DEFAULT, settings.listen().slowAfter(), onFailure);
-        this.events = new EventsEndpoint(loop);
         this.tls = ServerTls.open(settings.listen().tls(), settings.listen().secret());
         loop.useTls(tls);
         this.log = new DeferredLog(settings.self(), settings.peers());
@@ -140,16 +140,22 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         }
     }
 
+    /** A starting coordinator replays old epochs, which are no news. So only a leader's count as events. */
+    private void journal(String event) {
+        JOURNAL.info(event);
+        if (timesElected.getAsLong() > 0 || !event.startsWith("epoch ")) {
+            loop.activity().addEvent(event);
+        }
+    }
+
     private CoordinatorCore core() {
         CoordinatorCore core = new CoordinatorCore(
                 CoordinatorSettings.configFor(settings.cluster(), directory.newClusterId()),
                 loop.network(),
                 log,
                 System::currentTimeMillis,
-                event -> {
-                    JOURNAL.info(event);
-                    events.add(event);
-                });
+                this::journal);
+        timesElected = core::timesElected;
         core.setSavedCluster(directory.cluster());
         core.whenCreated(directory::bindToCluster);
         if (settings.rebuild()) {
@@ -217,7 +223,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                         new LoopMetrics("coordinator", loop),
                         new CoordinatorMetrics(loop),
                         new CertificateMetrics(tls)),
-                List.of(new ClusterEndpoint(loop), new NoKeysEndpoint(), events));
+                List.of(
+                        new ClusterEndpoint(loop),
+                        new NoKeysEndpoint(),
+                        new MembersEndpoint(loop, settings.listen().secret(), tls)));
     }
 
     /** Finds the log and joins it. This runs on a thread of its own, because it waits for other coordinators. */

@@ -2,12 +2,13 @@ package io.ringkv.node.server;
 
 import io.ringkv.http.CertificateMetrics;
 import io.ringkv.http.ClusterEndpoint;
-import io.ringkv.http.EventsEndpoint;
+import io.ringkv.http.CommandsEndpoint;
 import io.ringkv.http.FollowEndpoint;
 import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.KeyEndpoint;
 import io.ringkv.http.LoopMetrics;
+import io.ringkv.http.MembersEndpoint;
 import io.ringkv.http.RequestMetrics;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -21,12 +22,7 @@ import java.util.List;
 final class NodeHttp {
     private NodeHttp() {}
 
-    static HttpPort open(
-            NodeSettings settings,
-            NodeMetrics metrics,
-            ServerTls tls,
-            ActorLoop loop,
-            EventsEndpoint events)
+    static HttpPort open(NodeSettings settings, NodeMetrics metrics, ServerTls tls, ActorLoop loop)
             throws IOException {
         return HttpPort.open(
                 settings.listen(),
@@ -42,7 +38,8 @@ final class NodeHttp {
                 List.of(
                         new KeyEndpoint(loop, settings.limits().keyBytesMax()),
                         new FollowEndpoint(loop),
+                        new CommandsEndpoint(loop),
                         new ClusterEndpoint(loop),
-                        events));
+                        new MembersEndpoint(loop, settings.listen().secret(), tls)));
     }
 }

@@ -1,6 +1,6 @@
 package io.ringkv.node.server;
 
-import io.ringkv.http.EventsEndpoint;
+import io.ringkv.http.HistorySampler;
 import io.ringkv.http.HttpPort;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
@@ -35,6 +35,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private final RedisPorts redisPorts;
     private final RunningShards shards;
     private final HttpPort http;
+    private final HistorySampler history;
 
     /** Opens the ports. */
     private NodeProcess(NodeSettings settings, OpenStore openStore, Consumer<Throwable> onFailure)
@@ -57,7 +58,6 @@ public final class NodeProcess implements ServerCommand.Running {
             tls.close();
             throw e;
         }
-        EventsEndpoint events = new EventsEndpoint(loop);
         Shard.Host host = new Shard.Host(
                 settings,
                 count,
@@ -67,15 +67,13 @@ public final class NodeProcess implements ServerCommand.Running {
                 new SecureRandom().nextLong(1, 1L << 62),
                 event -> {
                     JOURNAL.info(event);
-                    events.add(event);
+                    loop.activity().addEvent(event);
                 });
         shards = new RunningShards(host, group, directories, first, onFailure);
         http = NodeHttp.open(
-                settings,
-                new NodeMetrics(loop, openStore, shards::stalledNanos),
-                tls,
-                loop,
-                events);
+                settings, new NodeMetrics(loop, openStore, shards::stalledNanos), tls, loop);
+        history = new HistorySampler(
+                loop, () -> openStore.directory().disk().usage().usable());
     }
 
     /** Starts the node. It listens before it joins, so that a coordinator never gets an address that does not respond. */
@@ -98,6 +96,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private void startShards() {
         try {
             shards.startExisting();
+            history.start();
         } catch (StoreException e) {
             http.close();
             loop.close();
@@ -138,6 +137,7 @@ public final class NodeProcess implements ServerCommand.Running {
 
     /** Stops without handing off the slots, which then fail over. Everything is on disk when this returns. */
     public void close() {
+        history.close();
         http.close();
         shards.close();
         tls.close();

@@ -20,6 +20,7 @@ public final class RequestTimes {
     private final SlowLog log;
     private final Latencies latencies;
     private final RequestCounts counts;
+    private final HotKeys hotKeys;
     private final String from;
     private @Nullable Request[] requests = new @Nullable Request[INITIAL_CAPACITY];
     private long[] started = new long[INITIAL_CAPACITY];
@@ -29,7 +30,9 @@ public final class RequestTimes {
     private boolean fromServer;
 
     /** @param from the client's address */
-    public RequestTimes(SlowLog log, Latencies latencies, RequestCounts counts, String from) {
+    public RequestTimes(
+            SlowLog log, Latencies latencies, RequestCounts counts, HotKeys hotKeys, String from) {
+        this.hotKeys = hotKeys;
         this.log = log;
         this.latencies = latencies;
         this.counts = counts;
@@ -73,6 +76,7 @@ public final class RequestTimes {
             latencies.add(now, took);
             if (!fromServer) {
                 counts.record(request, reply, took);
+                hotKeys.sample(now, request);
             }
         }
         if (log.isSlow(took)) {

@@ -1,0 +1,58 @@
+package io.ringkv.http;
+
+import static java.util.Objects.requireNonNull;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.HttpCaller;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** {@code POST /v1/commands}: the body is what a user would type into netcat, and the response what it would show. */
+public final class CommandsEndpoint implements Endpoint {
+    static final String PATH = "/v1/commands";
+
+    /** A browser lets another site send this type only after a preflight request, which is never granted. */
+    private static final String TYPE = "application/x-ringkv";
+
+    private final ActorLoop loop;
+
+    public CommandsEndpoint(ActorLoop loop) {
+        this.loop = loop;
+    }
+
+    @Override
+    public boolean serves(String path) {
+        return path.equals(PATH);
+    }
+
+    @Override
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        if (!httpRequest.method().equals("POST")) {
+            return refused(
+                    Problem.refused(405, ErrorCode.BAD_ARGUMENT.name(), "send commands by POST")
+                            .with("Allow", "POST"));
+        }
+        if (!TYPE.equals(httpRequest.headers().get(HttpHeaderNames.CONTENT_TYPE))) {
+            return refused(Problem.refused(
+                    415, ErrorCode.BAD_ARGUMENT.name(), "commands need Content-Type: " + TYPE));
+        }
+        HttpCaller caller;
+        try {
+            Parameters.check(httpRequest);
+            caller = BasicLogin.caller(httpRequest);
+        } catch (IllegalArgumentException invalid) {
+            return refused(Problem.of(invalid));
+        }
+        return loop.submitLines(httpRequest.body(), caller)
+                .thenApply(reply -> reply.isError()
+                        ? Problem.of(reply)
+                        : HttpReply.of(200, TYPE, requireNonNull(reply.block())));
+    }
+
+    private static CompletionStage<HttpReply> refused(HttpReply reply) {
+        return CompletableFuture.completedStage(reply);
+    }
+}

@@ -1,0 +1,229 @@
+package io.ringkv.http;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.MemberState;
+import io.ringkv.protocol.view.View;
+import io.ringkv.protocol.view.ViewCodec;
+import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.stats.ProcessInfo;
+import io.ringkv.transport.tls.ServerTls;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code /v1/members}: what every node and coordinator reports about itself. This process asks them as a server, so it
+ * checks the user's permissions itself.
+ */
+public final class MembersEndpoint implements Endpoint {
+    private static final Logger LOG = LoggerFactory.getLogger(MembersEndpoint.class);
+    private static final String SECONDS = "seconds";
+    private static final String PROCESS = "process";
+    private static final String MOVES = "moves";
+    private static final int SLOW_REQUESTS = 10;
+
+    private record Member(
+            String id,
+            String role,
+            String address,
+            Map<String, CompletableFuture<Reply>> replies) {}
+
+    private final ActorLoop own;
+    private final String secret;
+    private final ServerTls tls;
+
+    /** Started by the first request, so that a process without a console pays nothing. */
+    private @Nullable ActorLoop queries;
+
+    private boolean isClosed;
+
+    public MembersEndpoint(ActorLoop own, String secret, ServerTls tls) {
+        this.own = own;
+        this.secret = secret;
+        this.tls = tls;
+    }
+
+    @Override
+    public boolean serves(String path) {
+        return path.equals("/v1/members");
+    }
+
+    @Override
+    public CompletionStage<HttpReply> handle(HttpCall httpRequest) {
+        if (!httpRequest.method().equals("GET")) {
+            return CompletableFuture.completedStage(HttpReply.methodNotAllowed());
+        }
+        String given = httpRequest.parameter(SECONDS);
+        String seconds = given == null ? "86400" : given;
+        try {
+            Parameters.check(httpRequest, SECONDS);
+            if (!seconds.matches("[0-9]{1,9}")) {
+                throw new IllegalArgumentException(
+                        SECONDS + " is not a whole number: '" + seconds + "'");
+            }
+        } catch (IllegalArgumentException invalid) {
+            return CompletableFuture.completedStage(Problem.of(invalid));
+        }
+        return ask(Request.of(Verb.GET_VIEW), httpRequest)
+                .thenCompose(view -> view.isError()
+                        ? CompletableFuture.completedFuture(Problem.of(view))
+                        : ask(request(Verb.SLOWLOG, "0"), httpRequest)
+                                .thenComposeAsync(permission -> report(
+                                        ViewCodec.decode(requireNonNull(view.block())),
+                                        seconds,
+                                        !permission.isError())));
+    }
+
+    private CompletableFuture<Reply> ask(Request request, HttpCall httpRequest) {
+        return BasicLogin.executeAsUser(own, request, httpRequest)
+                .completeOnTimeout(
+                        ClusterEndpoint.timeoutReply(),
+                        ClusterEndpoint.TIMEOUT_SECONDS,
+                        TimeUnit.SECONDS);
+    }
+
+    private static Request request(Verb verb, String argument) {
+        return Request.builder(verb).argument(argument).build();
+    }
+
+    /** @param showsKeys whether the user may see the lists that can contain keys */
+    private CompletableFuture<HttpReply> report(View view, String seconds, boolean showsKeys) {
+        Map<String, Request> ofNodes = new LinkedHashMap<>();
+        ofNodes.put(PROCESS, request(Verb.INFO, ProcessInfo.SECTION));
+        if (showsKeys) {
+            ofNodes.put("events", request(Verb.EVENTS, seconds));
+        }
+        Map<String, Request> ofCoordinators = new LinkedHashMap<>(ofNodes);
+        ofCoordinators.put(MOVES, request(Verb.REBALANCE, "STATUS"));
+        ofNodes.put("history", request(Verb.HISTORY, seconds));
+        if (showsKeys) {
+            ofNodes.put("hot-keys", Request.of(Verb.HOT_KEYS));
+            ofNodes.put("slow", request(Verb.SLOWLOG, Integer.toString(SLOW_REQUESTS)));
+        }
+        List<Member> members = new ArrayList<>();
+        view.byNode().members().stream()
+                .filter(node -> node.state() != MemberState.REMOVED)
+                .forEach(node -> members.add(
+                        ask(node.id(), "node", target(view, node.host(), node.port()), ofNodes)));
+        view.coordinators()
+                .forEach(each -> members.add(ask(
+                        each.id(),
+                        "coordinator",
+                        target(view, each.host(), each.port()),
+                        ofCoordinators)));
+        return CompletableFuture.allOf(members.stream()
+                        .flatMap(member -> member.replies.values().stream())
+                        .toArray(CompletableFuture<?>[]::new))
+                .orTimeout(ClusterEndpoint.TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .thenApplyAsync(done -> JsonText.response(json -> {
+                    json.writeBooleanField("shows-keys", showsKeys);
+                    json.writeArrayFieldStart("members");
+                    for (Member member : members) {
+                        write(json, member);
+                    }
+                    json.writeEndArray();
+                }));
+    }
+
+    /** Takes the role of a coordinator, because a second connection of a node would replace that for replication. */
+    private MemberQueries.Target target(View view, String host, int port) {
+        Request.Builder hello = Request.builder(Verb.HELLO)
+                .argument("1")
+                .option(Option.ROLE, "coordinator")
+                .option(Option.CLUSTER, view.clusterId());
+        return new MemberQueries.Target(
+                host,
+                port,
+                (secret.isEmpty() ? hello : hello.option(Option.TOKEN, secret)).build());
+    }
+
+    private Member ask(
+            String id, String role, MemberQueries.Target target, Map<String, Request> requests) {
+        Map<String, CompletableFuture<Reply>> replies = new LinkedHashMap<>();
+        requests.forEach((name, request) -> {
+            CompletableFuture<Reply> reply = new CompletableFuture<>();
+            replies.put(name, reply);
+            queries()
+                    .execute(actor ->
+                            ((MemberQueries) actor).ask(System.nanoTime(), target, request, reply));
+        });
+        return new Member(id, role, target.host() + ":" + target.port(), replies);
+    }
+
+    private synchronized ActorLoop queries() {
+        if (queries == null) {
+            if (isClosed) {
+                throw new IllegalStateException("this process is stopping");
+            }
+            queries = ActorLoop.create(
+                    "console",
+                    Limits.DEFAULT,
+                    failure -> LOG.error("the console has failed", failure));
+            queries.useTls(tls.outgoing());
+            queries.run(new MemberQueries(queries.network()));
+        }
+        return queries;
+    }
+
+    /** Leaves out what a member does not report, such as one of an older version. */
+    private static void write(JsonGenerator json, Member member) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("id", member.id);
+        json.writeStringField("role", member.role);
+        json.writeStringField("address", member.address);
+        for (Map.Entry<String, CompletableFuture<Reply>> entry : member.replies.entrySet()) {
+            String name = entry.getKey();
+            Reply reply = entry.getValue().join();
+            if (!reply.isError()) {
+                json.writeFieldName(name);
+                write(json, name, reply);
+            } else if (name.equals(PROCESS)) {
+                json.writeStringField("error", reply.text());
+            }
+        }
+        json.writeEndObject();
+    }
+
+    private static void write(JsonGenerator json, String name, Reply reply) throws IOException {
+        if (name.equals(PROCESS) || name.equals(MOVES)) {
+            json.writeStartObject();
+            if (name.equals(MOVES)) {
+                ReplyJson.writeFields(json, reply.fields());
+            } else {
+                for (Item item : reply.items()) {
+                    ReplyJson.writeField(json, item.word(0), item.word(1));
+                }
+            }
+            json.writeEndObject();
+        } else {
+            ReplyJson.writeItems(json, reply);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (queries != null) {
+            queries.close();
+        }
+    }
+}

@@ -1,0 +1,81 @@
+// Shows the value of one key, page by page.
+import { call, show } from './commands.js';
+import { byId, cell, count, duration, element, onSubmit } from './page.js';
+
+const PAGE = 50;
+const STRING_PAGE = 65536;
+
+const pairs = words => Array.from({ length: words.length / 2 }, (_, i) => [show(words[2 * i]), show(words[2 * i + 1])]);
+const scan = (command, rows) => async (run, cursor = '0') => {
+  const [next, words] = await run(command, cursor, 'COUNT', PAGE);
+  return [rows(words), show(next) === '0' ? null : next];
+};
+const range = (command, rows, ...options) => async (run, from = 0) => {
+  const found = rows(await run(command, from, from + PAGE - 1, ...options), from);
+  return [found, found.length < PAGE ? null : from + PAGE];
+};
+
+/** For each type: the command for its length, and a function that returns rows and the next position. */
+const TYPES = {
+  string: ['STRLEN', async (run, from = 0) => {
+    const part = await run('GETRANGE', from, from + STRING_PAGE - 1);
+    return [[[show(part)]], part.length < STRING_PAGE ? null : from + STRING_PAGE];
+  }],
+  hash: ['HLEN', scan('HSCAN', pairs)],
+  set: ['SCARD', scan('SSCAN', words => words.map(word => [show(word)]))],
+  list: ['LLEN', range('LRANGE', (words, from) => words.map((word, i) => [from + i, show(word)]))],
+  zset: ['ZCARD', range('ZRANGE', pairs, 'WITHSCORES')],
+  stream: ['XLEN', async (run, from = '-') => {
+    const entries = await run('XRANGE', from, '+', 'COUNT', PAGE);
+    const rows = entries.map(([id, fields]) => [show(id), pairs(fields).map(pair => pair.join(': ')).join('\n')]);
+    return [rows, rows.length < PAGE ? null : `(${rows.at(-1)[0]}`];
+  }],
+};
+
+let shown = null;
+
+/** Runs a step for the key that is shown, and reports its failure. */
+async function attempt(step) {
+  const current = shown;
+  try {
+    await step(current, (command, ...rest) => call(current.database, command, current.key, ...rest));
+  } catch (problem) {
+    if (shown === current) byId('value-status').textContent = problem.message;
+  }
+}
+
+async function addPage(current, run) {
+  byId('more-elements').hidden = true;
+  const [rows, next] = await current.page(run, current.next);
+  if (shown !== current) return;
+  current.next = next;
+  byId('elements').tBodies[0].append(...rows.map(row => element('tr', row.map(text => cell(text, 'text')))));
+  byId('more-elements').hidden = next === null;
+}
+
+export function showValue(database, key, onChange) {
+  shown = { database, key, onChange };
+  byId('value').hidden = false;
+  byId('value-key').textContent = show(key);
+  byId('elements').tBodies[0].replaceChildren();
+  byId('more-elements').hidden = true;
+  attempt(async (current, run) => {
+    const type = await run('TYPE');
+    if (!TYPES[type]) throw new Error('The key does not exist.');
+    const [lengthCommand, page] = TYPES[type];
+    const [length, ttl] = await Promise.all([run(lengthCommand), run('TTL')]);
+    if (shown !== current) return;
+    byId('value-status').textContent = `${type} of length ${count(length)}, ${ttl < 0 ? 'no expiry' : `expires in ${duration(ttl)}`}`;
+    await addPage(Object.assign(current, { page }), run);
+  });
+}
+
+const change = (...command) => attempt(async ({ database, key, onChange }, run) => {
+  await run(...command);
+  showValue(database, key, onChange);
+  onChange();
+});
+
+byId('more-elements').addEventListener('click', () => attempt(addPage));
+onSubmit('expire', () => byId('ttl').value === '' ? change('PERSIST') : change('EXPIRE', byId('ttl').value));
+byId('delete').addEventListener('click', () => confirm(`Delete ${show(shown.key)}?`) && change('DEL'));
