@@ -114,7 +114,7 @@
                         <exclude>META-INF/versions/**</exclude>
                         <exclude>META-INF/maven/**</exclude>
                         <exclude>META-INF/*.properties</exclude>
-                        <exclude>module-info.class</exclude>
+                        <exclude>*.class</exclude>
                       </excludes>
                     </filter>
                   </filters>

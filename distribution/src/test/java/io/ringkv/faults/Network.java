@@ -6,6 +6,8 @@ import io.ringkv.process.RealCluster;
 import io.ringkv.process.RealServer;
 import io.ringkv.process.Tool;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,6 +35,7 @@ final class Network implements RealCluster.Machines {
     private final Map<String, List<String>> variables;
     private final Map<String, Integer> addresses = new LinkedHashMap<>();
     private Path dir = Path.of("");
+    private @Nullable Process delaySwitch;
 
     /** @param variables extra environment variables by process, as {@code NAME=value} */
     Network(Map<String, List<String>> variables) {
@@ -123,6 +126,27 @@ final class Network implements RealCluster.Machines {
     @Override
     public String host(String process) {
         return PREFIX + addresses.get(process);
+    }
+
+    /** Moves these processes from the bridge to a switch that delays each packet between two regions. */
+    void separate(Map<String, String> regionByProcess, int oneWayMillis) throws IOException {
+        shell(
+                "ip link add rkv-uplink type veth peer name rkv-downlink && ip link set rkv-downlink up"
+                        + " && ip link set rkv-uplink master rkv-bridge up");
+        List<String> command = new ArrayList<>(List.of(
+                Tool.ROOT.resolve("distribution/src/faults/bin/delay-switch").toString(),
+                Integer.toString(oneWayMillis),
+                "rkv-downlink="));
+        regionByProcess.forEach((process, region) -> {
+            // Without ARP, the test's own namespace does not answer on this interface.
+            shell("ip link set rkv-" + process + " nomaster arp off");
+            command.add("rkv-" + process + "=" + region);
+        });
+        shell("ip link set rkv-downlink arp off");
+        delaySwitch = Tool.builder(dir, command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        assertThat(delaySwitch.inputReader().readLine()).isEqualTo("ready");
     }
 
     /** Drops all packets from one server to the other. */
@@ -220,6 +244,10 @@ final class Network implements RealCluster.Machines {
 
     @Override
     public void close() {
+        if (delaySwitch != null) {
+            delaySwitch.destroy();
+            Tool.run(dir, "", "ip", "link", "delete", "rkv-uplink");
+        }
         for (String process : addresses.keySet()) {
             Tool.run(dir, "", "ip", "link", "delete", "rkv-" + process);
             Tool.run(dir, "", "ip", "netns", "delete", namespace(process));

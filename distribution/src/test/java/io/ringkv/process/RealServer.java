@@ -90,7 +90,7 @@ public final class RealServer {
         return port;
     }
 
-    String address() {
+    public String address() {
         return host + ":" + port;
     }
 

@@ -39,7 +39,7 @@ public final class Tool {
     /** The JVM options of the servers that tests start. */
     static final String SERVER_OPTIONS = System.getProperty("ringkv.server.java.opts", "");
 
-    static final Duration TIMEOUT = Duration.ofSeconds(120);
+    public static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     public record Result(int exitCode, String out, String err) {
         List<String> errLines() {

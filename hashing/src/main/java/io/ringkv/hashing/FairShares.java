@@ -5,27 +5,29 @@ import java.util.List;
 
 /**
  * The number of slots that each member would hold if load could be divided exactly. Load is divided by weight, but a
- * zone gets no more replicas of a slot than its quota, and a node at most one. Any excess is divided among the others
- * by weight. So the load bound stays attainable when weights or zones are uneven.
+ * domain gets no more replicas of a slot than its quota, and a node at most one. Any excess is divided among the others
+ * by weight. So the load bound stays attainable when weights or domains are uneven.
  */
 final class FairShares {
     private final double[] primaries;
     private final double[] replicas;
 
     /** @param replicaCount the effective replica count, at most the number of members */
-    FairShares(List<RingMember> members, Zones zones, int replicaCount) {
+    FairShares(List<RingMember> members, FailureDomains domains, int replicaCount) {
         double[] weights = new double[members.size()];
-        double[] zoneWeights = new double[zones.count()];
+        double[] domainWeights = new double[domains.count()];
         for (int i = 0; i < weights.length; i++) {
             weights[i] = members.get(i).weight();
-            zoneWeights[zones.of(i)] += weights[i];
+            domainWeights[domains.of(i)] += weights[i];
         }
         primaries = divide(Slots.COUNT, weights, nodeCeilings(weights.length));
         replicas = new double[weights.length];
-        double[] perZone = divide(
-                (double) replicaCount * Slots.COUNT, zoneWeights, ceilings(zones, replicaCount));
-        for (int zone = 0; zone < perZone.length; zone++) {
-            divideInZone(zones.membersOf(zone), perZone[zone], weights);
+        double[] perDomain = divide(
+                (double) replicaCount * Slots.COUNT,
+                domainWeights,
+                ceilings(domains, replicaCount));
+        for (int domain = 0; domain < perDomain.length; domain++) {
+            divideInDomain(domains.membersOf(domain), perDomain[domain], weights);
         }
     }
 
@@ -37,25 +39,25 @@ final class FairShares {
         return replicas[member];
     }
 
-    private void divideInZone(List<Integer> inZone, double amount, double[] weights) {
-        double[] zoneWeights = new double[inZone.size()];
-        for (int i = 0; i < zoneWeights.length; i++) {
-            zoneWeights[i] = weights[inZone.get(i)];
+    private void divideInDomain(List<Integer> inDomain, double amount, double[] weights) {
+        double[] domainWeights = new double[inDomain.size()];
+        for (int i = 0; i < domainWeights.length; i++) {
+            domainWeights[i] = weights[inDomain.get(i)];
         }
-        double[] shares = divide(amount, zoneWeights, nodeCeilings(zoneWeights.length));
+        double[] shares = divide(amount, domainWeights, nodeCeilings(domainWeights.length));
         for (int i = 0; i < shares.length; i++) {
-            replicas[inZone.get(i)] = shares[i];
+            replicas[inDomain.get(i)] = shares[i];
         }
     }
 
-    /** Returns each zone's capacity. If the quotas cannot hold all replicas, only its number of nodes limits a zone. */
-    private static double[] ceilings(Zones zones, int replicaCount) {
-        double[] byQuota = new double[zones.count()];
-        double[] bySize = new double[zones.count()];
-        for (int zone = 0; zone < byQuota.length; zone++) {
-            int size = zones.membersOf(zone).size();
-            bySize[zone] = (double) size * Slots.COUNT;
-            byQuota[zone] = (double) Math.min(zones.quota(), size) * Slots.COUNT;
+    /** Returns each domain's capacity. If the quotas cannot hold all replicas, only its number of nodes limits a domain. */
+    private static double[] ceilings(FailureDomains domains, int replicaCount) {
+        double[] byQuota = new double[domains.count()];
+        double[] bySize = new double[domains.count()];
+        for (int domain = 0; domain < byQuota.length; domain++) {
+            int size = domains.membersOf(domain).size();
+            bySize[domain] = (double) size * Slots.COUNT;
+            byQuota[domain] = (double) Math.min(domains.quota(), size) * Slots.COUNT;
         }
         return Arrays.stream(byQuota).sum() < (double) replicaCount * Slots.COUNT
                 ? bySize

@@ -3,6 +3,7 @@ package io.ringkv.hashing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,6 +63,25 @@ public final class Placement {
         int database = Slots.databaseOf(slot);
         return shards.get(
                 database == 0 ? slot * shards.size() / Slots.COUNT : database % shards.size());
+    }
+
+    /** Returns the same replica sets, each with its members in this region first. An empty name changes nothing. */
+    public Placement preferring(String region) {
+        if (region.isEmpty()) {
+            return this;
+        }
+        Set<String> inRegion = members.stream()
+                .filter(member -> Locations.regionOf(member.zone()).equals(region))
+                .map(RingMember::id)
+                .collect(Collectors.toSet());
+        Comparator<String> regionFirst =
+                Comparator.comparing(id -> !inRegion.contains(Shards.nodeOf(id)));
+        return new Placement(
+                members,
+                settings,
+                replicaSets.stream()
+                        .map(ids -> ids.stream().sorted(regionFirst).toList())
+                        .toList());
     }
 
     /** Returns the members that hold a slot, its preferred primary first. */

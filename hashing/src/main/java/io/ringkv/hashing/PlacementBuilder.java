@@ -8,18 +8,24 @@ import java.util.List;
  * Computes one placement. It visits every slot once, and assigns it to the first members clockwise that still have
  * capacity. It holds the counts that the immutable {@link Placement} does not need.
  *
- * <p>A member that is skipped as primary stays a replica of the slot, so the bound on primaries moves no data. Load
- * bounds and zone quotas are relaxed rather than leave a slot without a replica that some member could hold. Zone
- * quotas are relaxed last, because a node slightly above its share costs less than a slot that is lost with one zone.
+ * <p>A member that is skipped as primary stays a replica of the slot, so the bound on primaries moves no data. Limits are
+ * relaxed rather than leave a slot without a replica that some member could hold: first load bounds, then zone quotas,
+ * then region quotas, because a node slightly above its share costs less than a slot that is lost with one zone.
  */
 final class PlacementBuilder {
+    private static final int WITHIN_REGION_QUOTA = 4;
+    private static final int WITHIN_ZONE_QUOTA = 2;
+    private static final int HAS_CAPACITY = 1;
+
     private final Ring ring;
     private final Ring.Walk walk;
-    private final Zones zones;
+    private final FailureDomains regions;
+    private final FailureDomains zones;
     private final int replicaCount;
     private final int[] primaryCapacity;
     private final int[] replicaCapacity;
     private final int[] chosenInRound;
+    private final int[] chosenInRegion;
     private final int[] chosenInZone;
 
     PlacementBuilder(Ring ring, RingSettings settings) {
@@ -27,12 +33,14 @@ final class PlacementBuilder {
         walk = ring.new Walk();
         List<RingMember> members = ring.members();
         replicaCount = Math.min(settings.replicas(), members.size());
-        zones = new Zones(members, replicaCount);
+        regions = FailureDomains.regions(members, replicaCount);
+        zones = FailureDomains.zones(members, replicaCount);
         primaryCapacity = new int[members.size()];
         replicaCapacity = new int[members.size()];
         chosenInRound = new int[members.size()];
+        chosenInRegion = new int[regions.count()];
         chosenInZone = new int[zones.count()];
-        FairShares shares = new FairShares(members, zones, replicaCount);
+        FairShares shares = new FairShares(members, regions, replicaCount);
         for (int i = 0; i < primaryCapacity.length; i++) {
             primaryCapacity[i] = bound(shares.primaries(i), settings.loadBound());
             replicaCapacity[i] = bound(shares.replicas(i), settings.loadBound());
@@ -54,6 +62,7 @@ final class PlacementBuilder {
     }
 
     private List<String> place(int slot, int round) {
+        Arrays.fill(chosenInRegion, 0);
         Arrays.fill(chosenInZone, 0);
         String[] chosen = new String[replicaCount];
         int primary = choosePrimary(slot);
@@ -67,6 +76,7 @@ final class PlacementBuilder {
 
     private String choose(int member, int round) {
         chosenInRound[member] = round;
+        chosenInRegion[regions.of(member)]++;
         chosenInZone[zones.of(member)]++;
         replicaCapacity[member]--;
         return ring.members().get(member).id();
@@ -85,27 +95,28 @@ final class PlacementBuilder {
         return first;
     }
 
+    /** Returns the first member clockwise among those that keep the most important limits. */
     private int chooseReplica(int slot, int round) {
         walk.from(slot);
-        int firstWithinQuota = -1;
-        int firstWithCapacity = -1;
-        int firstUnchosen = -1;
+        int best = -1;
+        int bestRank = -1;
         for (int member = walk.next(); member >= 0; member = walk.next()) {
-            if (chosenInRound[member] != round) {
-                boolean withinQuota = chosenInZone[zones.of(member)] < zones.quota();
-                boolean hasCapacity = replicaCapacity[member] > 0;
-                if (withinQuota && hasCapacity) {
-                    return member;
-                }
-                firstWithinQuota = firstWithinQuota < 0 && withinQuota ? member : firstWithinQuota;
-                firstWithCapacity =
-                        firstWithCapacity < 0 && hasCapacity ? member : firstWithCapacity;
-                firstUnchosen = firstUnchosen < 0 ? member : firstUnchosen;
+            int rank = chosenInRound[member] == round ? -1 : rank(member);
+            if (rank == WITHIN_REGION_QUOTA + WITHIN_ZONE_QUOTA + HAS_CAPACITY) {
+                return member;
+            }
+            if (rank > bestRank) {
+                best = member;
+                bestRank = rank;
             }
         }
-        return firstWithinQuota >= 0
-                ? firstWithinQuota
-                : firstWithCapacity >= 0 ? firstWithCapacity : firstUnchosen;
+        return best;
+    }
+
+    private int rank(int member) {
+        return (chosenInRegion[regions.of(member)] < regions.quota() ? WITHIN_REGION_QUOTA : 0)
+                + (chosenInZone[zones.of(member)] < zones.quota() ? WITHIN_ZONE_QUOTA : 0)
+                + (replicaCapacity[member] > 0 ? HAS_CAPACITY : 0);
     }
 
     private static int bound(double share, double loadBound) {

@@ -77,6 +77,6 @@ public record PlacementStats(int nodes, double busiestPrimary, double busiestRep
     private static FairShares shares(Placement placement) {
         List<RingMember> members = placement.members();
         int replicaCount = Math.min(placement.settings().replicas(), members.size());
-        return new FairShares(members, new Zones(members, replicaCount), replicaCount);
+        return new FairShares(members, FailureDomains.regions(members, replicaCount), replicaCount);
     }
 }

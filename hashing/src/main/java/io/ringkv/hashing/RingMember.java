@@ -6,8 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A node as placement sees it: its stable id, its relative share of the load, and its zone (failure domain). A node
- * with an empty zone counts as a zone of its own.
+ * A node as placement sees it: its stable id, its relative share of the load, and its {@linkplain Locations location}.
  */
 public record RingMember(String id, int weight, String zone) {
     /** A higher weight, with more virtual nodes, makes a ring slower but not fairer. */

@@ -28,6 +28,9 @@ public final class Formats {
     /** The first format whose members take part in cross-slot transactions. */
     public static final int TRANSACTIONS = 3;
 
+    /** A primary region, and reads that go to the nearest replica. */
+    public static final int REGIONS = 3;
+
     private Formats() {}
 
     /** Returns the minimum format that a data request requires. */

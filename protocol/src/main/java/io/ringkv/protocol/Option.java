@@ -88,6 +88,7 @@ public enum Option {
     DATA_ID(OptionKind.TEXT),
 
     ZONE(OptionKind.TEXT),
+    PRIMARY_REGION(OptionKind.TEXT),
     WEIGHT(OptionKind.NUMBER),
     STORE(OptionKind.TEXT),
     WRITES(OptionKind.TEXT),

@@ -26,6 +26,7 @@ import static io.ringkv.protocol.Option.OOO;
 import static io.ringkv.protocol.Option.PLAN;
 import static io.ringkv.protocol.Option.POS;
 import static io.ringkv.protocol.Option.PREVIOUS;
+import static io.ringkv.protocol.Option.PRIMARY_REGION;
 import static io.ringkv.protocol.Option.REQUEST_ID;
 import static io.ringkv.protocol.Option.ROLE;
 import static io.ringkv.protocol.Option.ROUND;
@@ -167,7 +168,7 @@ final class OptionSet {
     static final OptionSet CHANGE = of(PLAN, IF_EPOCH);
     static final OptionSet DRAIN = of(CANCEL, PLAN, IF_EPOCH);
     static final OptionSet REMOVE = of(FORCE, PLAN, IF_EPOCH, DATA_ID);
-    static final OptionSet REBALANCE = of(THROTTLE, IF_EPOCH, NODE, WEIGHT, ZONE);
+    static final OptionSet REBALANCE = of(THROTTLE, IF_EPOCH, NODE, WEIGHT, ZONE, PRIMARY_REGION);
     static final OptionSet MESSAGES = of(ROUND, POS, Option.GAP, Option.RESEND);
     static final OptionSet PROBE = of(NODE, TIMEOUT, EPOCH);
     static final OptionSet PEER = of(

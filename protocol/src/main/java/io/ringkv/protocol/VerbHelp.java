@@ -164,7 +164,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK safe=yes slots=0 epoch=17");
             case REBALANCE ->
                 help(
-                        "REBALANCE [--throttle=bytes-per-second] [--if-epoch=n] [--node=id [--weight=n] [--zone=name]]"
+                        "REBALANCE [--throttle=bytes-per-second] [--primary-region=name|none] [--if-epoch=n] [--node=id [--weight=n] [--zone=name]]"
                                 + " PLAN|START|PAUSE|RESUME|CANCEL|STATUS",
                         "Plans, starts and controls slot migration. The throttle applies"
                                 + " to each node, 0 for none. PLAN can assume that a node restarts with another weight, or in another zone.",

@@ -35,6 +35,11 @@ final class Link {
     private final Map<String, Call> sent = new LinkedHashMap<>();
     State state = State.CLOSED;
     Role role = Role.UNKNOWN;
+
+    /** The id of the node that has answered here; null if none has. */
+    @Nullable
+    String node;
+
     long connection = -1;
     long connectDeadline = Long.MAX_VALUE;
     long retryAt;

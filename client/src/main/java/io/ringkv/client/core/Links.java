@@ -207,6 +207,7 @@ final class Links {
         link.failures = 0;
         link.role =
                 "coordinator".equals(reply.field("role")) ? Link.Role.COORDINATOR : Link.Role.NODE;
+        link.node = reply.field("node");
         session.adopt(now, reply);
         listener.epochReported(now, reply.longField("epoch", 0), link.address());
         sendQueued(now, link);

@@ -1,5 +1,8 @@
 package io.ringkv.client.core;
 
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -95,7 +98,26 @@ final class Routing {
             return call.redirect();
         }
         Member primary = call.route().kind() == Route.Kind.PRIMARY ? primary(call) : null;
-        return primary == null ? null : addressOf(primary);
+        Member nearer =
+                primary == null || call.attempts() > 0 ? null : nearerReplica(call.request());
+        return primary == null ? null : addressOf(nearer == null ? primary : nearer);
+    }
+
+    /** A client counts as being where the first of its servers that has answered is. */
+    private @Nullable Member nearerReplica(Request request) {
+        boolean mayBeStale = "one".equals(request.option(Option.LEVEL)) && !request.writes();
+        Assignment assignment = mayBeStale ? view.assignment(request.slot()) : null;
+        if (assignment == null) {
+            return null;
+        }
+        for (HostAndPort seed : seeds) {
+            String node = links.at(seed).node;
+            Member home = node == null ? null : view.member(node);
+            if (home != null) {
+                return view.nearerReplica(assignment, home.zone());
+            }
+        }
+        return null;
     }
 
     /** Returns the primary of the call's key, or null if the primary is unknown or DOWN. */

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.view;
 
+import io.ringkv.hashing.Locations;
 import io.ringkv.protocol.Formats;
 
 import org.jspecify.annotations.Nullable;
@@ -256,5 +257,23 @@ public final class View {
     public @Nullable Member primaryOf(int slot) {
         Assignment assignment = assignment(slot);
         return assignment == null ? null : member(assignment.primary());
+    }
+
+    /** Returns the usable replica nearest to a location, if it is nearer than the primary; otherwise null. */
+    public @Nullable Member nearerReplica(Assignment assignment, String location) {
+        Member primary = member(assignment.primary());
+        int best = primary == null ? Locations.FAR : Locations.distance(location, primary.zone());
+        Member nearest = null;
+        for (Disk voter : assignment.voters()) {
+            Member holder = holder(voter);
+            if (holder != null
+                    && holder.isUp()
+                    && !holder.suspect()
+                    && Locations.distance(location, holder.zone()) < best) {
+                best = Locations.distance(location, holder.zone());
+                nearest = holder;
+            }
+        }
+        return nearest;
     }
 }

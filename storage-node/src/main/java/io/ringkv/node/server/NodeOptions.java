@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Eviction;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The options of every process with a storage node: its zone and weight, its store and its limits. The command itself
@@ -55,6 +57,13 @@ public final class NodeOptions {
             description =
                     "Port on which this node serves Redis Cluster clients; 0 picks a free port (default: --port plus 10000).")
     private @Nullable String clusterPort;
+
+    @Option(
+            names = "--region",
+            paramLabel = "NAME",
+            description =
+                    "Region of this node; replicas are spread across regions, and then across zones.")
+    private @Nullable String region;
 
     @Option(
             names = "--zone",
@@ -171,7 +180,9 @@ public final class NodeOptions {
             @Nullable String id,
             Listen listen,
             List<NodeConfig.Endpoint> coordinators) {
-        String zoneName = problems.name("--zone", zone);
+        String location = Locations.of(
+                Objects.requireNonNullElse(problems.name("--region", region), ""),
+                Objects.requireNonNullElse(problems.name("--zone", zone), ""));
         StoreKind kind =
                 store == null ? null : problems.enumValue("--store", store, StoreKind.class);
         int valueBytesMax = valueBytesMax(problems, kind);
@@ -181,7 +192,7 @@ public final class NodeOptions {
                 listen,
                 redisPorts(problems, listen),
                 coordinators,
-                zoneName == null ? "" : zoneName,
+                location,
                 problems.number("--weight", weight, 1, 100),
                 kind,
                 storeLimit(problems, kind == StoreKind.MEMORY, valueBytesMax),

@@ -1,12 +1,11 @@
 package io.ringkv.transport.stats;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.KeyText;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -25,11 +24,46 @@ public final class HotKeys {
 
     private static final long WINDOW_NANOS = 10_000_000_000L;
 
-    /** @param text one character for each byte */
+    /** The counters of one period. They are reused, so that counting allocates nothing. */
+    private static final class Window {
+        private final byte[][] keys = new byte[COUNTERS][];
+        private final int[] databases = new int[COUNTERS];
+        private final long[] counts = new long[COUNTERS];
+
+        void count(int database, byte[] key) {
+            int free = -1;
+            for (int i = 0; i < COUNTERS; i++) {
+                if (counts[i] == 0) {
+                    free = i;
+                } else if (databases[i] == database && Arrays.equals(keys[i], key)) {
+                    counts[i]++;
+                    return;
+                }
+            }
+            if (free < 0) {
+                for (int i = 0; i < COUNTERS; i++) {
+                    counts[i]--;
+                }
+            } else {
+                keys[free] = key;
+                databases[free] = database;
+                counts[free] = 1;
+            }
+        }
+
+        void addTo(Map<Key, Long> sums) {
+            for (int i = 0; i < COUNTERS; i++) {
+                if (counts[i] > 0) {
+                    sums.merge(new Key(databases[i], KeyText.of(keys[i])), counts[i], Long::sum);
+                }
+            }
+        }
+    }
+
     private record Key(int database, String text) {}
 
-    private Map<Key, Long> current = new HashMap<>();
-    private Map<Key, Long> last = new HashMap<>();
+    private Window current = new Window();
+    private Window last = new Window();
     private long windowBegan;
 
     public HotKeys(long now) {
@@ -44,18 +78,19 @@ public final class HotKeys {
 
     synchronized void count(long now, int database, byte[] key) {
         rotate(now);
-        current.merge(new Key(database, new String(key, ISO_8859_1)), 1L, Long::sum);
-        if (current.size() > COUNTERS) {
-            current.replaceAll((each, count) -> count - 1);
-            current.values().removeIf(count -> count == 0);
-        }
+        current.count(database, key);
     }
 
     private void rotate(long now) {
         long age = now - windowBegan;
         if (age >= WINDOW_NANOS) {
-            last = age < 2 * WINDOW_NANOS ? current : new HashMap<>();
-            current = new HashMap<>();
+            Window ended = current;
+            current = last;
+            last = ended;
+            Arrays.fill(current.counts, 0);
+            if (age >= 2 * WINDOW_NANOS) {
+                Arrays.fill(last.counts, 0);
+            }
             windowBegan = now - age % WINDOW_NANOS;
         }
     }
@@ -63,16 +98,16 @@ public final class HotKeys {
     /** Lists the keys of the last ten to twenty seconds, the most frequent first. */
     public synchronized Reply reply(long now) {
         rotate(now);
-        Map<Key, Long> both = new HashMap<>(last);
-        current.forEach((key, count) -> both.merge(key, count, Long::sum));
+        Map<Key, Long> both = new HashMap<>();
+        last.addTo(both);
+        current.addTo(both);
         double seconds = (WINDOW_NANOS + now - windowBegan) / 1e9;
         return Reply.ok()
                 .withItems(both.entrySet().stream()
                         .filter(entry -> entry.getValue() >= SAMPLES_MIN)
                         .sorted(Map.Entry.<Key, Long>comparingByValue().reversed())
                         .limit(LISTED_MAX)
-                        .map(entry -> Item.of(
-                                        "KEY", KeyText.of(entry.getKey().text.getBytes(ISO_8859_1)))
+                        .map(entry -> Item.of("KEY", entry.getKey().text)
                                 .with("db", entry.getKey().database)
                                 .with(
                                         "per-second",

@@ -52,6 +52,10 @@ final class MovesReport {
         if (mode != null) {
             report.field("moves", mode).field("throttle", rate);
         }
+        String region = moves.reply().field("primary-region");
+        if (region != null) {
+            report.field("primary-region", region);
+        }
         for (Item item : moves.reply().items()) {
             Object[] cells = new Object[1 + FIELDS.size()];
             cells[0] = item.word(1);

@@ -5,6 +5,7 @@ import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.IfEpoch;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.PendingMoves;
+import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Sizes;
@@ -62,6 +63,12 @@ public final class RebalanceCommand extends InspectCommand {
             })
     private @Nullable String throttle;
 
+    @Option(
+            names = "--primary-region",
+            paramLabel = "NAME|none",
+            description = "With plan or start: the region whose replicas become the primaries.")
+    private @Nullable String primaryRegion;
+
     @Mixin
     private final WhatIfOptions whatIf = new WhatIfOptions();
 
@@ -74,6 +81,7 @@ public final class RebalanceCommand extends InspectCommand {
         Request.Builder request =
                 ifEpoch.addedTo(PendingMoves.request(action.name().toUpperCase(Locale.ROOT)));
         addWhatIf(request);
+        addPrimaryRegion(request);
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
         if (throttleRate >= 0) {
             request.option(io.ringkv.protocol.Option.THROTTLE, Long.toString(throttleRate));
@@ -83,6 +91,25 @@ public final class RebalanceCommand extends InspectCommand {
         write(MovesReport.of(
                 readOnly ? moves : PendingMoves.fetch(cluster, coordinator), throttleRate));
         return ExitCode.OK;
+    }
+
+    private void addPrimaryRegion(Request.Builder request) {
+        String region = primaryRegion;
+        if (region == null) {
+            return;
+        }
+        Bounds.text(
+                "--primary-region",
+                region,
+                "[A-Za-z0-9._-]{1,64}",
+                "a name of letters, digits and . _ -");
+        if (action != Action.plan && action != Action.start) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "--primary-region goes with plan and start; write kv rebalance start --primary-region="
+                            + region);
+        }
+        request.option(io.ringkv.protocol.Option.PRIMARY_REGION, region);
     }
 
     private void addWhatIf(Request.Builder request) {

@@ -26,7 +26,10 @@ final class WhatIfOptions {
             description = "The weight to assume, which is the node's share of the data.")
     private @Nullable Integer weight;
 
-    @Option(names = "--zone", paramLabel = "NAME", description = "The zone to assume.")
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "The zone to assume, or REGION/ZONE.")
     private @Nullable String zone;
 
     boolean isGiven() {

@@ -14,6 +14,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.View;
 import io.ringkv.transport.tls.HandshakeProblem;
 
 import org.jspecify.annotations.Nullable;
@@ -128,7 +129,9 @@ final class DoctorChecks {
     private void members(List<HostAndPort> servers) {
         List<Member> members;
         try {
-            members = Servers.members(cluster.view());
+            View view = cluster.view();
+            members = Servers.members(view);
+            findings.addAll(RegionChecks.of(view));
         } catch (KvException e) {
             findings.add(
                     Finding.wrong("view", String.valueOf(e.getMessage()), "see the servers' logs"));

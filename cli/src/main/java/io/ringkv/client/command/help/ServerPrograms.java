@@ -51,6 +51,7 @@ public final class ServerPrograms {
     };
 
     private static final String[] NODE_OPTIONS = {
+        "--region=NAME",
         "--zone=NAME",
         "--weight=N",
         "--shards=N",

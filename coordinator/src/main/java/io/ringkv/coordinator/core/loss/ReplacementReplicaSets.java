@@ -43,7 +43,7 @@ final class ReplacementReplicaSets {
         this.nodeStates = nodeStates;
         this.target = target;
         this.survivors = survivors;
-        this.placed = PlacedSlots.compute(target.members(), target.replicas(), view.virtualNodes());
+        this.placed = PlacedSlots.compute(target, view.virtualNodes());
     }
 
     /** Returns the new replica sets of all slots that can restart now. */

@@ -21,13 +21,15 @@ import java.util.TreeMap;
  * @param replicas the number of replicas of each slot, if there are enough nodes
  * @param leaving nodes whose data moves to others, with all their shards
  * @param bytesPerSecond each node's rate limit for slot transfers to new replicas; 0 for no limit
+ * @param primaryRegion the region whose replicas are the preferred primaries; empty for none
  */
 public record Target(
         List<RingMember> members,
         int replicas,
         Map<String, Leaving> leaving,
         Mode mode,
-        long bytesPerSecond) {
+        long bytesPerSecond,
+        String primaryRegion) {
     /** The next step for a member when all its data has moved away. */
     public enum Leaving {
         /** It stays a member until an operator stops or removes it. */
@@ -46,7 +48,8 @@ public record Target(
     }
 
     /** The target before the cluster has formed. */
-    public static final Target NONE = new Target(List.of(), 0, new TreeMap<>(), Mode.RUNNING, 0);
+    public static final Target NONE =
+            new Target(List.of(), 0, new TreeMap<>(), Mode.RUNNING, 0, "");
 
     public Target {
         members = List.copyOf(members);
@@ -72,7 +75,8 @@ public record Target(
         view.members().stream()
                 .filter(member -> member.state() == MemberState.DRAINING)
                 .forEach(member -> leaving.put(member.node(), Target.Leaving.DRAINS));
-        return new Target(ringMembers(holders), view.replicas(), leaving, Target.Mode.RUNNING, 0);
+        return new Target(
+                ringMembers(holders), view.replicas(), leaving, Target.Mode.RUNNING, 0, "");
     }
 
     public boolean isOnRing(String id) {
@@ -85,19 +89,23 @@ public record Target(
     }
 
     public Target withMembers(List<RingMember> newMembers) {
-        return new Target(newMembers, replicas, leaving, mode, bytesPerSecond);
+        return new Target(newMembers, replicas, leaving, mode, bytesPerSecond, primaryRegion);
     }
 
     public Target withReplicas(int newReplicas) {
-        return new Target(members, newReplicas, leaving, mode, bytesPerSecond);
+        return new Target(members, newReplicas, leaving, mode, bytesPerSecond, primaryRegion);
     }
 
     public Target withMode(Mode newMode) {
-        return new Target(members, replicas, leaving, newMode, bytesPerSecond);
+        return new Target(members, replicas, leaving, newMode, bytesPerSecond, primaryRegion);
     }
 
     public Target withBytesPerSecond(long rate) {
-        return new Target(members, replicas, leaving, mode, rate);
+        return new Target(members, replicas, leaving, mode, rate, primaryRegion);
+    }
+
+    public Target withPrimaryRegion(String region) {
+        return new Target(members, replicas, leaving, mode, bytesPerSecond, region);
     }
 
     /** Removes all shards of the node from the ring. */
@@ -106,14 +114,14 @@ public record Target(
         more.put(id, kind);
         List<RingMember> others = new ArrayList<>(members);
         others.removeIf(member -> Shards.sameNode(member.id(), id));
-        return new Target(others, replicas, more, mode, bytesPerSecond);
+        return new Target(others, replicas, more, mode, bytesPerSecond, primaryRegion);
     }
 
     /** Cancels the member's leaving. */
     public Target withoutLeaving(String id) {
         Map<String, Leaving> fewer = new TreeMap<>(leaving);
         fewer.remove(id);
-        return new Target(members, replicas, fewer, mode, bytesPerSecond);
+        return new Target(members, replicas, fewer, mode, bytesPerSecond, primaryRegion);
     }
 
     /** Encodes the target as space-separated words of one log line. */
@@ -129,7 +137,8 @@ public record Target(
             text.append(" =").append(member.zone());
         }
         leaving.forEach((id, kind) -> text.append(" -").append(id).append(' ').append(kind));
-        return text.toString();
+        return (primaryRegion.isEmpty() ? text : text.append(" @").append(primaryRegion))
+                .toString();
     }
 
     /**
@@ -143,16 +152,19 @@ public record Target(
         long rate = line.longNumber();
         List<RingMember> members = new ArrayList<>();
         Map<String, Leaving> leaving = new TreeMap<>();
+        String primaryRegion = "";
         while (line.hasMore()) {
             String word = line.word();
             if (word.startsWith("+")) {
                 members.add(new RingMember(word.substring(1), line.number(), line.prefixed("=")));
             } else if (word.startsWith("-")) {
                 leaving.put(word.substring(1), Leaving.valueOf(line.word()));
+            } else if (word.startsWith("@")) {
+                primaryRegion = word.substring(1);
             } else {
                 throw line.malformed();
             }
         }
-        return new Target(members, replicas, leaving, mode, rate);
+        return new Target(members, replicas, leaving, mode, rate, primaryRegion);
     }
 }

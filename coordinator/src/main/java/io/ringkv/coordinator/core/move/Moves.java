@@ -168,8 +168,9 @@ public final class Moves {
         if (known == null
                 || !target.members().equals(placedFor.members())
                 || target.replicas() != placedFor.replicas()
+                || !target.primaryRegion().equals(placedFor.primaryRegion())
                 || virtualNodes != placedVirtualNodes) {
-            known = PlacedSlots.compute(target.members(), target.replicas(), virtualNodes);
+            known = PlacedSlots.compute(target, virtualNodes);
             placed = known;
             placedFor = target;
             placedVirtualNodes = virtualNodes;

@@ -9,12 +9,16 @@ import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.coordinator.core.placement.PlacementSummary;
 import io.ringkv.coordinator.core.placement.Plan;
 import io.ringkv.coordinator.core.placement.PlanOverride;
+import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.RingMember;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +29,8 @@ import java.util.function.LongSupplier;
  * progress.
  */
 public final class Rebalance {
+    private static final String NO_REGION = "none";
+
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final Moves moves;
@@ -52,6 +58,14 @@ public final class Rebalance {
         if (request.has(Option.THROTTLE)) {
             target = target.withBytesPerSecond(request.longOption(Option.THROTTLE, 0));
         }
+        String region = request.option(Option.PRIMARY_REGION);
+        if (region != null) {
+            String problem = regionProblem(region);
+            if (problem != null) {
+                return Decision.refused(problem);
+            }
+            target = target.withPrimaryRegion(hasRegion(region) ? region : "");
+        }
         String action = request.argument(0).toUpperCase(Locale.ROOT);
         if (PlanOverride.isGiven(request) && !action.equals("PLAN")) {
             return Decision.refused(
@@ -72,6 +86,23 @@ public final class Rebalance {
                         "REBALANCE accepts PLAN, START, PAUSE, RESUME, CANCEL and STATUS, not "
                                 + request.argument(0));
         };
+    }
+
+    private @Nullable String regionProblem(String region) {
+        if (metadata.view().format() < Formats.REGIONS) {
+            return "a primary region needs all members to be upgraded; kv doctor lists their versions";
+        }
+        return hasRegion(region) || region.equals(NO_REGION)
+                ? null
+                : "no node is in the region " + region
+                        + "; kv nodes shows them as REGION/ZONE, and " + NO_REGION
+                        + " removes the preference";
+    }
+
+    private boolean hasRegion(String region) {
+        return !region.isEmpty()
+                && metadata.view().members().stream()
+                        .anyMatch(member -> Locations.regionOf(member.zone()).equals(region));
     }
 
     private Decision set(Target target) {
@@ -99,7 +130,7 @@ public final class Rebalance {
 
     private Reply plan(Reply reply, Target target) {
         int virtualNodes = metadata.view().virtualNodes();
-        PlacedSlots placed = PlacedSlots.compute(target.members(), target.replicas(), virtualNodes);
+        PlacedSlots placed = PlacedSlots.compute(target, virtualNodes);
         Reply moves = planFor(placed, target.bytesPerSecond()).addedTo(reply, this::slotsNeeding);
         return new PlacementSummary(target.members(), placed, this::isDown)
                 .addedTo(moves)
@@ -114,10 +145,13 @@ public final class Rebalance {
     /** Returns the remaining work of moves in progress and of those that would start by themselves. */
     Reply status() {
         Target target = metadata.target();
-        return planFor(moves.placed(), target.bytesPerSecond())
+        Reply status = planFor(moves.placed(), target.bytesPerSecond())
                 .addedTo(Reply.ok(), this::slotsNeeding)
                 .with("moves", target.mode().name().toLowerCase(Locale.ROOT))
                 .with("throttle", target.bytesPerSecond());
+        return target.primaryRegion().isEmpty()
+                ? status
+                : status.with("primary-region", target.primaryRegion());
     }
 
     private int slotsNeeding(String node) {

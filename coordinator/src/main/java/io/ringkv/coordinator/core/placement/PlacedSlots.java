@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.placement;
 
+import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.hashing.Placement;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.RingSettings;
@@ -16,7 +17,8 @@ import java.util.Map;
 
 /** The placement of all slots on the ring of some members. Slots with the same replica set are grouped. */
 public final class PlacedSlots {
-    private record Inputs(List<RingMember> members, int replicas, int virtualNodes) {}
+    private record Inputs(
+            List<RingMember> members, int replicas, int virtualNodes, String primaryRegion) {}
 
     /**
      * The last result. Forming a cluster and planning its moves need the same placement several times, and computing it
@@ -35,11 +37,12 @@ public final class PlacedSlots {
     private PlacedSlots(Inputs inputs) {
         this.inputs = inputs;
         Placement placement = Placement.compute(
-                inputs.members(),
-                new RingSettings(
-                        Math.max(1, inputs.replicas()),
-                        inputs.virtualNodes(),
-                        InitialPlacement.LOAD_BOUND));
+                        inputs.members(),
+                        new RingSettings(
+                                Math.max(1, inputs.replicas()),
+                                inputs.virtualNodes(),
+                                InitialPlacement.LOAD_BOUND))
+                .preferring(inputs.primaryRegion());
         Map<List<String>, Integer> indexes = new LinkedHashMap<>();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             int next = indexes.size();
@@ -51,7 +54,15 @@ public final class PlacedSlots {
     }
 
     public static PlacedSlots compute(List<RingMember> members, int replicas, int virtualNodes) {
-        Inputs inputs = new Inputs(List.copyOf(members), replicas, virtualNodes);
+        return compute(new Inputs(List.copyOf(members), replicas, virtualNodes, ""));
+    }
+
+    public static PlacedSlots compute(Target target, int virtualNodes) {
+        return compute(new Inputs(
+                target.members(), target.replicas(), virtualNodes, target.primaryRegion()));
+    }
+
+    private static PlacedSlots compute(Inputs inputs) {
         PlacedSlots placed = last;
         if (placed == null || !placed.inputs.equals(inputs)) {
             placed = new PlacedSlots(inputs);

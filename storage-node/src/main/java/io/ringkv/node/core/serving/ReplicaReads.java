@@ -9,10 +9,13 @@ import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +23,8 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 
 /**
- * Serves reads at level {@code one} from this node's replica, whichever of its shards has it. Such reads need no other
- * node, and may overtake earlier writes.
+ * Serves reads at level {@code one} from this node's replica, whichever of its shards has it, or else from one in its
+ * region. Such reads need no primary, and may overtake earlier writes.
  */
 final class ReplicaReads {
     private static final long REFUSAL_NANOS = 1_000_000_000L;
@@ -34,7 +37,7 @@ final class ReplicaReads {
     private final OperationReplies replies;
     private final Consumer<Operation> restart;
 
-    /** The slots for which another shard has recently refused a read, such as while its replica catches up. */
+    /** The slots for which a replica has recently refused a read, such as while its replica catches up. */
     private final BitSet refused = new BitSet();
 
     private long refusalsExpireAt;
@@ -62,11 +65,11 @@ final class ReplicaReads {
         if (assignment.voter(config.id()) != null) {
             return isLive(slots.get(read.slot())) && localReads.readAsReplica(now, read);
         }
-        Peer shard = read.forwarded() ? null : otherShard(assignment);
-        if (shard == null || !shard.ready() || isRefused(now, read.slot())) {
+        Peer replica = read.forwarded() ? null : nearest(assignment);
+        if (replica == null || !replica.ready() || isRefused(now, read.slot())) {
             return false;
         }
-        shard.sendRequest(
+        replica.sendRequest(
                 read.request().toBuilder()
                         .option(Option.FORWARDED)
                         .option(
@@ -82,14 +85,18 @@ final class ReplicaReads {
         return slot.syncedTerm() > 0 && !slot.transferring() && !slot.suspect();
     }
 
-    /** Returns the shard of this node that is a voter, unless it is the primary, which gets the read anyway. */
-    private @Nullable Peer otherShard(Assignment assignment) {
+    /** Returns null if no replica is nearer than the primary, which gets the read anyway. */
+    private @Nullable Peer nearest(Assignment assignment) {
         for (Disk voter : assignment.voters()) {
-            if (config.isOfThisNode(voter.node()) && !voter.node().equals(assignment.primary())) {
-                return peers.get(voter.node());
+            if (config.isOfThisNode(voter.node())) {
+                return voter.node().equals(assignment.primary()) ? null : peers.get(voter.node());
             }
         }
-        return null;
+        View view = views.view();
+        Member replica = view.format() < Formats.REGIONS
+                ? null
+                : view.nearerReplica(assignment, config.zone());
+        return replica == null ? null : peers.get(replica.id());
     }
 
     private boolean isRefused(long now, int slot) {
