@@ -27,7 +27,8 @@ class RegionLossTest extends FaultTestBase {
         List<String> command =
                 new ArrayList<>(List.of(Tool.KV, "--server=" + server.address(), "--timeout=60s"));
         command.addAll(List.of(words));
-        return Tool.run(cluster.dir(), "", command.toArray(String[]::new)).out();
+        Tool.Result result = Tool.run(cluster.dir(), "", command.toArray(String[]::new));
+        return result.out() + result.err();
     }
 
     private void awaitAllPrimariesInEurope() {
@@ -50,10 +51,14 @@ class RegionLossTest extends FaultTestBase {
                 List.of("KV_REGION=ap")));
         cluster = RealCluster.start(3, 3, Network.options(), network);
         network.separate(REGIONS, ONE_WAY_MILLIS);
-        kv(node(0), "rebalance", "start", "--primary-region=eu");
+        Await.until(
+                "the new cluster accepts a primary region",
+                Tool.TIMEOUT,
+                () -> kv(node(0), "rebalance", "start", "--primary-region=eu", "--output=json")
+                        .contains("\"primary-region\""));
         awaitAllPrimariesInEurope();
-        assertThat(kv(node(1), "doctor")).doesNotContain("would block");
         readsAtLevelOneStayInTheirRegion();
+        assertThat(kv(node(1), "doctor")).doesNotContain("would block");
         List<RealServer> europe = cluster.all().stream()
                 .filter(server -> "eu".equals(REGIONS.get(server.name())))
                 .toList();
@@ -75,7 +80,17 @@ class RegionLossTest extends FaultTestBase {
         });
     }
 
+    private String commandCounts(RealServer node) {
+        return Tool.run(cluster.dir(), "INFO commands\n", "nc", "-N", node.host(), "" + node.port())
+                .out();
+    }
+
     private void readsAtLevelOneStayInTheirRegion() {
+        String before = commandCounts(node(0))
+                .lines()
+                .filter(line -> line.startsWith("* get "))
+                .findAny()
+                .orElseThrow();
         try (RingKvClient client = RingKvClient.connect(node(1).address())) {
             byte[] key = {1};
             client.put(
@@ -86,10 +101,6 @@ class RegionLossTest extends FaultTestBase {
             assertThat(client.get(key, new ReadOptions(Level.ONE, Tool.TIMEOUT)).join())
                     .isPresent();
         }
-        assertThat(kv(node(0), "stats", "--output=jsonl").lines())
-                .filteredOn(line -> line.contains("\"reads\":1,"))
-                .singleElement()
-                .asString()
-                .contains("n2");
+        assertThat(commandCounts(node(0))).as("the reads of the primary").contains(before);
     }
 }

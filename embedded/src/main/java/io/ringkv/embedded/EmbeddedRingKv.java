@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A RingKV cluster in this JVM, on free loopback ports. Each node serves all keys, in the Redis protocol and in RingKV's
@@ -101,10 +102,14 @@ public final class EmbeddedRingKv implements AutoCloseable {
         // always have files.
         boolean isInMemory = settings.directory == null && settings.nodes == 1;
         NodeTemplate template = new NodeTemplate(settings.options, settings.nodes, isInMemory);
+        // Most of a first start is the loading of classes, so this runs beside that of the
+        // coordinator.
+        CompletableFuture<Boolean> checked = threads.start(template::check);
         directory = ClusterDirectory.open(settings.directory, settings.nodes);
         EmbeddedCoordinator started = new EmbeddedCoordinator(
                 nodes, settings.nodes, directory.metadataFile(), isInMemory, threads);
         coordinator = started;
+        ServerThreads.join(checked);
         // All are created first, so that a failed start leaves a directory that still has the right
         // number.
         for (int number = 1; number <= settings.nodes; number++) {

@@ -76,4 +76,9 @@ final class NodeTemplate {
         }
         return settings;
     }
+
+    /** @throws IllegalArgumentException if an option is wrong */
+    void check() {
+        settings("n1", Path.of(""), 0, 0, 1);
+    }
 }

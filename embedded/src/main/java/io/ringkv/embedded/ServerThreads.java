@@ -1,5 +1,6 @@
 package io.ringkv.embedded;
 
+import io.netty.util.internal.PlatformDependent;
 import io.ringkv.protocol.Reply;
 
 import org.slf4j.Logger;
@@ -22,6 +23,7 @@ import java.util.function.BooleanSupplier;
 final class ServerThreads extends ThreadGroup {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRingKv.class);
     private static final long REPLY_SECONDS_MAX = 60;
+    private static final String JFR_PROPERTY = "io.netty.jfr.enabled";
     private static final long END_SECONDS_MAX = 10;
     private static final long POLL_MILLIS = 10;
 
@@ -32,6 +34,14 @@ final class ServerThreads extends ThreadGroup {
 
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final AtomicBoolean isReported = new AtomicBoolean();
+
+    static {
+        // Netty's events for the flight recorder take a tenth of the start. Shading renames this
+        // property with Netty.
+        System.setProperty(JFR_PROPERTY, "false");
+        LOG.debug("flight recorder events of Netty: {}", PlatformDependent.isJfrEnabled());
+        System.clearProperty(JFR_PROPERTY);
+    }
 
     ServerThreads() {
         super("ringkv");
@@ -49,6 +59,10 @@ final class ServerThreads extends ThreadGroup {
 
     /** Waits for the work even if the caller is interrupted, because it could otherwise start a server unnoticed. */
     void run(Work work) {
+        join(start(work));
+    }
+
+    CompletableFuture<Boolean> start(Work work) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         Runnable task = () -> {
             try {
@@ -59,6 +73,10 @@ final class ServerThreads extends ThreadGroup {
             }
         };
         new Thread(this, task, "start").start();
+        return done;
+    }
+
+    static void join(CompletableFuture<Boolean> done) {
         try {
             done.join();
         } catch (CompletionException e) {

@@ -53,18 +53,15 @@ public final class HttpPort implements AutoCloseable {
 
     private int connections;
 
-    private HttpPort(
-            HealthEndpoint health,
-            List<MetricSource> metrics,
-            List<Endpoint> others,
-            AllowedHosts hosts,
-            int bodyBytesMax,
-            ServerTls tls) {
+    private HttpPort(HealthEndpoint health, AllowedHosts hosts, int bodyBytesMax, ServerTls tls) {
         this.tls = tls;
         this.bodyBytesMax = bodyBytesMax;
         this.bodyBudget = new BodyBudget(Math.max(BODIES_BYTES_MAX, bodyBytesMax));
         this.health = health;
         this.hosts = hosts;
+    }
+
+    private void addEndpoints(List<MetricSource> metrics, List<Endpoint> others) {
         List<MetricSource> sources = new ArrayList<>(metrics);
         sources.add(this::readMetrics);
         endpoints.add(health);
@@ -91,18 +88,22 @@ public final class HttpPort implements AutoCloseable {
             throws IOException {
         AllowedHosts hosts = new AllowedHosts(
                 listen.advertisedAddress(processPort).host(), listen.http().names());
-        HttpPort http = new HttpPort(health, metrics, others, hosts, bodyBytesMax, tls);
+        HttpPort http = new HttpPort(health, hosts, bodyBytesMax, tls);
         Integer configuredPort = listen.http().port();
         int port = configuredPort == null ? Port.forHttp(processPort) : configuredPort;
+        if (port == 0) {
+            return http;
+        }
+        http.addEndpoints(metrics, others);
         Address address = new Address(listen.http().host(), port);
-        String problem = port == 0 ? "" : http.bind(address);
+        String problem = http.bind(address);
         if (!problem.isEmpty() && configuredPort != null) {
             http.close();
             throw new IOException("cannot listen for HTTP on " + address + ": " + problem
                     + "; choose another --http-port, or 0 for none");
         } else if (!problem.isEmpty()) {
             LOG.warn("no HTTP port: {} for {}; --http-port chooses one", problem, address);
-        } else if (port != 0) {
+        } else {
             LOG.info("HTTP on {}", address);
         }
         return http;
