@@ -22,7 +22,7 @@
         </exclusion>
         <exclusion>
           <groupId>org.bouncycastle</groupId>
-          <artifactId>*</artifactId>
+          <artifactId>bcpkix-jdk18on</artifactId>
         </exclusion>
         <exclusion>
           <groupId>ch.qos.logback</groupId>
@@ -42,6 +42,10 @@
       <groupId>io.ringkv</groupId>
       <artifactId>ringkv-storage-node</artifactId>
       <exclusions>
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>bcpkix-jdk18on</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>org.rocksdb</groupId>
           <artifactId>*</artifactId>
@@ -117,6 +121,16 @@
                         <exclude>*.class</exclude>
                       </excludes>
                     </filter>
+                    <filter>
+                      <!-- Only for hashing passwords. -->
+                      <artifact>org.bouncycastle:*</artifact>
+                      <includes>
+                        <include>org/bouncycastle/crypto/**</include>
+                        <include>org/bouncycastle/util/**</include>
+                        <include>org/bouncycastle/asn1/**</include>
+                        <include>org/bouncycastle/math/**</include>
+                      </includes>
+                    </filter>
                   </filters>
                   <relocations>
                     <relocation>
@@ -145,6 +159,10 @@
                     <relocation>
                       <pattern>org.HdrHistogram.</pattern>
                       <shadedPattern>io.ringkv.embedded.internal.hdrhistogram.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.bouncycastle.</pattern>
+                      <shadedPattern>io.ringkv.embedded.internal.bouncycastle.</shadedPattern>
                     </relocation>
                     <relocation>
                       <pattern>org.luaj.</pattern>

@@ -42,6 +42,13 @@ final class EmbeddedCoordinator implements AutoCloseable {
         return server.port();
     }
 
+    /** Waits until the cluster has an id, and so its metadata is saved. */
+    void awaitCreated() throws InterruptedException {
+        threads.until(
+                "the cluster is created",
+                () -> ask(Request.of(Verb.INFO)).longField("epoch", 0) > 0);
+    }
+
     /** Returns the id of the key's primary. */
     String primaryOf(String key) {
         Reply placement =

@@ -110,6 +110,7 @@ public final class EmbeddedRingKv implements AutoCloseable {
                 nodes, settings.nodes, directory.metadataFile(), isInMemory, threads);
         coordinator = started;
         ServerThreads.join(checked);
+        started.awaitCreated();
         // All are created first, so that a failed start leaves a directory that still has the right
         // number.
         for (int number = 1; number <= settings.nodes; number++) {

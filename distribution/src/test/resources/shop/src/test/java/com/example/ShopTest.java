@@ -43,6 +43,8 @@ class ShopTest {
             assertThat(jedis.hget("order", "apples")).isEqualTo("3");
             assertThat(jedis.eval("return cjson.encode({redis.call('ttl', 'order') > 0})")).isEqualTo("[true]");
             assertThat(jedis.info()).contains("redis_version");
+            jedis.aclSetUser("clerk", "on", ">a-long-password", "+@all");
+            assertThat(jedis.auth("clerk", "a-long-password")).isEqualTo("OK");
         }
     }
 
