@@ -125,7 +125,8 @@ class DashboardTest {
     @Test
     @Order(1)
     void commands_over_http_are_bounded_and_cannot_act_as_a_server() {
-        for (String line : List.of("HELLO --role=node 1", "SUBSCRIBE news", "MONITOR", "FOLLOW")) {
+        for (String line : List.of(
+                "HELLO --role=node 1", "SUBSCRIBE news", "MONITOR", "FOLLOW", "BLPOP none 0")) {
             assertThat(commands(line)).as(line).contains("needs a connection that stays open");
         }
         assertThat(commands("LOG_LEVEL debug\nCLIENTS"))

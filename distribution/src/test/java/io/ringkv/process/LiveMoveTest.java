@@ -231,11 +231,11 @@ class LiveMoveTest extends SharedClusterTestBase {
 
             load = start(redis.address(), "--among-others", "--partial");
             awaitSnapshot(load);
-            source.call("FLUSHALL");
+            source.call("FUNCTION", "FLUSH");
             assertThat(exitCode(load)).isEqualTo(4);
             assertThat(output())
                     .contains(
-                            "cart: hash with expiring fields", "would delete keys from elsewhere");
+                            "cart: hash with expiring fields", "would delete data from elsewhere");
         }
     }
 }

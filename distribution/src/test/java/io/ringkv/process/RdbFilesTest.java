@@ -252,7 +252,7 @@ class RdbFilesTest extends SharedClusterTestBase {
     }
 
     @Test
-    void theCommandsAfterTheSnapshotOfAnAppendOnlyFileAreExecuted() throws IOException {
+    void anAppendOnlyFileThatStartsWithASnapshotIsRefused() throws IOException {
         try (RealRedis redis = new RealRedis(REDIS_6, List.of());
                 SeededCollections source = new SeededCollections(redis.port(), 2);
                 SeededCollections target = new SeededCollections(node.port(), 2)) {
@@ -269,8 +269,8 @@ class RdbFilesTest extends SharedClusterTestBase {
 
             Tool.Result loaded = shell("kv load " + redis.dir().resolve("appendonly.aof"));
 
-            assertThat(loaded.exitCode()).as(loaded.err()).isZero();
-            assertThat(target.call("LRANGE", "list", 0, -1)).isEqualTo(List.of("before", "after"));
+            assertThat(loaded.err()).contains("append-only file", "nothing is written");
+            assertThat(target.content()).isEmpty();
         }
     }
 }

@@ -86,7 +86,10 @@ class DumpTest {
             if (run("RESTORE k 0 # REPLACE", payload).firstError() != null) {
                 refused++;
                 assertThat(run("GET k").text()).isEqualTo("old");
-            } else if (run("EXISTS k").text().equals("1")) {
+            } else {
+                assertThat(run("EXISTS k").text())
+                        .as(HexFormat.of().formatHex(payload))
+                        .isEqualTo("1");
                 assertThat(run("RESTORE k 0 # REPLACE", run("DUMP k").bytes()).text())
                         .as(HexFormat.of().formatHex(payload))
                         .isEqualTo("OK");
@@ -111,6 +114,10 @@ class DumpTest {
                 }
             }
         }
+        return withChecksum(payload);
+    }
+
+    private static byte[] withChecksum(byte[] payload) {
         long checksum = 0;
         for (int i = 0; i < payload.length - Long.BYTES; i++) {
             checksum ^= payload[i] & 0xFF;
@@ -165,6 +172,15 @@ class DumpTest {
     void wrongArgumentsAreRefused(String command, String error) {
         run("SET k v");
         assertThat(run(command, run("DUMP k").bytes()).firstError()).contains(error);
+    }
+
+    @Test
+    void anEmptyCollectionReplacesNothing() {
+        run("SET k old");
+        byte[] emptySet = withChecksum(HexFormat.of().parseHex("02000a000000000000000000"));
+
+        assertThat(run("RESTORE k 0 # REPLACE", emptySet).firstError()).contains("Bad data format");
+        assertThat(run("GET k").text()).isEqualTo("old");
     }
 
     @Test

@@ -63,11 +63,13 @@ final class TypedRequests {
         }
     }
 
-    /** Without {@code HELLO}, the actor also refuses the verbs of servers. */
+    /** A blocking command could pop an element after its client has left. Without {@code HELLO}, the actor also refuses
+     * the verbs of servers. */
     private static boolean needsOwnConnection(Request request) {
         return request.verb() == Verb.HELLO
                 || request.verb() == Verb.FOLLOW
-                || request.invocation() instanceof Args args && args.command().has(Flag.STATEFUL);
+                || request.invocation() instanceof Args args
+                        && (args.blocks() || args.command().has(Flag.STATEFUL));
     }
 
     /** Other clients get a turn in between, and the actor is never called from within itself. */

@@ -4,6 +4,7 @@ import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -44,6 +45,33 @@ public final class DumpCommands {
 
     /** The buffer, the payload and the reply each hold the value, and a growing buffer is up to half empty. */
     private static final int COPIES = 4;
+
+    private static final String BAD_FORMAT = "ERR Bad data format";
+
+    /** No server stores an empty collection, except a stream, which has its counters. */
+    private static final class Emptiness implements ValueSink {
+        private boolean isEmpty = true;
+
+        @Override
+        public void element(byte[] element) {
+            isEmpty = false;
+        }
+
+        @Override
+        public void field(byte[] name, byte[] value) {
+            isEmpty = false;
+        }
+
+        @Override
+        public void scored(byte[] member, double score) {
+            isEmpty = false;
+        }
+
+        @Override
+        public void counters(StreamId lastId, StreamId maxDeletedId, long entriesAdded) {
+            isEmpty = false;
+        }
+    }
 
     private DumpCommands() {}
 
@@ -91,7 +119,11 @@ public final class DumpCommands {
         }
         long expiryMs = expiryMs(args.integer(2), isAbsolute ? 0 : keys.nowMs());
         // The first pass finds every error, so that none interrupts the write.
-        parse(args.bytes(3), keys, ValueSink.NONE);
+        Emptiness value = new Emptiness();
+        parse(args.bytes(3), keys, value);
+        if (value.isEmpty) {
+            throw new RespException(BAD_FORMAT);
+        }
         if (expiryMs != Keyspace.NO_EXPIRY && expiryMs <= keys.nowMs()) {
             keys.delete(key);
         } else {
@@ -153,7 +185,7 @@ public final class DumpCommands {
             }
             RdbException.require(in.position() == end, "the payload");
         } catch (IOException e) {
-            throw new RespException("ERR Bad data format");
+            throw new RespException(BAD_FORMAT);
         }
     }
 }

@@ -104,12 +104,9 @@ public final class LoadCommand implements Callable<Integer> {
         try (InputStream in = new BufferedInputStream(input());
                 RingKvClient client = options().connect("kv-load")) {
             format.rejectCompressed(in);
-            boolean hasSnapshot = format == FileFormat.rdb || FileFormat.startsWithRdb(in);
-            if (hasSnapshot) {
+            if (format == FileFormat.rdb || FileFormat.startsWithRdb(in)) {
                 loadSnapshot(format, in, client);
-            }
-            // In an append-only file, commands follow the snapshot.
-            if (!hasSnapshot || hasMore(in)) {
+            } else {
                 load(in, client.database(options().database()), ignoredFields, progress);
             }
         } catch (IOException e) {
@@ -165,13 +162,6 @@ public final class LoadCommand implements Callable<Integer> {
         snapshot.load(in, client);
     }
 
-    private static boolean hasMore(InputStream in) throws IOException {
-        in.mark(1);
-        boolean more = in.read() >= 0;
-        in.reset();
-        return more;
-    }
-
     private void load(
             InputStream in, RingKvClient client, List<String> ignoredFields, LoadProgress progress)
             throws IOException {
@@ -185,8 +175,8 @@ public final class LoadCommand implements Callable<Integer> {
                 case jsonl -> entries.load(new JsonEntries(in, fields), skip);
                 case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);
                 case lines -> entries.load(new LineEntries(in, givenFormat == null), skip);
-                case resp, rdb ->
-                    new RespLoader(client, options().requestTimeout(), progress).load(in);
+                case resp -> new RespLoader(client, options().requestTimeout(), progress).load(in);
+                case rdb -> throw new IllegalArgumentException("RDB has its own loader");
             }
         }
         if (progress.done() < skip) {

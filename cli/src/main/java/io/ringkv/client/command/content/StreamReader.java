@@ -7,6 +7,7 @@ import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -47,7 +48,7 @@ final class StreamReader {
         addOption(setId, "MAXDELETEDID", field(info, "max-deleted-entry-id"));
         commands.accept(setId);
         for (RespValue group : calls.await(calls.send("XINFO", "GROUPS", key))) {
-            readGroup(calls.elements(group, 0));
+            readGroup(calls.elements(group, 0), lastId, field(info, "entries-added"));
         }
     }
 
@@ -58,10 +59,16 @@ final class StreamReader {
         commands.accept(add);
     }
 
-    private void readGroup(List<RespValue> info) {
+    /** A group that has read entries which were added meanwhile is put at the end of those that were copied. */
+    private void readGroup(List<RespValue> info, byte[] lastId, byte @Nullable [] entriesAdded) {
         byte[] group = required(info, "name");
-        List<byte[]> create = words("XGROUP", "CREATE", group, required(info, "last-delivered-id"));
-        addOption(create, "ENTRIESREAD", field(info, "entries-read"));
+        byte[] entriesRead = field(info, "entries-read");
+        boolean isAhead = entriesRead != null
+                && entriesAdded != null
+                && number(entriesRead) > number(entriesAdded);
+        List<byte[]> create = words(
+                "XGROUP", "CREATE", group, isAhead ? lastId : required(info, "last-delivered-id"));
+        addOption(create, "ENTRIESREAD", isAhead ? entriesAdded : entriesRead);
         commands.accept(create);
         for (RespValue consumer : calls.await(calls.send("XINFO", "CONSUMERS", key, group))) {
             commands.accept(words(
@@ -71,7 +78,7 @@ final class StreamReader {
                     required(calls.elements(consumer, 0), "name")));
         }
         long unused = forEachPage(
-                (from, count) -> calls.send("XPENDING", key, group, from, "+", count), page -> {
+                (from, count) -> calls.send("XPENDING", key, group, from, lastId, count), page -> {
                     long nowMs = System.currentTimeMillis();
                     for (int i = 0; i < page.size(); i += LOOKUPS_MAX) {
                         addPending(
@@ -157,6 +164,10 @@ final class StreamReader {
             throw calls.failure(RespValue.NIL);
         }
         return value;
+    }
+
+    private static long number(byte[] digits) {
+        return Long.parseLong(new String(digits, StandardCharsets.US_ASCII));
     }
 
     private static void addOption(List<byte[]> command, String name, byte @Nullable [] value) {

@@ -64,7 +64,6 @@ public final class RdbLoad {
         isChecked = true;
     }
 
-    /** Leaves the input right after the snapshot. */
     public void load(InputStream in, RingKvClient client) {
         TransferProgress progress = new TransferProgress(options, "loaded");
         LeftOut leftOut = new LeftOut(progress::print, isPartial, isChecked);
@@ -92,6 +91,13 @@ public final class RdbLoad {
                 client, options.requestTimeout(), valueBytesMax, leftOut, progress::show);
         try {
             loader.load(in);
+            // Those commands may renew keys that have expired in the snapshot, which only Redis
+            // replays correctly.
+            if (in.read() >= 0) {
+                throw new IOException(
+                        "data follows the snapshot, as in an append-only file; start redis-server on"
+                                + " it, and copy that: kv load --from-redis HOST:PORT");
+            }
             return loader;
         } catch (CommandException | IOException e) {
             progress.clearLine();

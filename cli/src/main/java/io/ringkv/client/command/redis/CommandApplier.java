@@ -113,7 +113,9 @@ final class CommandApplier {
                 String error = e.error()
                         .replaceFirst("^ERR ", "")
                         .replaceFirst(", with args beginning.*(?s:.*)", "");
-                leftOut.add(describe(database, words), error);
+                leftOut.add(
+                        describe(database, words),
+                        error + "; RingKV keeps what it had before this command");
             }
         }
     }
@@ -122,10 +124,17 @@ final class CommandApplier {
         if (database >= Slots.DATABASES) {
             throw new RespException("RingKV has the databases 0 to " + (Slots.DATABASES - 1));
         }
-        if (name.startsWith("FLUSH") && !ownsAllKeys) {
+        boolean isFlush = name.startsWith("FLUSH")
+                || name.equals("FUNCTION")
+                        && CollectionPart.name(words.subList(1, words.size()))
+                                .equalsIgnoreCase("FLUSH");
+        if (isFlush && !ownsAllKeys || name.equals("SWAPDB")) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    "Redis has run " + name + ", which here would delete keys from elsewhere too");
+                    "Redis has run " + describe(0, words) + ", which "
+                            + (isFlush
+                                    ? "here would delete data from elsewhere too"
+                                    : "RingKV lacks"));
         }
         if (name.equals("RESTORE-ASKING")) {
             words.set(0, KeyCalls.words("RESTORE").get(0));
