@@ -80,7 +80,13 @@ class FailoverTest {
         assertThat(writers.check()).isEqualTo(400);
         for (RealServer node : cluster.nodes()) {
             try (RespWire wire = new RespWire(node.port())) {
-                assertThat(wire.call("FCALL", "f", "0")).isEqualTo(":7\r\n");
+                // A function counts as a write, and slots may still be returning to their
+                // primaries.
+                Transient.repeat(() -> {
+                    String reply = wire.call("FCALL", "f", "0");
+                    Transient.check(reply);
+                    assertThat(reply).isEqualTo(":7\r\n");
+                });
             }
         }
     }

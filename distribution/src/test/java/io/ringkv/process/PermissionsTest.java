@@ -270,7 +270,15 @@ class PermissionsTest {
                 .toList();
         assertThat(routes).contains("/v1/keys", "/v1/follow");
         for (String route : routes) {
-            assertThat(HttpTest.send(server, "GET", route, "").statusCode())
+            String method = route.equals("/v1/commands") ? "POST" : "GET";
+            assertThat(HttpTest.send(
+                                    server,
+                                    method,
+                                    route,
+                                    "",
+                                    "Content-Type",
+                                    "application/x-ringkv")
+                            .statusCode())
                     .as(route)
                     .isEqualTo(401);
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -73,7 +74,7 @@ public final class Placement {
         Set<String> inRegion = members.stream()
                 .filter(member -> Locations.regionOf(member.zone()).equals(region))
                 .map(RingMember::id)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         Comparator<String> regionFirst =
                 Comparator.comparing(id -> !inRegion.contains(Shards.nodeOf(id)));
         return new Placement(

@@ -91,13 +91,21 @@ final class CoreBans {
 
     private CoreBans() {}
 
+    /** The RDB codec reads the streams that it is given: byte arrays in a server, files in {@code kv}. It can open none. */
+    private static boolean isRdbStream(JavaClass origin, Ban.Use use) {
+        return origin.getPackageName().equals("io.ringkv.redis.rdb")
+                && use.type()
+                        .matches(
+                                "java\\.io\\.((ByteArray)?(In|Out)putStream|(Unchecked)?IOException)");
+    }
+
     private static ArchCondition<JavaClass> useNothingBanned() {
         return new ArchCondition<>("use no clock, thread, socket, file, randomness or hash order") {
             @Override
             public void check(JavaClass origin, ConditionEvents events) {
                 for (Ban.Use use : Ban.usesOf(origin)) {
                     for (Ban ban : BANS) {
-                        if (ban.matches().test(use)) {
+                        if (ban.matches().test(use) && !isRdbStream(origin, use)) {
                             events.add(SimpleConditionEvent.violated(origin, ban.message(use)));
                         }
                     }

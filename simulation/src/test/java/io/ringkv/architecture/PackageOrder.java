@@ -78,6 +78,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "cluster",
                             "keys",
                             "content",
+                            "rdb",
                             "redis",
                             "bulk",
                             "backup",
@@ -103,10 +104,11 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "stream",
                             "bits",
                             "geo",
+                            "rdb",
                             "session",
                             "server",
                             "upgrade"),
-                    List.of("wire", "tree", "collection", "command", "session", "upgrade")),
+                    List.of("wire", "tree", "collection", "command", "rdb", "session", "upgrade")),
             new PackageOrder(
                     "io.ringkv.simulation",
                     List.of(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -32,7 +32,7 @@ final class StreamReader {
     private final RdbInput in;
     private final Encoding encoding;
     private final ValueReader value;
-    private final Map<StreamId, Delivery> unassigned = new HashMap<>();
+    private final Map<StreamId, Delivery> unassigned = new LinkedHashMap<>();
 
     /** The field names of the current node's first entry; null before they are read. */
     private @Nullable List<byte[]> nodeFields;
