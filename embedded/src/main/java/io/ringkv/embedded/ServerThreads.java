@@ -1,7 +1,7 @@
 package io.ringkv.embedded;
 
-import io.netty.util.internal.PlatformDependent;
 import io.ringkv.protocol.Reply;
+import io.ringkv.transport.FlightRecorderEvents;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,6 @@ import java.util.function.BooleanSupplier;
 final class ServerThreads extends ThreadGroup {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedRingKv.class);
     private static final long REPLY_SECONDS_MAX = 60;
-    private static final String JFR_PROPERTY = "io.netty.jfr.enabled";
     private static final long END_SECONDS_MAX = 10;
     private static final long POLL_MILLIS = 10;
 
@@ -36,11 +35,9 @@ final class ServerThreads extends ThreadGroup {
     private final AtomicBoolean isReported = new AtomicBoolean();
 
     static {
-        // Netty's events for the flight recorder take a tenth of the start. Shading renames this
-        // property with Netty.
-        System.setProperty(JFR_PROPERTY, "false");
-        LOG.debug("flight recorder events of Netty: {}", PlatformDependent.isJfrEnabled());
-        System.clearProperty(JFR_PROPERTY);
+        if (!FlightRecorderEvents.disable()) {
+            LOG.debug("Netty's flight recorder events stay on");
+        }
     }
 
     ServerThreads() {
