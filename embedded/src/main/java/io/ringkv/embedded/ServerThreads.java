@@ -103,8 +103,8 @@ final class ServerThreads extends ThreadGroup {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(REPLY_SECONDS_MAX);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("waited in vain for " + REPLY_SECONDS_MAX
-                        + " s until " + description + "; the logger io.ringkv says why");
+                throw new IllegalStateException("timed out after " + REPLY_SECONDS_MAX
+                        + " s waiting until " + description + "; see the logger io.ringkv");
             }
             Thread.sleep(POLL_MILLIS);
         }

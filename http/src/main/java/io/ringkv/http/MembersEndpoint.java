@@ -184,7 +184,7 @@ public final class MembersEndpoint implements Endpoint {
         return queries;
     }
 
-    /** Leaves out what a member does not report, such as one of an older version. */
+    /** Leaves out what a member does not report, for example because its version is older. */
     private static void write(JsonGenerator json, Member member) throws IOException {
         json.writeStartObject();
         json.writeStringField("id", member.id);

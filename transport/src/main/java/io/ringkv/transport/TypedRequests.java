@@ -42,7 +42,7 @@ final class TypedRequests {
         this.limits = limits;
     }
 
-    /** @param done gets all replies as one block */
+    /** @param done gets all replies, concatenated */
     void start(long connection, Login login, String address, byte[] input, Consumer<Reply> done) {
         if (byConnection.size() == CONNECTIONS_MAX) {
             done.accept(Reply.error(

@@ -50,7 +50,7 @@ final class ListpackBuilder {
         return this;
     }
 
-    /** Writes the elements of this and another builder as one string. */
+    /** Writes the elements of this and another builder into a single string. */
     void writeWith(ListpackBuilder rest, RdbOutput to) {
         int total = PackedList.Layout.LISTPACK.headerBytes + bytes() + rest.bytes() + 1;
         to.number(total).littleEndian(total, Integer.BYTES);

@@ -4,7 +4,7 @@ import io.ringkv.protocol.value.WholeNumber;
 
 import java.util.Arrays;
 
-/** Reads the elements of the compact encodings, each of which Redis saves as one string. Integers become digits. */
+/** Reads the elements of the compact encodings, each of which Redis saves in a single string. Integers become digits. */
 final class PackedList {
     enum Layout {
         /** Integers of one width. */
