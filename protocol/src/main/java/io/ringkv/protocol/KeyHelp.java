@@ -17,7 +17,7 @@ final class KeyHelp {
 
     static final VerbHelp GET = new VerbHelp(
             "GET" + READ_OPTIONS + " [--key-length=n] key",
-            "Returns the newest value of a key; with --level=one, the value on the node that receives the request, which may be older.",
+            "Returns the newest value of a key; with --level=one, the value on the nearest replica, which may be older.",
             "GET user:alice",
             "VALUE 5 v=17.812\nhello");
 
@@ -60,7 +60,7 @@ final class KeyHelp {
 
     static final VerbHelp RENAME = new VerbHelp(
             "RENAME" + WRITE_OPTIONS + " key to",
-            "Renames a key within its slot, and keeps its expiry.",
+            "Renames a key, and keeps its expiry.",
             "RENAME {user:1}new {user:1}mail",
             "OK v=17.816 acks=2/3");
 

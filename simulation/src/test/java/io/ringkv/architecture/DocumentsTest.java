@@ -22,8 +22,8 @@ class DocumentsTest {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(#[^)]*)?\\)");
     private static final Pattern CITED =
-            Pattern.compile("\\brules? ((?:[A-Z]\\d\\b(?:, | and | to )?)+)");
-    private static final Pattern RULE = Pattern.compile("[A-Z]\\d");
+            Pattern.compile("\\brules? ((?:[A-Z]\\d+\\b(?:, | and | to )?)+)");
+    private static final Pattern RULE = Pattern.compile("[A-Z]\\d+");
     private static final Pattern DEFINED = Pattern.compile("(?m)^\\| ([A-Z][A-Z0-9_]*) \\|");
 
     @Test

@@ -131,7 +131,7 @@ public final class NodeOptions {
             names = "--max-value-bytes",
             paramLabel = "N",
             description =
-                    "Largest value (default: from 1 MiB with a heap of 256 MB to 16 MiB with 1 GB; 1 MiB for"
+                    "Largest value (default: from 1 MiB with a heap of 256 MB to 16 MiB with 800 MB; 1 MiB for"
                             + " a store in memory or with a size limit).")
     private @Nullable String maxValueBytes;
 

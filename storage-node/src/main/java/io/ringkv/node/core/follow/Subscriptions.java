@@ -134,7 +134,7 @@ public final class Subscriptions {
                 : Reply.error(
                                 ErrorCode.OVERLOADED,
                                 SUBSCRIBERS_MAX
-                                        + " clients are already subscribed to this node; use another node")
+                                        + " clients are already subscribed to this shard of the node; use another node")
                         .with("retry-after", "1s");
     }
 
