@@ -211,8 +211,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         }
         publishChange(before);
         if (parts.metadata.view().epoch() != before.epoch()) {
-            parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": " + entry.summary()
-                    + ViewChanges.newStates(before, parts.metadata.view()));
+            parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": "
+                    + ViewChanges.describe(entry, before, parts.metadata.view()));
         }
         parts.proposals.committed(entry, applied);
     }

@@ -3,8 +3,6 @@ package io.ringkv.coordinator.core.metadata;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * One entry of the metadata log: records that are applied atomically.
@@ -30,15 +28,6 @@ public record LogEntry(long basedOn, List<MetadataRecord> records) {
             }
         }
         return false;
-    }
-
-    /** Names the kinds of its records for logs, as in "member state changed, primaries changed". */
-    public String summary() {
-        return records.stream()
-                .map(record -> record.getClass().getSimpleName())
-                .distinct()
-                .map(name -> name.replaceAll("\\B(?=[A-Z])", " ").toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining(", "));
     }
 
     public byte[] encode() {
