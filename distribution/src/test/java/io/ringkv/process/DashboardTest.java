@@ -53,7 +53,11 @@ class DashboardTest {
     }
 
     private static String commands(String lines) {
-        return HttpTest.send(node, "POST", "/v1/commands", lines, "Content-Type", TYPE)
+        return commands(node, lines);
+    }
+
+    private static String commands(RealServer server, String lines) {
+        return HttpTest.send(server, "POST", "/v1/commands", lines, "Content-Type", TYPE)
                 .body();
     }
 
@@ -129,8 +133,9 @@ class DashboardTest {
                 "HELLO --role=node 1", "SUBSCRIBE news", "MONITOR", "FOLLOW", "BLPOP none 0")) {
             assertThat(commands(line)).as(line).contains("needs a connection that stays open");
         }
-        assertThat(commands("LOG_LEVEL debug\nCLIENTS"))
-                .matches("(?s)(ERR AUTH NOT_AUTHORIZED[^\n]*\n){2}");
+        assertThat(commands(
+                        "LOG_LEVEL debug\nCLIENTS\nRUN_AS --pos=99 --length=4 default here\nPING"))
+                .matches("(?s)(ERR AUTH NOT_AUTHORIZED[^\n]*\n){3}");
         assertThat(commands("GET big\n".repeat(5) + "PUT later 1"))
                 .endsWith("no later one was executed\r\n");
         assertThat(commands("GET later")).startsWith("NOT_FOUND");
@@ -155,7 +160,8 @@ class DashboardTest {
                     size 1280 1200
                     open URL/
                     until /keys\\s8\\s/.test(text('totals')) && /requests.s\\s[1-9]/.test(text('totals'))
-                    until /n1\\s● up.* free/.test(text('servers')) && /c1, coordinator\\s● leader/.test(text('servers'))
+                    until /n1\\s● up.*B of .*B of /.test(text('servers')) && /c1 coordinator\\s● leader.*MiB of/.test(text('servers'))
+                    until /4 of 4 nodes up\\s0 under-replicated/.test(text('summary'))
                     until text('events').includes('%s is UP') && text('moves').includes('moves are paused')
                     until text('hot').includes('<img/src=x') && text('slow').includes('GET') && document.images.length === 0
                     run $('dies-n1').click()
@@ -164,7 +170,7 @@ class DashboardTest {
                     size 400 2400
                     screenshot TARGET/console-phone.png
                     open URL/#keys
-                    until text('no-keys').includes('Use the console of a node')
+                    until text('keys').includes('user:1')
                     """.formatted(added.name()));
         } finally {
             load.shutdown();
@@ -184,10 +190,14 @@ class DashboardTest {
                 Tool.TIMEOUT,
                 () -> commands("GET user:1").contains("NOT_LOGGED_IN"));
         assertThat(HttpTest.send(node, "GET", "/v1/members", "").statusCode()).isEqualTo(401);
-        browse(node, """
+        Await.until(
+                "the coordinator runs commands only after a login",
+                Tool.TIMEOUT,
+                () -> commands(cluster.coordinator(), "GET user:1").contains("NOT_LOGGED_IN"));
+        browse(cluster.coordinator(), """
                 login reader a-long-password
                 open URL/
-                until text('servers').includes('free') && text('hot').includes('needs the permission') && !text('events').includes('UP')
+                until text('servers').includes('MiB of') && text('hot').includes('needs the permission') && !text('events').includes('UP')
                 open URL/#keys
                 until text('keys').includes('session:1')
                 run click('session:1')

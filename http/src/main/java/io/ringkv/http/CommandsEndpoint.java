@@ -4,22 +4,30 @@ import static java.util.Objects.requireNonNull;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.HttpCaller;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** {@code POST /v1/commands}: the body is what a user would type into netcat, and the response what it would show. */
 public final class CommandsEndpoint implements Endpoint {
-    static final String PATH = "/v1/commands";
+    private static final String PATH = "/v1/commands";
 
     /** A browser lets another site send this type only after a preflight request, which is never granted. */
     private static final String TYPE = "application/x-ringkv";
 
     private final ActorLoop loop;
+    private final Function<Request, CompletableFuture<Reply>> executor;
 
-    public CommandsEndpoint(ActorLoop loop) {
+    /** @param executor executes a {@code RUN_AS} on a node */
+    public CommandsEndpoint(ActorLoop loop, Function<Request, CompletableFuture<Reply>> executor) {
+        this.executor = executor;
         this.loop = loop;
     }
 
@@ -46,7 +54,15 @@ public final class CommandsEndpoint implements Endpoint {
         } catch (IllegalArgumentException invalid) {
             return refused(Problem.of(invalid));
         }
-        return loop.submitLines(httpRequest.body(), caller)
+        return loop.authenticate(caller)
+                .thenCompose(login -> login.isError()
+                        ? CompletableFuture.completedFuture(login)
+                        : executor.apply(Request.builder(Verb.RUN_AS)
+                                .option(Option.POS, login.longField("users-version", 0))
+                                .argument(requireNonNull(login.field("user")))
+                                .argument(caller.address())
+                                .value(httpRequest.body())
+                                .build()))
                 .thenApply(reply -> reply.isError()
                         ? Problem.of(reply)
                         : HttpReply.of(200, TYPE, requireNonNull(reply.block())));

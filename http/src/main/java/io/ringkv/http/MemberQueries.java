@@ -7,20 +7,23 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Sends requests to other servers, on connections that stay open while a console polls. */
 final class MemberQueries implements Actor {
-    private static final long TIMEOUT_NANOS = 3_000_000_000L;
+    private static final long HANDSHAKE_NANOS_MAX = 3_000_000_000L;
     private static final long IDLE_NANOS_MAX = 30_000_000_000L;
     private static final int PENDING_MAX = 256;
 
-    record Target(String host, int port, Request hello) {}
+    /** Each timeout has a connection of its own, because a request that times out closes it. */
+    record Target(String cluster, String host, int port, Duration timeout) {}
 
     private record Query(Request request, long sentAt, CompletableFuture<Reply> reply) {}
 
@@ -35,19 +38,25 @@ final class MemberQueries implements Actor {
         Link(Target target) {
             this.target = target;
         }
+
+        long timeoutNanos() {
+            return isReady ? target.timeout.toNanos() : HANDSHAKE_NANOS_MAX;
+        }
     }
 
     private final Network network;
+    private final Function<String, Request> helloForCluster;
     private final Map<Target, Long> connections = new HashMap<>();
     private final Map<Long, Link> links = new HashMap<>();
     private long lastTag;
 
-    MemberQueries(Network network) {
+    MemberQueries(Network network, Function<String, Request> helloForCluster) {
+        this.helloForCluster = helloForCluster;
         this.network = network;
     }
 
     /** The reply is an error if the server does not answer in time. */
-    void ask(long now, Target target, Request request, CompletableFuture<Reply> reply) {
+    void send(long now, Target target, Request request, CompletableFuture<Reply> reply) {
         long connection =
                 connections.computeIfAbsent(target, to -> network.connect(to.host, to.port));
         Link link = links.computeIfAbsent(connection, absent -> new Link(target));
@@ -69,7 +78,7 @@ final class MemberQueries implements Actor {
     public void connected(long now, long connection) {
         Link link = links.get(connection);
         if (link != null) {
-            network.request(connection, link.target.hello);
+            network.request(connection, helloForCluster.apply(link.target.cluster));
         }
     }
 
@@ -108,7 +117,7 @@ final class MemberQueries implements Actor {
         links.forEach((connection, link) -> {
             if (link.pending.isEmpty()
                     ? now - link.usedAt > IDLE_NANOS_MAX
-                    : now - link.pending.values().iterator().next().sentAt > TIMEOUT_NANOS) {
+                    : now - link.pending.values().iterator().next().sentAt > link.timeoutNanos()) {
                 ended.add(connection);
             }
         });
@@ -120,10 +129,8 @@ final class MemberQueries implements Actor {
         if (link != null) {
             connections.remove(link.target);
             network.close(connection);
-            link.pending
-                    .values()
-                    .forEach(query ->
-                            query.reply.complete(Reply.error(ErrorCode.CONNECTION_LOST, reason)));
+            ErrorCode code = link.isReady ? ErrorCode.CONNECTION_LOST : ErrorCode.UNAVAILABLE;
+            link.pending.values().forEach(query -> query.reply.complete(Reply.error(code, reason)));
         }
     }
 

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -15,13 +13,9 @@ import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.stats.ProcessInfo;
-import io.ringkv.transport.tls.ServerTls;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  * checks the user's permissions itself.
  */
 public final class MembersEndpoint implements Endpoint {
-    private static final Logger LOG = LoggerFactory.getLogger(MembersEndpoint.class);
+    private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(3);
     private static final String SECONDS = "seconds";
     private static final String PROCESS = "process";
     private static final String MOVES = "moves";
@@ -48,18 +42,12 @@ public final class MembersEndpoint implements Endpoint {
             Map<String, CompletableFuture<Reply>> replies) {}
 
     private final ActorLoop own;
-    private final String secret;
-    private final ServerTls tls;
+    private final MemberClient client;
 
-    /** Started by the first request, so that a process without a console pays nothing. */
-    private @Nullable ActorLoop queries;
-
-    private boolean isClosed;
-
-    public MembersEndpoint(ActorLoop own, String secret, ServerTls tls) {
+    /** @param client is closed with this endpoint */
+    public MembersEndpoint(ActorLoop own, MemberClient client) {
         this.own = own;
-        this.secret = secret;
-        this.tls = tls;
+        this.client = client;
     }
 
     @Override
@@ -144,44 +132,15 @@ public final class MembersEndpoint implements Endpoint {
                 }));
     }
 
-    /** Takes the role of a coordinator, because a second connection of a node would replace that for replication. */
-    private MemberQueries.Target target(View view, String host, int port) {
-        Request.Builder hello = Request.builder(Verb.HELLO)
-                .argument("1")
-                .option(Option.ROLE, "coordinator")
-                .option(Option.CLUSTER, view.clusterId());
-        return new MemberQueries.Target(
-                host,
-                port,
-                (secret.isEmpty() ? hello : hello.option(Option.TOKEN, secret)).build());
+    private static MemberQueries.Target target(View view, String host, int port) {
+        return new MemberQueries.Target(view.clusterId(), host, port, MEMBER_TIMEOUT);
     }
 
     private Member ask(
             String id, String role, MemberQueries.Target target, Map<String, Request> requests) {
         Map<String, CompletableFuture<Reply>> replies = new LinkedHashMap<>();
-        requests.forEach((name, request) -> {
-            CompletableFuture<Reply> reply = new CompletableFuture<>();
-            replies.put(name, reply);
-            queries()
-                    .execute(actor ->
-                            ((MemberQueries) actor).ask(System.nanoTime(), target, request, reply));
-        });
+        requests.forEach((name, request) -> replies.put(name, client.send(target, request)));
         return new Member(id, role, target.host() + ":" + target.port(), replies);
-    }
-
-    private synchronized ActorLoop queries() {
-        if (queries == null) {
-            if (isClosed) {
-                throw new IllegalStateException("this process is stopping");
-            }
-            queries = ActorLoop.create(
-                    "console",
-                    Limits.DEFAULT,
-                    failure -> LOG.error("the console has failed", failure));
-            queries.useTls(tls.outgoing());
-            queries.run(new MemberQueries(queries.network()));
-        }
-        return queries;
     }
 
     /** Leaves out what a member does not report, for example because its version is older. */
@@ -220,10 +179,7 @@ public final class MembersEndpoint implements Endpoint {
     }
 
     @Override
-    public synchronized void close() {
-        isClosed = true;
-        if (queries != null) {
-            queries.close();
-        }
+    public void close() {
+        client.close();
     }
 }

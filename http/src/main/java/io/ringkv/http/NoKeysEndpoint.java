@@ -7,9 +7,7 @@ import java.util.concurrent.CompletionStage;
 public final class NoKeysEndpoint implements Endpoint {
     @Override
     public boolean serves(String path) {
-        return KeyRequests.isKeyPath(path)
-                || path.equals(FollowEndpoint.PATH)
-                || path.equals(CommandsEndpoint.PATH);
+        return KeyRequests.isKeyPath(path) || path.equals(FollowEndpoint.PATH);
     }
 
     @Override

@@ -31,6 +31,9 @@ public final class Formats {
     /** A primary region, and reads that go to the nearest replica. */
     public static final int REGIONS = 3;
 
+    /** The first format whose nodes run the commands of a coordinator's console. */
+    public static final int CONSOLE = 3;
+
     private Formats() {}
 
     /** Returns the minimum format that a data request requires. */

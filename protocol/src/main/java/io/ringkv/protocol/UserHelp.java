@@ -32,5 +32,11 @@ final class UserHelp {
             "GET_USERS",
             "OK users=5 len=90\n...");
 
+    static final VerbHelp RUN_AS = new VerbHelp(
+            "RUN_AS --pos=users-version --length=n user address",
+            "Runs lines with the permissions of a user whom another server's console has authenticated.",
+            "RUN_AS --pos=3 --length=4 alice 10.0.0.9\nPING",
+            "OK len=6\nPONG\r\n");
+
     private UserHelp() {}
 }

@@ -267,6 +267,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case CANCEL_WAIT -> KeyHelp.CANCEL_WAIT;
             case TRANSACTION -> KeyHelp.TRANSACTION;
             case TRACK -> KeyHelp.TRACK;
+            case RUN_AS -> UserHelp.RUN_AS;
             case CLIENTS -> KeyHelp.CLIENTS;
             case WATCH -> KeyHelp.WATCH;
             case INCR -> KeyHelp.INCR;

@@ -188,6 +188,8 @@ public final class VerbPermissions {
                     TRACK,
                     CLIENTS,
                     TRANSACTION -> null;
+            // This needs the cluster secret too, which the transport checks.
+            case RUN_AS -> null;
         };
     }
 }

@@ -252,6 +252,10 @@ final class AcceptedConnection extends PausableConnection {
             servePasswordRequest(sequence, request);
             return;
         }
+        if (request.verb() == Verb.RUN_AS && isServer) {
+            owner.inProcess().runAs(request, reply -> sendReply(sequence, reply));
+            return;
+        }
         NodeWideRequests nodeWide = owner.shards().handlerOf(request);
         if (nodeWide != null) {
             var unused = nodeWide.execute(request)

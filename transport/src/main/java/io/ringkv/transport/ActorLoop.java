@@ -193,28 +193,35 @@ public final class ActorLoop implements AutoCloseable {
      */
     public CompletableFuture<Reply> submit(Request request) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.inProcessRequests().submit(actor, request, reply));
+        execute(actor -> connections.inProcess().requests().submit(actor, request, reply));
         return reply;
     }
 
     /** Like {@link #submit}, but this shard answers alone, even a request that is {@link NodeWideRequests node-wide}. */
     public CompletableFuture<Reply> submitToShard(Request request) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.inProcessRequests().submitToShard(actor, request, reply));
+        execute(actor -> connections.inProcess().requests().submitToShard(actor, request, reply));
         return reply;
     }
 
     /** Sends a request on behalf of an HTTP client. The reply is an error if that user lacks the permission. */
     public CompletableFuture<Reply> submit(Request request, HttpCaller caller) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.inProcessRequests().submit(actor, request, caller, reply));
+        execute(actor -> connections.inProcess().requests().submit(actor, request, caller, reply));
         return reply;
     }
 
-    /** Executes lines of the text protocol for an HTTP client. Completes with their replies as a block, or with an error. */
-    public CompletableFuture<Reply> submitLines(byte[] lines, HttpCaller caller) {
+    /** Checks the credentials of an HTTP client. The reply has the fields {@code user} and {@code users-version}, or is an error. */
+    public CompletableFuture<Reply> authenticate(HttpCaller caller) {
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        execute(actor -> connections.inProcess().authenticate(caller, reply::complete));
+        return reply;
+    }
+
+    /** Executes a {@code RUN_AS}. Completes with the replies to its lines as a block, or with an error. */
+    public CompletableFuture<Reply> runAs(Request request) {
         CompletableFuture<Reply> replies = new CompletableFuture<>();
-        execute(actor -> connections.executeLines(lines, caller, replies::complete));
+        execute(actor -> connections.inProcess().runAs(request, replies::complete));
         return replies;
     }
 
@@ -228,12 +235,12 @@ public final class ActorLoop implements AutoCloseable {
      * subscription.
      */
     public void subscribe(Request request, HttpCaller caller, Subscriber subscriber) {
-        execute(actor -> connections.subscribe(actor, request, caller, subscriber));
+        execute(actor -> connections.inProcess().subscribe(actor, request, caller, subscriber));
     }
 
     /** Cancels the subscriber's subscription; callable from any thread. */
     public void unsubscribe(Subscriber subscriber) {
-        execute(actor -> connections.subscriptions().unsubscribe(actor, subscriber));
+        execute(actor -> connections.inProcess().subscriptions().unsubscribe(actor, subscriber));
     }
 
     /** Returns the metrics of all loops of the group; callable from any thread. The caller must set a timeout, as for {@link #submit}. */

@@ -67,9 +67,7 @@ final class Connections implements Network {
     private final long firstClientId = ThreadLocalRandom.current().nextLong(1L << 52);
 
     private long nextId = 1;
-    private final InProcessRequests inProcessRequests;
-    private final InProcessSubscriptions subscriptions;
-    private final TypedRequests typedRequests;
+    private final InProcessClients inProcess;
     private final PasswordWorker passwordWorker;
     private final PasswordRequests passwordRequests;
     private Users users = Users.NONE;
@@ -99,23 +97,14 @@ final class Connections implements Network {
         this.nodeLimits = limits.withValueBytesMax(2 * Limits.VALUE_BYTES_CEILING)
                 .withLineBytesMax(FORWARDED_LINE_FACTOR * limits.lineBytesMax());
         this.dialer = new Dialer(loop, sockets);
-        this.passwordWorker =
-                new PasswordWorker(work -> loop.execute(() -> turns.input(actor -> work.run())));
+        this.passwordWorker = new PasswordWorker(work -> later(actor -> work.run()));
         this.passwordRequests = new PasswordRequests(passwordWorker);
-        this.subscriptions =
-                new InProcessSubscriptions(input -> loop.execute(() -> turns.input(input)));
-        this.inProcessRequests = newInProcessRequests(nextId++, true);
-        this.typedRequests = new TypedRequests(this, limits);
+        this.inProcess = new InProcessClients(this, limits, () -> nextId++);
     }
 
-    InProcessRequests newInProcessRequests(long connection, boolean isLocal) {
-        return new InProcessRequests(
-                connection,
-                isLocal,
-                localReplies,
-                requestTimes("the HTTP port"),
-                passwordRequests,
-                shards);
+    /** Runs an input after the current one, so that the actor is never called from within itself; callable from any thread. */
+    void later(Consumer<Actor> input) {
+        loop.execute(() -> turns.input(input));
     }
 
     Turns turns() {
@@ -192,8 +181,7 @@ final class Connections implements Network {
     @Override
     public void enforceUsers(Users changed) {
         users = changed;
-        inProcessRequests.updateUsers(changed);
-        subscriptions.updateUsers(changed);
+        inProcess.updateUsers(changed);
         for (Connection connection : byId.values()) {
             if (connection instanceof AcceptedConnection accepted) {
                 accepted.updateUsers(changed);
@@ -212,32 +200,8 @@ final class Connections implements Network {
         dialer.useTls(outgoing);
     }
 
-    /** Returns the handler for requests that originate in this process. */
-    InProcessRequests inProcessRequests() {
-        return inProcessRequests;
-    }
-
-    /** Authorizes an HTTP client's subscription request, and then opens the subscription. */
-    void subscribe(Actor actor, Request request, HttpCaller caller, Subscriber subscriber) {
-        long connection = nextId++;
-        inProcessRequests.authorize(
-                request,
-                caller,
-                login -> subscriptions.open(actor, connection, request, login, subscriber),
-                subscriber::replied);
-    }
-
-    /** Authenticates an HTTP client, and then executes its lines of the text protocol. */
-    void executeLines(byte[] lines, HttpCaller caller, Consumer<Reply> done) {
-        inProcessRequests.authorize(
-                Request.of(Verb.INFO),
-                caller,
-                login -> typedRequests.start(nextId++, login, caller.address(), lines, done),
-                done);
-    }
-
-    InProcessSubscriptions subscriptions() {
-        return subscriptions;
+    InProcessClients inProcess() {
+        return inProcess;
     }
 
     /** @param cpuNanos the CPU time of the event loop thread */
@@ -333,9 +297,7 @@ final class Connections implements Network {
             accepted.sendReply(sequence, reply);
         } else {
             links.reply(connection, sequence, reply);
-            inProcessRequests.onReply(connection, sequence, reply);
-            typedRequests.onReply(connection, sequence, reply);
-            subscriptions.sendReply(connection, reply);
+            inProcess.onReply(connection, sequence, reply);
         }
     }
 
@@ -354,7 +316,7 @@ final class Connections implements Network {
             accepted.responder().push(push);
         } else {
             links.push(connection, push);
-            subscriptions.push(connection, push);
+            inProcess.subscriptions().push(connection, push);
         }
     }
 
@@ -408,7 +370,7 @@ final class Connections implements Network {
     public long unsentBytes(long connection) {
         return byId.get(connection) instanceof AcceptedConnection accepted
                 ? accepted.responder().unsentBytes()
-                : links.unsentBytes(connection) + subscriptions.unsentBytes(connection);
+                : links.unsentBytes(connection) + inProcess.subscriptions().unsentBytes(connection);
     }
 
     @Override
@@ -419,7 +381,7 @@ final class Connections implements Network {
             known.closeByActor();
         } else {
             links.close(connection);
-            subscriptions.close(connection);
+            inProcess.subscriptions().close(connection);
         }
     }
 

@@ -5,10 +5,8 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.redis.VerbPermissions;
-import io.ringkv.transport.auth.PasswordRequests;
 import io.ringkv.transport.stats.RequestTimes;
 
 import java.util.HashMap;
@@ -23,33 +21,18 @@ import java.util.function.Consumer;
 final class InProcessRequests {
     private static final int PENDING_MAX = 1_000;
 
+    private final Connections owner;
     private final long connection;
     private final boolean isLocal;
-    private final LocalReplies localReplies;
     private final RequestTimes times;
-    private final PasswordRequests passwordRequests;
-    private final ShardGroup shards;
     private final Map<Long, CompletableFuture<Reply>> pending = new HashMap<>();
     private long sequence;
-    private Users users = Users.NONE;
 
-    InProcessRequests(
-            long connection,
-            boolean isLocal,
-            LocalReplies localReplies,
-            RequestTimes times,
-            PasswordRequests passwordRequests,
-            ShardGroup shards) {
-        this.shards = shards;
+    InProcessRequests(Connections owner, long connection, boolean isLocal) {
+        this.owner = owner;
         this.connection = connection;
         this.isLocal = isLocal;
-        this.localReplies = localReplies;
-        this.times = times;
-        this.passwordRequests = passwordRequests;
-    }
-
-    void updateUsers(Users changed) {
-        users = changed;
+        this.times = owner.requestTimes("the HTTP port");
     }
 
     /** Submits a request for an HTTP caller, if the caller's user is allowed to send it. */
@@ -60,14 +43,14 @@ final class InProcessRequests {
     /** Authenticates an HTTP caller, and checks whether its user is allowed to send the request. */
     void authorize(
             Request request, HttpCaller caller, Consumer<Login> allowed, Consumer<Reply> refused) {
-        Login login = new Login(users);
+        Login login = new Login(owner.users());
         login.logInByCertificate(caller.certificateUser());
         Request auth = caller.auth();
         if (auth == null) {
             authorize(request, login, allowed, refused);
             return;
         }
-        passwordRequests.handle(login, auth, caller.address(), next -> {
+        owner.passwordRequests().handle(login, auth, caller.address(), next -> {
             Reply reply = next instanceof Refusal refusal ? refusal.reply() : null;
             if (reply != null && reply.isError()) {
                 refused.accept(reply);
@@ -88,7 +71,7 @@ final class InProcessRequests {
     }
 
     void submit(Actor actor, Request request, CompletableFuture<Reply> onReply) {
-        NodeWideRequests nodeWide = shards.handlerOf(request);
+        NodeWideRequests nodeWide = owner.shards().handlerOf(request);
         if (nodeWide == null) {
             submitToShard(actor, request, onReply);
         } else {
@@ -97,7 +80,7 @@ final class InProcessRequests {
     }
 
     void submitToShard(Actor actor, Request request, CompletableFuture<Reply> onReply) {
-        Reply local = localReplies.replyTo(request, false);
+        Reply local = owner.localReplies().replyTo(request, false);
         if (local != null) {
             onReply.complete(local);
             return;

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.VerbHelp;
+import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Command;
 import io.ringkv.transport.auth.PasswordHash;
@@ -71,6 +72,7 @@ final class LocalReplies {
             case EVENTS -> activity.events().reply(request);
             case HOT_KEYS -> activity.hotKeys().reply(System.nanoTime());
             case LOG_LEVEL -> usesLogback() ? LogLevels.set(request, trusted) : NO_LOG_LEVELS;
+            case RUN_AS -> NodesOnly.refusal(Verb.RUN_AS);
             case AUTH ->
                 Reply.error(
                         ErrorCode.UNSUPPORTED,

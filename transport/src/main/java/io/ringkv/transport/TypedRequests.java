@@ -7,11 +7,14 @@ import io.netty.util.concurrent.Future;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.redis.TextCodec;
@@ -20,12 +23,13 @@ import io.ringkv.redis.command.Flag;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Executes the lines of the text protocol that an HTTP client has sent, one after another. The actor sees a connection
+ * Executes the lines of the text protocol that an HTTP client has sent, one per turn. The actor sees a connection
  * from another machine, which closes after the last line. Must be used only on the event loop thread.
  */
 final class TypedRequests {
@@ -43,7 +47,18 @@ final class TypedRequests {
     }
 
     /** @param done gets all replies, concatenated */
-    void start(long connection, Login login, String address, byte[] input, Consumer<Reply> done) {
+    void start(long connection, Request runAs, Consumer<Reply> done) {
+        Users users = owner.users();
+        // A server with older users may have accepted a password that is no longer valid.
+        boolean isCurrent = users.areKnown() && runAs.longOption(Option.POS, -1) >= users.version();
+        User user = isCurrent ? users.find(runAs.argument(0)) : null;
+        if (user == null || !user.on()) {
+            done.accept(
+                    Reply.error(
+                            ErrorCode.STARTING,
+                            "a change of the users has not reached every server yet; nothing was applied. Try again"));
+            return;
+        }
         if (byConnection.size() == CONNECTIONS_MAX) {
             done.accept(Reply.error(
                             ErrorCode.OVERLOADED,
@@ -51,9 +66,17 @@ final class TypedRequests {
                     .with("retry-after", "1s"));
             return;
         }
-        Lines lines = new Lines(connection, login, address, input, done);
+        Login login = new Login(users);
+        login.logInAs(user);
+        Lines lines = new Lines(
+                connection, login, runAs.argument(1), Objects.requireNonNull(runAs.value()), done);
         byConnection.put(connection, lines);
-        later(lines::next);
+        owner.later(lines::next);
+    }
+
+    /** The remaining lines of a deleted user are refused, because its login is no longer authenticated. */
+    void updateUsers(Users changed) {
+        byConnection.values().forEach(lines -> lines.login.updateUsers(changed));
     }
 
     void onReply(long connection, long sequence, Reply reply) {
@@ -70,11 +93,6 @@ final class TypedRequests {
                 || request.verb() == Verb.FOLLOW
                 || request.invocation() instanceof Args args
                         && (args.blocks() || args.command().has(Flag.STATEFUL));
-    }
-
-    /** Other clients get a turn in between, and the actor is never called from within itself. */
-    private void later(Consumer<Actor> step) {
-        owner.loop().execute(() -> owner.turns().input(step));
     }
 
     private final class Lines {
@@ -101,9 +119,9 @@ final class TypedRequests {
                     limits,
                     bytes -> bytes <= heldBytesMax,
                     System::currentTimeMillis);
-            requests = owner.newInProcessRequests(connection, false);
+            requests = new InProcessRequests(owner, connection, false);
             timeout = owner.loop()
-                    .schedule(() -> later(this::timeOut), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                    .schedule(() -> owner.later(this::timeOut), TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
 
         private boolean isOpen() {
@@ -117,10 +135,10 @@ final class TypedRequests {
             int before = in.readerIndex();
             Inbound found = codec.next(in);
             if (found == null && in.readerIndex() > before) {
-                later(this::next);
+                owner.later(this::next);
             } else if (found instanceof Request request) {
                 CompletableFuture<Reply> reply = new CompletableFuture<>();
-                var unused = reply.thenAccept(given -> later(again ->
+                var unused = reply.thenAccept(given -> owner.later(again ->
                         write(again, given.withTag(request.tag()), request.verb() == Verb.QUIT)));
                 execute(actor, request, reply);
             } else {
@@ -142,7 +160,7 @@ final class TypedRequests {
             } else if (request.verb().secret()) {
                 owner.passwordRequests().handle(login, request, address, next -> {
                     if (next instanceof Request hashed && isOpen()) {
-                        later(again -> requests.submit(again, hashed, reply));
+                        owner.later(again -> requests.submit(again, hashed, reply));
                     } else if (next instanceof Refusal refusal && refusal.reply() != null) {
                         reply.complete(refusal.reply());
                     }
@@ -168,7 +186,7 @@ final class TypedRequests {
             } else if (isLast) {
                 close(actor);
             } else {
-                later(this::next);
+                owner.later(this::next);
             }
         }
 

@@ -7,9 +7,12 @@ import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.http.CertificateMetrics;
 import io.ringkv.http.ClusterEndpoint;
+import io.ringkv.http.CommandRelay;
+import io.ringkv.http.CommandsEndpoint;
 import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.LoopMetrics;
+import io.ringkv.http.MemberClient;
 import io.ringkv.http.MembersEndpoint;
 import io.ringkv.http.NoKeysEndpoint;
 import io.ringkv.protocol.Limits;
@@ -213,11 +216,12 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     private void bind() throws IOException {
         loop.bind(settings.listen().host(), settings.listen().port());
+        MemberClient members = new MemberClient(settings.listen().secret(), tls);
         http = HttpPort.open(
                 settings.listen(),
                 tls,
                 loop.boundPort(),
-                0,
+                Limits.DEFAULT.valueBytesMax(),
                 new HealthEndpoint(loop, Request.of(Verb.INFO), Reply::text),
                 List.of(
                         new LoopMetrics("coordinator", loop),
@@ -226,7 +230,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 List.of(
                         new ClusterEndpoint(loop),
                         new NoKeysEndpoint(),
-                        new MembersEndpoint(loop, settings.listen().secret(), tls)));
+                        new CommandsEndpoint(loop, new CommandRelay(loop, members)::runAs),
+                        new MembersEndpoint(loop, members)));
     }
 
     /** Finds the log and joins it. This runs on a thread of its own, because it waits for other coordinators. */

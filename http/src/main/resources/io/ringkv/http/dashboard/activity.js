@@ -5,8 +5,8 @@ import { cell, count, fill } from './page.js';
 const ROWS = 10;
 const FOLD_MS = 60000;
 
-/** The server's own view of a change that a coordinator names better. */
-const NODE_TERMS = /^(shard \d+: )?epoch \d+: primary of/;
+/** A node's own report of a change that a coordinator reports too. */
+const REPEATED_BY_NODE = /^(shard \d+: )?(epoch \d+: primary of|registered with a coordinator)/;
 
 const time = at => cell(new Date(at).toLocaleTimeString('en-GB'), 'soft');
 const all = list => cluster.members.flatMap(member => (member[list] ?? []).map(item => ({ ...item, member })));
@@ -16,11 +16,11 @@ function folded() {
   const groups = [];
   const latest = new Map();
   const epochs = new Set();
-  for (const event of all('events').filter(one => !NODE_TERMS.test(one.text)).sort((a, b) => b.at - a.at)) {
+  for (const event of all('events').filter(one => !REPEATED_BY_NODE.test(one.text)).sort((a, b) => b.at - a.at)) {
     const [prefix = '', epoch] = /^epoch (\d+): /.exec(event.text) ?? [];
     if (epoch && epochs.has(event.text)) continue;
     epochs.add(event.text);
-    const text = event.text.slice(prefix.length).replace(/^member (state changed|registered); /, '');
+    const text = event.text.slice(prefix.length);
     const pattern = `${epoch ? '' : event.member.id} ${text.replace(/\b\d+\b/g, '#')}`;
     const group = latest.get(pattern);
     if (group && group.first - event.at < FOLD_MS) {

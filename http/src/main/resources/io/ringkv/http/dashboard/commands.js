@@ -1,4 +1,4 @@
-// Sends commands to this node, which executes them with the permissions of the logged-in user.
+// Sends commands to this server. A node executes them with the permissions of the logged-in user.
 import { element, request } from './page.js';
 
 const DATABASES = 16;

@@ -1,6 +1,6 @@
 // Lists keys, and finds the big ones.
 import { call, callAll, databaseOptions, show } from './commands.js';
-import { button, byId, bytes, cell, count, duration, fill, onSubmit } from './page.js';
+import { button, byId, bytes, cell, count, duration, fill, onSubmit, typeBadge } from './page.js';
 import { showValue } from './value.js';
 
 const PAGE = 100;
@@ -22,10 +22,15 @@ async function describe(database, keys) {
   return keys.map((key, i) => ({ key, type: replies[3 * i], ttl: replies[3 * i + 1], size: replies[3 * i + 2] }));
 }
 
+function select(link, database, key) {
+  for (const row of byId('keys').rows) row.classList.toggle('selected', row.contains(link));
+  showValue(database, key, () => start(list));
+}
+
 function showKeys({ database, found }) {
   fill('keys', found.map(({ key, type, ttl, size }) => [
-    cell(known(type, String), 'soft'),
-    cell(button(show(key), () => showValue(database, key, () => start(list)), { class: 'link' }), 'text'),
+    cell(known(type, typeBadge)),
+    cell(button(show(key), event => select(event.target, database, key), { class: 'link' }), 'text'),
     cell(known(ttl, seconds => seconds < 0 ? '' : duration(seconds)), 'number'),
     cell(known(size, bytes), 'number'),
   ]), '');

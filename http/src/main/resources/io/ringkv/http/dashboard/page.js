@@ -10,6 +10,8 @@ export function element(name, content, attributes = {}) {
 
 export const cell = (content, kind = '') => element('td', content, { class: kind });
 
+export const typeBadge = type => element('span', type, { class: 'badge', 'data-type': type });
+
 export function button(text, action, attributes = {}) {
   const made = element('button', text, { type: 'button', ...attributes });
   made.addEventListener('click', action);

@@ -1,5 +1,5 @@
 // A row for each node and coordinator.
-import { cluster, isUp, rateAt, swatch } from './cluster.js';
+import { cluster, isUnavailable, isUp, rateAt, swatch } from './cluster.js';
 import { button, byId, bytes, cell, count, duration, element } from './page.js';
 import { marked, showRing } from './ring.js';
 
@@ -9,7 +9,9 @@ const STATES = {
 };
 const UNREACHABLE = ['▲ unreachable', 'warn'];
 
-const usage = (used, all, text) => cell([element('meter', null, { value: used / all, high: 0.85, optimum: 0 }), text]);
+const usage = (used, all) => cell([element('meter', null, { value: used / all, high: 0.85, optimum: 0 }), `${bytes(used)} of ${bytes(all)}`]);
+const heap = member => member?.process?.['heap-used'] ? usage(member.process['heap-used'], member.process['heap-max']) : cell();
+const detail = text => element('small', ` ${text}`, { class: 'soft' });
 
 function processCells(member) {
   const uptime = member?.process?.uptime;
@@ -25,19 +27,16 @@ function nodeRow(node) {
     showServers();
     showRing();
   }, { 'aria-pressed': marked.dead === node.id, id: `dies-${node.id}` });
+  const moves = detail(node.comes || node.goes ? `+${count(node.comes)} −${count(node.goes)} slots` : '');
   const row = element('tr', [
-    cell([swatch(node.id), node.id]),
-    element('td', state + (node.store === 'doubtful' ? ', may have lost writes' : ''), { class: kind, title: member?.error ?? '' }),
+    cell([swatch(node.id), node.id, detail(node.zone === '-' ? '' : node.zone.replace(/\/$/, ''))]),
+    element('td', [state + (node.store === 'doubtful' ? ', may have lost writes' : ''), moves], { class: kind, title: member?.error ?? '' }),
     cell(node.address),
-    cell(node.zone === '-' ? '' : node.zone),
     ...processCells(member),
     cell(sample && count(rateAt(member.history, member.history.length - 1)), 'number'),
     cell(count(node.primaries), 'number'),
-    cell(node.comes || node.goes ? `+${node.comes} −${node.goes}` : '', 'number'),
-    ...sample ? [
-      usage(sample['heap-bytes'], member.process['heap-max'], `${bytes(sample['heap-bytes'])} of ${bytes(member.process['heap-max'])}`),
-      usage(sample['disk-bytes'], sample['disk-bytes'] + sample['disk-free-bytes'], `${bytes(sample['disk-bytes'])}, ${bytes(sample['disk-free-bytes'])} free`),
-    ] : [cell(), cell()],
+    heap(member),
+    sample ? usage(sample['disk-bytes'], sample['disk-bytes'] + sample['disk-free-bytes']) : cell(),
     cell(isUp(node.id) ? dies : null),
   ]);
   row.addEventListener('pointerenter', () => { marked.hovered = node.id; showRing(); });
@@ -48,12 +47,29 @@ function nodeRow(node) {
 function coordinatorRow(member) {
   const [state, kind] = member.error ? UNREACHABLE : [member.moves ? '● leader' : '● follower', 'good'];
   return element('tr', [
-    cell(`${member.id}, coordinator`), element('td', state, { class: kind, title: member.error ?? '' }), cell(member.address), cell(),
-    ...processCells(member), cell(), cell(), cell(), cell(member.process && `up to ${bytes(member.process['heap-max'])}`), cell(), cell(),
+    cell([member.id, detail('coordinator')]), element('td', state, { class: kind, title: member.error ?? '' }), cell(member.address),
+    ...processCells(member), cell(), cell(), heap(member), cell(), cell(),
   ]);
 }
 
+function showSummary() {
+  const nodes = cluster.nodes.filter(node => node.state !== 'REMOVED');
+  const up = nodes.filter(node => isUp(node.id)).length;
+  const slotsWith = problem => {
+    const affected = new Set([...new Set(cluster.slots)].filter(list => list && problem(list)));
+    return cluster.slots.filter(list => affected.has(list)).length;
+  };
+  const underReplicated = slotsWith(list => !list.nodes.every(isUp));
+  const unavailable = slotsWith(isUnavailable);
+  byId('summary').replaceChildren(...[
+    [`${up} of ${nodes.length}`, 'nodes up', up < nodes.length && 'warn'],
+    [count(underReplicated), 'under-replicated slots', underReplicated && 'warn'],
+    [count(unavailable), 'unavailable slots', unavailable && 'bad'],
+  ].map(([figure, name, kind]) => element('span', [element('strong', figure), ` ${name}`], { class: kind || 'soft' })));
+}
+
 export function showServers() {
+  showSummary();
   const focused = document.activeElement?.id;
   byId('servers').tBodies[0].replaceChildren(
     ...cluster.nodes.map(nodeRow), ...cluster.members.filter(one => one.role === 'coordinator').map(coordinatorRow));

@@ -1,6 +1,6 @@
 // Shows the value of one key, page by page.
 import { call, show } from './commands.js';
-import { byId, cell, count, duration, element, onSubmit } from './page.js';
+import { byId, cell, count, duration, element, onSubmit, typeBadge } from './page.js';
 
 const PAGE = 50;
 const STRING_PAGE = 65536;
@@ -32,6 +32,8 @@ const TYPES = {
   }],
 };
 
+const COLUMNS = { string: [], hash: ['field', 'value'], set: ['member'], list: ['index', 'element'], zset: ['member', 'score'], stream: ['id', 'fields'] };
+
 let shown = null;
 
 /** Runs a step for the key that is shown, and reports its failure. */
@@ -55,7 +57,11 @@ async function addPage(current, run) {
 
 export function showValue(database, key, onChange) {
   shown = { database, key, onChange };
+  byId('no-value').hidden = true;
   byId('value').hidden = false;
+  byId('value').scrollIntoView({ block: 'nearest' });
+  byId('value-status').textContent = 'Loading …';
+  byId('elements').tHead.replaceChildren();
   byId('value-key').textContent = show(key);
   byId('elements').tBodies[0].replaceChildren();
   byId('more-elements').hidden = true;
@@ -65,7 +71,8 @@ export function showValue(database, key, onChange) {
     const [lengthCommand, page] = TYPES[type];
     const [length, ttl] = await Promise.all([run(lengthCommand), run('TTL')]);
     if (shown !== current) return;
-    byId('value-status').textContent = `${type} of length ${count(length)}, ${ttl < 0 ? 'no expiry' : `expires in ${duration(ttl)}`}`;
+    byId('value-status').replaceChildren(typeBadge(type), ` length ${count(length)}, ${ttl < 0 ? 'no expiry' : `expires in ${duration(ttl)}`}`);
+    byId('elements').tHead.append(element('tr', COLUMNS[type].map(name => element('th', name))));
     await addPage(Object.assign(current, { page }), run);
   });
 }

@@ -8,6 +8,7 @@ import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.KeyEndpoint;
 import io.ringkv.http.LoopMetrics;
+import io.ringkv.http.MemberClient;
 import io.ringkv.http.MembersEndpoint;
 import io.ringkv.http.RequestMetrics;
 import io.ringkv.protocol.Request;
@@ -38,8 +39,9 @@ final class NodeHttp {
                 List.of(
                         new KeyEndpoint(loop, settings.limits().keyBytesMax()),
                         new FollowEndpoint(loop),
-                        new CommandsEndpoint(loop),
+                        new CommandsEndpoint(loop, loop::runAs),
                         new ClusterEndpoint(loop),
-                        new MembersEndpoint(loop, settings.listen().secret(), tls)));
+                        new MembersEndpoint(
+                                loop, new MemberClient(settings.listen().secret(), tls))));
     }
 }

@@ -25,6 +25,7 @@ final class ShardReplies {
             "clock",
             "processors",
             "heap-max",
+            "heap-used",
             "files-max",
             "store-bytes-max",
             "channels",

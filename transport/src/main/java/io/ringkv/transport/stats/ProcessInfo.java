@@ -28,6 +28,7 @@ public final class ProcessInfo {
                 Item.of("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / 1000 + "s"),
                 Item.of("processors", Integer.toString(runtime.availableProcessors())),
                 Item.of("heap-max", Long.toString(runtime.maxMemory())),
+                Item.of("heap-used", Long.toString(runtime.totalMemory() - runtime.freeMemory())),
                 Item.of("files-max", Long.toString(openFilesMax()))));
         items.addAll(clients.items());
         return Reply.ok().withItems(items).with("section", SECTION);

@@ -1,0 +1,73 @@
+package io.ringkv.http;
+
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.tls.ServerTls;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Sends the console's requests to other servers. It connects as a server, so the caller must check the user's permissions. */
+public final class MemberClient implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberClient.class);
+
+    private final String secret;
+    private final ServerTls tls;
+
+    /** Started by the first request, so that a process without a console pays nothing. */
+    private @Nullable ActorLoop loop;
+
+    private boolean isClosed;
+
+    public MemberClient(String secret, ServerTls tls) {
+        this.secret = secret;
+        this.tls = tls;
+    }
+
+    /** Takes the role of a coordinator, because a second connection of a node would replace that for replication. */
+    private Request hello(String cluster) {
+        Request.Builder hello = Request.builder(Verb.HELLO)
+                .argument("1")
+                .option(Option.ROLE, "coordinator")
+                .option(Option.CLUSTER, cluster);
+        return (secret.isEmpty() ? hello : hello.option(Option.TOKEN, secret)).build();
+    }
+
+    /** The reply is an error if the server cannot be reached; its class tells whether the request was sent. */
+    CompletableFuture<Reply> send(MemberQueries.Target target, Request request) {
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        loop().execute(actor ->
+                ((MemberQueries) actor).send(System.nanoTime(), target, request, reply));
+        return reply;
+    }
+
+    private synchronized ActorLoop loop() {
+        if (loop == null) {
+            if (isClosed) {
+                throw new IllegalStateException("this process is stopping");
+            }
+            loop = ActorLoop.create(
+                    "console",
+                    Limits.DEFAULT,
+                    failure -> LOG.error("the console has failed", failure));
+            loop.useTls(tls.outgoing());
+            loop.run(new MemberQueries(loop.network(), this::hello));
+        }
+        return loop;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (loop != null) {
+            loop.close();
+        }
+    }
+}
