@@ -1,55 +1,43 @@
 package io.ringkv.client.command.redis;
 
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelDuplexHandler;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPromise;
-import io.netty.handler.codec.redis.ArrayRedisMessage;
-import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.redis.RedisMessage;
 import io.netty.util.ReferenceCountUtil;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-
-import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.codec.RespArray;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Matches the replies on a Redis connection to the pending requests, in order. */
-final class RedisCalls extends ChannelDuplexHandler {
+final class RedisCalls extends ChannelInboundHandlerAdapter {
     /** One pending request. */
     static final class Call {
-        private final byte[][] words;
+        private final byte[] encoded;
         private final CompletableFuture<RedisReply> reply = new CompletableFuture<>();
         private long sentAt;
 
-        Call(byte[]... words) {
-            this.words = words;
+        Call(List<byte[]> words) {
+            encoded = RespArray.encode(words);
         }
 
         CompletableFuture<RedisReply> reply() {
             return reply;
-        }
-
-        private RedisMessage message() {
-            List<RedisMessage> all = new ArrayList<>(words.length);
-            for (byte[] word : words) {
-                all.add(new FullBulkStringRedisMessage(Unpooled.wrappedBuffer(word)));
-            }
-            return new ArrayRedisMessage(all);
         }
     }
 
     private final String server;
     private final Duration timeout;
     private final Deque<Call> pending = new ArrayDeque<>();
-    private String closeReason;
+    private volatile String closeReason;
 
     /** @param timeout the timeout for each reply */
     RedisCalls(String server, Duration timeout) {
@@ -76,12 +64,21 @@ final class RedisCalls extends ChannelDuplexHandler {
         }
     }
 
-    @Override
-    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        Call call = (Call) message;
-        call.sentAt = System.nanoTime();
-        pending.add(call);
-        var unused = context.write(call.message(), promise);
+    /** Sends the requests in one write. Must be called on the channel's thread. */
+    void send(Channel channel, List<Call> batch) {
+        pending.addAll(batch);
+        if (!channel.isActive()) {
+            failPending();
+            return;
+        }
+        long now = System.nanoTime();
+        ByteBuf out = channel.alloc().ioBuffer();
+        for (Call call : batch) {
+            call.sentAt = now;
+            out.writeBytes(call.encoded);
+        }
+        // A failure reaches exceptionCaught.
+        var unused = channel.writeAndFlush(out, channel.voidPromise());
     }
 
     @Override
@@ -105,17 +102,18 @@ final class RedisCalls extends ChannelDuplexHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        failPending();
+    }
+
+    private void failPending() {
         while (!pending.isEmpty()) {
-            fail(pending.remove(), null);
+            fail(pending.remove());
         }
     }
 
     /** Fails a request that got no reply. */
-    void fail(Call call, @Nullable Throwable cause) {
-        CommandException failure = new CommandException(ExitCode.CANNOT_CONNECT, closeReason);
-        if (cause != null) {
-            failure.initCause(cause);
-        }
-        call.reply.completeExceptionally(failure);
+    void fail(Call call) {
+        call.reply.completeExceptionally(
+                new CommandException(ExitCode.CANNOT_CONNECT, closeReason));
     }
 }

@@ -4,19 +4,19 @@ import io.netty.channel.ChannelHandler;
 import io.netty.handler.codec.redis.RedisArrayAggregator;
 import io.netty.handler.codec.redis.RedisBulkStringAggregator;
 import io.netty.handler.codec.redis.RedisDecoder;
-import io.netty.handler.codec.redis.RedisEncoder;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.ringkv.client.Tls;
 import io.ringkv.client.core.HostAndPort;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 
 /** A pipelined connection to a Redis server. Its I/O thread completes the futures. */
 final class RedisConnection implements AutoCloseable {
-    private static final int FLUSH_AFTER = 256;
     /** The limit on array elements. A SCAN page may have more keys than requested. */
     private static final int ELEMENTS_MAX = 1 << 20;
 
@@ -24,6 +24,9 @@ final class RedisConnection implements AutoCloseable {
 
     private final RedisCalls calls;
     private final RedisChannel channel;
+
+    /** The requests that wait for the I/O thread. The callers' {@link Window}s bound them. */
+    private List<RedisCalls.Call> unsent = new ArrayList<>();
 
     /**
      * @param tls null for plaintext
@@ -36,8 +39,6 @@ final class RedisConnection implements AutoCloseable {
 
     static ChannelHandler[] handlers(RedisCalls calls) {
         return new ChannelHandler[] {
-            new FlushConsolidationHandler(FLUSH_AFTER, true),
-            new RedisEncoder(),
             new RedisDecoder(),
             new RedisBulkStringAggregator(),
             new RedisArrayAggregator(ELEMENTS_MAX, DEPTH_MAX),
@@ -45,14 +46,29 @@ final class RedisConnection implements AutoCloseable {
         };
     }
 
-    CompletableFuture<RedisReply> send(byte[]... words) {
+    /** Thread-safe. Requests that arrive while the I/O thread is busy share one write. */
+    CompletableFuture<RedisReply> send(List<byte[]> words) {
         RedisCalls.Call call = new RedisCalls.Call(words);
-        channel.get().writeAndFlush(call).addListener(sent -> {
-            if (!sent.isSuccess()) {
-                calls.fail(call, sent.cause());
+        if (enqueue(call)) {
+            try {
+                channel.get().eventLoop().execute(() -> calls.send(channel.get(), takeUnsent()));
+            } catch (RejectedExecutionException closed) {
+                takeUnsent().forEach(calls::fail);
             }
-        });
+        }
         return call.reply();
+    }
+
+    /** Returns whether the request starts a new batch. */
+    private synchronized boolean enqueue(RedisCalls.Call call) {
+        unsent.add(call);
+        return unsent.size() == 1;
+    }
+
+    private synchronized List<RedisCalls.Call> takeUnsent() {
+        List<RedisCalls.Call> batch = unsent;
+        unsent = new ArrayList<>();
+        return batch;
     }
 
     @Override

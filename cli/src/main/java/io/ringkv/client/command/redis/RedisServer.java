@@ -56,7 +56,7 @@ final class RedisServer implements AutoCloseable {
     }
 
     CompletableFuture<RedisReply> send(List<byte[]> command) {
-        return connection.send(command.toArray(byte[][]::new));
+        return connection.send(command);
     }
 
     /** Completes with a reply of this type, and fails for any other. */

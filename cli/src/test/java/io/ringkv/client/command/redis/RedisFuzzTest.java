@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ringkv.client.Fuzz;
+import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.invocation.CommandException;
 
 import org.junit.jupiter.api.Test;
@@ -40,10 +40,10 @@ class RedisFuzzTest {
                 "*-1\r\n",
                 "+OK\r\n");
         Fuzz.run(500, CommandException.class, samples, input -> {
-            EmbeddedChannel channel = new EmbeddedChannel(
-                    RedisConnection.handlers(new RedisCalls("redis", Duration.ofHours(1))));
-            RedisCalls.Call call = new RedisCalls.Call("PING".getBytes(UTF_8));
-            channel.writeOutbound(call);
+            RedisCalls calls = new RedisCalls("redis", Duration.ofHours(1));
+            EmbeddedChannel channel = new EmbeddedChannel(RedisConnection.handlers(calls));
+            RedisCalls.Call call = new RedisCalls.Call(KeyCalls.words("PING"));
+            calls.send(channel, List.of(call));
             channel.writeInbound(Unpooled.wrappedBuffer(input));
             channel.finishAndReleaseAll();
             assertThat(call.reply()).isDone();
