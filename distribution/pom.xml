@@ -191,6 +191,11 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.ringkv</groupId>
+          <artifactId>ringkv-embedded</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Redis clients and programs above them, as applications have them. -->
         <dependency>
           <groupId>redis.clients</groupId>

@@ -6,16 +6,22 @@ import io.ringkv.client.Level;
 import io.ringkv.client.ReadOptions;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.WriteOptions;
+import io.ringkv.hashing.Slots;
 import io.ringkv.process.Await;
 import io.ringkv.process.RealCluster;
 import io.ringkv.process.RealServer;
 import io.ringkv.process.Tool;
+import io.ringkv.process.Wire;
+import io.ringkv.protocol.Reply;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Three regions with a round trip of 30 ms between them, each with a node and a coordinator. */
 class RegionLossTest extends FaultTestBase {
@@ -24,22 +30,28 @@ class RegionLossTest extends FaultTestBase {
             Map.of("n1", "eu", "c1", "eu", "n2", "us", "c2", "us", "n3", "ap", "c3", "ap");
 
     private String kv(RealServer server, String... words) {
-        List<String> command =
-                new ArrayList<>(List.of(Tool.KV, "--server=" + server.address(), "--timeout=60s"));
+        List<String> command = new ArrayList<>(List.of("--timeout=10s"));
         command.addAll(List.of(words));
-        Tool.Result result = Tool.run(cluster.dir(), "", command.toArray(String[]::new));
+        Tool.Result result =
+                Tool.kv(cluster.dir(), server.address(), "", command.toArray(String[]::new));
         return result.out() + result.err();
+    }
+
+    private static Reply call(RealServer server, String line) throws IOException {
+        try (Wire wire = server.wire(Tool.TIMEOUT)) {
+            return wire.call(line);
+        }
     }
 
     private void awaitAllPrimariesInEurope() {
         Await.until(
                 "all primaries are in eu",
                 Tool.TIMEOUT,
-                () -> kv(node(1), "nodes", "--output=jsonl")
-                        .lines()
-                        .anyMatch(line -> line.contains("eu/") && line.contains("16399,\"store")));
+                () -> call(node(1), "LIST_NODES").items().get(0).longField("primaries", 0)
+                        == Slots.ALL);
     }
 
+    @Tag("faults-short")
     @Test
     void theRegionOfThePrimariesIsCutOff() throws Exception {
         network = new Network(Map.of(
@@ -58,7 +70,7 @@ class RegionLossTest extends FaultTestBase {
                         .contains("\"primary-region\""));
         awaitAllPrimariesInEurope();
         readsAtLevelOneStayInTheirRegion();
-        assertThat(kv(node(1), "doctor")).doesNotContain("would block");
+        awaitDoctor("region eu.*would leave every slot a majority");
         List<RealServer> europe = cluster.all().stream()
                 .filter(server -> "eu".equals(REGIONS.get(server.name())))
                 .toList();
@@ -71,26 +83,30 @@ class RegionLossTest extends FaultTestBase {
             Await.until(
                     "another region takes a write",
                     Tool.TIMEOUT,
-                    () -> kv(node(1), "put", "after", "cut", "--output=json").contains("\"OK\""));
-            assertThat(kv(node(1), "doctor"))
-                    .contains("region us", "its loss would block the writes of 16399 slots");
+                    () -> call(node(1), "PUT after cut").isOk());
+            awaitDoctor("region us.*its loss would block the writes of 16399 slots");
             holdUntilDeadline();
             network.heal();
             awaitAllPrimariesInEurope();
         });
     }
 
-    private String commandCounts(RealServer node) {
-        return Tool.run(cluster.dir(), "INFO commands\n", "nc", "-N", node.host(), "" + node.port())
-                .out();
+    private void awaitDoctor(String finding) {
+        Await.until(
+                "kv doctor reports " + finding,
+                Tool.TIMEOUT,
+                () -> Pattern.compile(finding).matcher(kv(node(1), "doctor")).find());
+    }
+
+    private long readsInEurope() throws IOException {
+        return call(node(0), "INFO commands").items().stream()
+                .filter(item -> item.word(0).equals("get"))
+                .findAny()
+                .orElseThrow()
+                .longField("calls", 0);
     }
 
     private void readsAtLevelOneStayInTheirRegion() {
-        String before = commandCounts(node(0))
-                .lines()
-                .filter(line -> line.startsWith("* get "))
-                .findAny()
-                .orElseThrow();
         try (RingKvClient client = RingKvClient.connect(node(1).address())) {
             byte[] key = {1};
             client.put(
@@ -98,9 +114,16 @@ class RegionLossTest extends FaultTestBase {
                             key,
                             WriteOptions.DEFAULT.withLevel(Level.ALL).withTimeout(Tool.TIMEOUT))
                     .join();
-            assertThat(client.get(key, new ReadOptions(Level.ONE, Tool.TIMEOUT)).join())
-                    .isPresent();
+            // A read that is retried, as on a busy machine, may go to any node.
+            Await.until("only the linearizable one of two reads reaches eu", Tool.TIMEOUT, () -> {
+                long before = readsInEurope();
+                for (Level level : List.of(Level.ONE, Level.QUORUM)) {
+                    assertThat(client.get(key, new ReadOptions(level, Tool.TIMEOUT))
+                                    .join())
+                            .isPresent();
+                }
+                return readsInEurope() == before + 1;
+            });
         }
-        assertThat(commandCounts(node(0))).as("the reads of the primary").contains(before);
     }
 }

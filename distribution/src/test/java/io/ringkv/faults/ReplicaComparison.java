@@ -53,7 +53,9 @@ final class ReplicaComparison {
     /** Kills all processes and compares the stores. Returns the number of rows in each. */
     static int assertEqual(RealCluster cluster) throws IOException {
         for (RealServer primary : cluster.nodes()) {
-            awaitReplicas(cluster, primary);
+            if (primary.counter("slots-primary") > 0) {
+                awaitReplicas(cluster, primary);
+            }
         }
         cluster.killAll();
         RealServer first = cluster.nodes().get(0);

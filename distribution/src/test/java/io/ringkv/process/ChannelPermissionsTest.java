@@ -2,36 +2,25 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import io.ringkv.embedded.RingKvExtension;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /** What a user without all channels or keys can publish, hear and wait for. */
 @Tag("process")
 class ChannelPermissionsTest {
-    private static RealServer server;
-
-    @BeforeAll
-    static void start(@TempDir Path dir) {
-        server = RealServer.standaloneEmbedded(
-                dir, Tool.freePort(), Tool.freePort(), "--store=memory");
-    }
-
-    @AfterAll
-    static void stop() {
-        assertThat(server.stop(Tool.TIMEOUT)).as(server.logText()).isZero();
-    }
+    @RegisterExtension
+    static final RingKvExtension KV = new RingKvExtension();
 
     private static void setUser(String rules) throws IOException {
-        try (RespWire admin = new RespWire(server.port(), Tool.TIMEOUT)) {
+        try (RespWire admin = new RespWire(KV.get().port(), Tool.TIMEOUT)) {
             Await.until(
                     rules,
                     Tool.TIMEOUT,
@@ -41,7 +30,7 @@ class ChannelPermissionsTest {
 
     private static RespWire logIn(String user, String rules) throws IOException {
         setUser(user + " on nopass " + rules);
-        RespWire wire = new RespWire(server.port(), Tool.TIMEOUT);
+        RespWire wire = new RespWire(KV.get().port(), Tool.TIMEOUT);
         Await.until(
                 "the user can log in",
                 Tool.TIMEOUT,
@@ -86,7 +75,7 @@ class ChannelPermissionsTest {
 
     @Test
     void a_monitor_cannot_keep_listening_as_another_user() throws IOException {
-        try (RespWire wire = new RespWire(server.port(), Tool.TIMEOUT)) {
+        try (RespWire wire = new RespWire(KV.get().port(), Tool.TIMEOUT)) {
             wire.call("MONITOR");
             assertThat(wire.call("AUTH", "default", "any"))
                     .startsWith("-ERR a monitor cannot log in");
@@ -97,7 +86,7 @@ class ChannelPermissionsTest {
     void losing_a_permission_closes_the_subscriber_and_the_blocked_client() throws IOException {
         try (RespWire subscriber = logIn("fading", "~jobs &news +@all");
                 RespWire worker = logIn("fading", "+@all");
-                RespWire admin = new RespWire(server.port(), Tool.TIMEOUT)) {
+                RespWire admin = new RespWire(KV.get().port(), Tool.TIMEOUT)) {
             subscriber.call("SUBSCRIBE", "news");
             worker.send(RespWire.command(List.of("BLPOP", "jobs", "0")));
             Await.until(

@@ -2,6 +2,7 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.embedded.EmbeddedRingKv;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.Flag;
@@ -58,20 +59,28 @@ class DifferentialTest {
     private static final Pattern ANY_FRACTION =
             Pattern.compile("(\\$)\\d+\r\n(-?\\d[-+.e\\d]*)\r\n");
 
+    private static EmbeddedRingKv server;
     private static RealRedis redis;
-    private static RealServer server;
 
     @BeforeAll
     static void start(@TempDir Path dir) throws IOException {
+        server = EmbeddedRingKv.builder()
+                .directory(dir)
+                .options("--page-bytes=64")
+                .start();
         redis = RealRedis.version72();
-        server = RealServer.standaloneEmbedded(
-                dir, Tool.freePort(), Tool.freePort(), "--page-bytes=64");
     }
 
     @AfterAll
     static void stop() throws IOException {
         redis.close();
-        assertThat(server.stop(Tool.TIMEOUT)).as(server.logText()).isZero();
+        server.close();
+    }
+
+    private static long pages() throws IOException {
+        try (Wire wire = Wire.open(server.port())) {
+            return wire.counter("pages");
+        }
     }
 
     @ParameterizedTest
@@ -99,9 +108,9 @@ class DifferentialTest {
                         reference));
             }
             assertThat(mismatches).isEmpty();
-            assertThat(server.counter("pages")).isGreaterThan(100);
+            assertThat(pages()).isGreaterThan(100);
             ringKv.call("FLUSHDB");
-            Await.until("all pages are freed", Tool.TIMEOUT, () -> server.counter("pages") == 0);
+            Await.until("all pages are freed", Tool.TIMEOUT, () -> pages() == 0);
         }
     }
 

@@ -2,6 +2,8 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.embedded.EmbeddedRingKv;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,7 +123,7 @@ class JavaLibraryTest {
                     .as("the application's logging is its own")
                     .noneMatch(entry -> entry.getName().contains("logback"));
         }
-        try (RealCluster cluster = RealCluster.embedded(1)) {
+        try (EmbeddedRingKv cluster = EmbeddedRingKv.start()) {
             String dependencies = program.resolve("target/dependency") + "/*";
             Tool.Result ran = Tool.run(
                     program,
@@ -132,7 +134,7 @@ class JavaLibraryTest {
                             "-cp",
                             program.resolve("target/classes") + ":" + dependencies,
                             "io.ringkv.examples.Cities",
-                            "127.0.0.1:" + cluster.coordinator().port()));
+                            cluster.address()));
             assertThat(ran.exitCode()).as(ran.err()).isZero();
             assertThat(ran.out()).contains("Zürich");
         }

@@ -416,6 +416,9 @@ public final class RealCluster implements AutoCloseable {
     public List<String> keysOf(RealServer primary, int count) throws IOException {
         List<String> keys = new ArrayList<>();
         for (int i = 0; keys.size() < count; i++) {
+            Assertions.assertThat(i)
+                    .as("keys tried for %s", primary.name())
+                    .isLessThan(10_000 + 100 * count);
             if (primaryOf("own:" + i) == primary) {
                 keys.add("own:" + i);
             }

@@ -45,27 +45,6 @@ public final class RealServer {
         this.command = List.copyOf(command);
     }
 
-    /** Starts a standalone server in the test's JVM, and waits until it serves all databases. */
-    static RealServer standaloneEmbedded(Path dir, int port, int coordinatorPort, String option) {
-        List<String> command = List.of(
-                Tool.KV,
-                "server",
-                "--data-dir=" + dir.resolve("data"),
-                "--port=" + port,
-                "--coordinator-port=" + coordinatorPort,
-                "--log-port=" + Tool.freePort(),
-                "--cluster-port=0",
-                option);
-        RealServer server = new RealServer("s1", port, dir, command).embedded(true);
-        server.start();
-        Await.until("all databases are served", Tool.TIMEOUT, () -> {
-            try (Wire wire = server.wire()) {
-                return wire.call("COUNT").isOk() && wire.call("COUNT --db=15").isOk();
-            }
-        });
-        return server;
-    }
-
     /** Sets the socket factory with which the test connects to this server. */
     RealServer withSocketFactory(SocketFactory factory) {
         sockets = factory;
@@ -100,13 +79,9 @@ public final class RealServer {
     }
 
     /** Returns a counter of {@code STATS}. */
-    long counter(String counterName) throws IOException {
+    public long counter(String counterName) throws IOException {
         try (Wire wire = wire()) {
-            return wire.call("STATS").items().stream()
-                    .filter(item -> item.word(0).equals(counterName))
-                    .map(item -> Long.parseLong(item.word(1)))
-                    .findFirst()
-                    .orElseThrow();
+            return wire.counter(counterName);
         }
     }
 

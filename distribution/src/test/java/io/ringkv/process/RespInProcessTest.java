@@ -2,6 +2,9 @@ package io.ringkv.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.embedded.EmbeddedRingKv;
+import io.ringkv.protocol.view.ViewCodec;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -15,50 +18,50 @@ import java.nio.file.Path;
 
 /** The reply tables against one server in this JVM. {@link RespRepliesTest} runs them through a cluster of processes. */
 class RespInProcessTest {
-    private static final int PORT = Tool.freePort();
-    private static final int COORDINATOR_PORT = Tool.freePort();
     private static final int REDIS_PORT = Tool.freePort();
 
-    private static RealServer server;
+    private static EmbeddedRingKv server;
 
     @BeforeAll
     static void start(@TempDir Path dir) {
-        server = RealServer.standaloneEmbedded(
-                dir, PORT, COORDINATOR_PORT, "--redis-port=" + REDIS_PORT);
+        server = EmbeddedRingKv.builder()
+                .directory(dir)
+                .options("--redis-port=" + REDIS_PORT)
+                .start();
     }
 
     @AfterAll
     static void stop() {
-        assertThat(server.stop(Tool.TIMEOUT)).as(server.logText()).isZero();
+        server.close();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void commands_get_the_replies_of_redis(int version) throws IOException {
-        RespTable.check(version == 2 ? PORT : REDIS_PORT, "commands|collections", version);
+        RespTable.check(version == 2 ? server.port() : REDIS_PORT, "commands|collections", version);
     }
 
     @ParameterizedTest
     @CsvSource({"MULTI, 2", "MULTI, 3", "SCRIPT, 2", "SCRIPT, 3"})
     void commands_get_the_same_replies_in_a_transaction_and_from_a_script(
             RespTable.Mode mode, int version) throws IOException {
-        RespTable.check(PORT, "commands|collections", version, mode);
+        RespTable.check(server.port(), "commands|collections", version, mode);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void functions_get_the_replies_of_redis(int version) throws IOException {
-        RespTable.check(PORT, "functions", version);
+        RespTable.check(server.port(), "functions", version);
     }
 
     @Test
     void commands_that_differ_from_redis_say_so() throws IOException {
-        RespTable.check(PORT, "here", 2);
+        RespTable.check(server.port(), "here", 2);
     }
 
     @Test
     void malformed_requests_get_the_replies_of_redis_on_both_ports() throws IOException {
-        RespTable.checkBytes(PORT, "bytes");
+        RespTable.checkBytes(server.port(), "bytes");
         RespTable.checkBytes(REDIS_PORT, "bytes");
     }
 
@@ -81,10 +84,15 @@ class RespInProcessTest {
                 "INFO"
             })
     void a_coordinator_names_a_node_to_redis_clients(String command) throws IOException {
-        try (RespWire wire = new RespWire(COORDINATOR_PORT)) {
+        try (Wire node = Wire.open(server.port());
+                RespWire wire =
+                        new RespWire(ViewCodec.decode(node.call("GET_VIEW").block())
+                                .coordinators()
+                                .get(0)
+                                .port())) {
             assertThat(wire.call(command.split(" ")))
                     .startsWith("-ERR this is a coordinator")
-                    .endsWith(" 127.0.0.1:" + PORT + "\r\n");
+                    .endsWith(" 127.0.0.1:" + server.port() + "\r\n");
         }
     }
 }

@@ -73,7 +73,7 @@ public final class Tool {
      *
      * @param home its {@code HOME}; paths in the arguments must be absolute
      */
-    static Result kv(Path home, String server, String input, String... arguments) {
+    public static Result kv(Path home, String server, String input, String... arguments) {
         List<String> words = new ArrayList<>(List.of("--server=" + server));
         words.addAll(Arrays.asList(arguments));
         return kv(home, input, words);

@@ -126,6 +126,15 @@ public final class Wire implements AutoCloseable {
         }
     }
 
+    /** Returns a counter of {@code STATS}. */
+    long counter(String name) throws IOException {
+        return call("STATS").items().stream()
+                .filter(item -> item.word(0).equals(name))
+                .map(item -> Long.parseLong(item.word(1)))
+                .findFirst()
+                .orElseThrow();
+    }
+
     @Override
     public void close() throws IOException {
         socket.close();

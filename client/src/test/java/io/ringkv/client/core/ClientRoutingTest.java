@@ -12,6 +12,7 @@ import io.ringkv.protocol.view.View;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Which server gets a request, also if some are unreachable. */
@@ -24,6 +25,36 @@ class ClientRoutingTest extends ClientCoreTestBase {
         servers.answer(Reply.value(new byte[] {1}));
         assertThat(outcomes).containsExactly("VALUE");
         assertThat(client.pendingCount()).isZero();
+    }
+
+    @Test
+    void onlyAReadAtLevelOneGoesToTheNearestReplica() {
+        client = newClient("n2:7");
+        servers.serve(
+                client,
+                FakeServers.viewOf(5, "n1", Map.of("n1", "eu/a", "n2", "us/a", "n3", "ap/a")));
+        Request read = Request.builder(Verb.GET)
+                .option(Option.LEVEL, "one")
+                .argument("k")
+                .build();
+        Request write = Request.builder(Verb.DELETE)
+                .option(Option.LEVEL, "one")
+                .argument("k")
+                .build();
+
+        submit(read, Route.PRIMARY, false);
+        submit(write, Route.PRIMARY, false);
+        get();
+        assertThat(servers.sent)
+                .extracting(FakeServers.Sent::address)
+                .containsExactly("n2:7", "n1:7", "n1:7");
+
+        servers.down.add("n2:7");
+        servers.disconnect("n2:7");
+        servers.advance(200);
+        assertThat(servers.sent)
+                .extracting(FakeServers.Sent::address)
+                .containsExactly("n1:7", "n1:7", "n1:7");
     }
 
     @Test

@@ -50,10 +50,24 @@ final class FakeServers implements Network {
     long now = 1_000;
 
     static View viewOf(long epoch, String primary) {
+        return viewOf(epoch, primary, Map.of());
+    }
+
+    static View viewOf(long epoch, String primary, Map<String, String> locations) {
         List<Member> members = new ArrayList<>();
         List<Disk> voters = new ArrayList<>();
         for (String id : List.of("n1", "n2", "n3")) {
-            members.add(new Member(id, "d" + id, 1, id, 7, "", 1, MemberState.UP, 0, false));
+            members.add(new Member(
+                    id,
+                    "d" + id,
+                    1,
+                    id,
+                    7,
+                    locations.getOrDefault(id, ""),
+                    1,
+                    MemberState.UP,
+                    0,
+                    false));
             voters.add(new Disk(id, "d" + id));
         }
         View.AssignedSlots all = new View.AssignedSlots(
@@ -179,10 +193,10 @@ final class FakeServers implements Network {
         if (coordinators.contains(address)) {
             return reply.with("role", "coordinator");
         }
+        Reply ofNode = reply.with("node", HostAndPort.parse(address).host());
         return !issuesSessions
-                ? reply.with("node", address)
-                : reply.with("node", address)
-                        .with("session", (1700 + now / 100_000_000_000L) + "-ab");
+                ? ofNode
+                : ofNode.with("session", (1700 + now / 100_000_000_000L) + "-ab");
     }
 
     @Override
