@@ -145,9 +145,7 @@ class DashboardTest {
     @Order(2)
     void a_coordinator_shows_the_totals_servers_hot_keys_and_moves_of_the_cluster()
             throws IOException {
-        assertThat(Tool.kv(cluster.dir(), node.address(), "", "rebalance", "pause")
-                        .exitCode())
-                .isZero();
+        assertThat(commands(cluster.coordinator(), "rebalance pause")).startsWith("OK");
         RealServer added = cluster.join();
         ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
         try {
@@ -209,6 +207,8 @@ class DashboardTest {
                 open URL/#commands
                 run $('lines').value = 'FLUSHALL\\nHGET user:1 name'; click('Run')
                 until /permission[^]*Ada/.test(text('replies'))
+                run $('lines').value = 'DRAIN n1'; click('Run')
+                until text('replies').includes('lacks the permission +drain')
                 """);
     }
 }

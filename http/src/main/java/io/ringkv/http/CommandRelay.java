@@ -13,16 +13,18 @@ import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.transport.ActorLoop;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Passes the commands of a coordinator's console on to a node. */
+/** Passes the commands of a coordinator's console on to a node, unless only a coordinator serves them. */
 public final class CommandRelay {
     /** Longer than a node lets the commands run, so that its more exact error arrives first. */
     private static final Duration TIMEOUT = Duration.ofSeconds(18);
 
     private static final int ATTEMPTS_MAX = 3;
+    private static final int FIRST_WORD_BYTES_MAX = 64;
 
     private final ActorLoop own;
     private final MemberClient client;
@@ -34,6 +36,9 @@ public final class CommandRelay {
 
     /** Always prefers the same node, because that one has the state of a {@code SCAN}. */
     public CompletableFuture<Reply> runAs(Request request) {
+        if (startsWithCoordinatorVerb(requireNonNull(request.value()))) {
+            return own.runAs(request);
+        }
         return own.submit(Request.of(Verb.GET_VIEW)).thenComposeAsync(reply -> {
             if (reply.isError()) {
                 return CompletableFuture.completedFuture(reply);
@@ -51,6 +56,13 @@ public final class CommandRelay {
             }
             return send(view.clusterId(), nodes, request);
         });
+    }
+
+    private static boolean startsWithCoordinatorVerb(byte[] lines) {
+        String start = new String(
+                lines, 0, Math.min(lines.length, FIRST_WORD_BYTES_MAX), StandardCharsets.US_ASCII);
+        Verb verb = Verb.named(start.strip().split("\\s", 2)[0]);
+        return verb != null && verb.side() == Verb.Side.COORDINATOR;
     }
 
     /** Tries the next node only if the first has certainly executed nothing. */

@@ -14,12 +14,6 @@ export const colourOf = node => COLOURS[cluster.nodes.findIndex(one => one.id ==
 export const isUp = node => !cluster.unreachable.has(node)
   && cluster.nodes.some(one => one.id === node && (one.state === 'UP' || one.state === 'DRAINING'));
 
-/** Whether the slots of a replica set are unavailable, or would be if one more node failed. */
-export function isUnavailable(list, failed = null) {
-  if (!cluster.canFailOver && (list.primary === failed || !isUp(list.primary))) return true;
-  return list.nodes.filter(node => node !== failed && isUp(node)).length <= list.nodes.length / 2;
-}
-
 export function swatch(node) {
   const made = element('span', null, { class: 'swatch' });
   made.style.background = colourOf(node);

@@ -1,5 +1,5 @@
 // The slots of database 0, clockwise from the top. The outer band has the primaries, the inner ones the other replicas.
-import { cluster, colourOf, isUnavailable, isUp, swatch } from './cluster.js';
+import { cluster, colourOf, isUp, swatch } from './cluster.js';
 import { byId, count, element, getJson, onSubmit } from './page.js';
 
 const SLOTS = 16384;
@@ -14,7 +14,11 @@ export const marked = { hovered: null, dead: null, slot: null };
 
 const angleOf = slot => 2 * Math.PI * (slot / SLOTS - 0.25);
 
-const waits = list => isUnavailable(list, marked.dead);
+/** Whether the slots are unavailable, or would be if the marked node failed. */
+function waits(list) {
+  if (!cluster.canFailOver && (list.primary === marked.dead || !isUp(list.primary))) return true;
+  return list.nodes.filter(node => node !== marked.dead && isUp(node)).length <= list.nodes.length / 2;
+}
 
 function arc(context, from, to, outer, width, colour) {
   context.beginPath();

@@ -1,5 +1,5 @@
 // A row for each node and coordinator.
-import { cluster, isUnavailable, isUp, rateAt, swatch } from './cluster.js';
+import { cluster, isUp, rateAt, swatch } from './cluster.js';
 import { button, byId, bytes, cell, count, duration, element } from './page.js';
 import { marked, showRing } from './ring.js';
 
@@ -55,12 +55,7 @@ function coordinatorRow(member) {
 function showSummary() {
   const nodes = cluster.nodes.filter(node => node.state !== 'REMOVED');
   const up = nodes.filter(node => isUp(node.id)).length;
-  const slotsWith = problem => {
-    const affected = new Set([...new Set(cluster.slots)].filter(list => list && problem(list)));
-    return cluster.slots.filter(list => affected.has(list)).length;
-  };
-  const underReplicated = slotsWith(list => !list.nodes.every(isUp));
-  const unavailable = slotsWith(isUnavailable);
+  const { 'under-replicated': underReplicated = 0, unavailable = 0 } = cluster.status;
   byId('summary').replaceChildren(...[
     [`${up} of ${nodes.length}`, 'nodes up', up < nodes.length && 'warn'],
     [count(underReplicated), 'under-replicated slots', underReplicated && 'warn'],

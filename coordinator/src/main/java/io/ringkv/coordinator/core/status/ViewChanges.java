@@ -60,19 +60,28 @@ public final class ViewChanges {
         Member old = change.slots().isEmpty()
                 ? null
                 : before.primaryOf(change.slots().first());
-        Member current = old == null ? null : after.member(old.id());
-        if (old == null
-                || current == null
-                || !current.isUp()
-                || current.incarnation() != old.incarnation()) {
-            return "failover of";
+        if (old == null || old.id().equals(change.node())) {
+            return "new term for";
         }
-        return old.id().equals(change.node()) ? "new term for" : "new primaries for";
+        Member current = after.member(old.id());
+        boolean isAlive =
+                current != null && current.isUp() && current.incarnation() == old.incarnation();
+        return isAlive ? "new primaries for" : "failover of";
     }
 
-    private static String phrase(MetadataRecord record) {
+    private String registration(Member member) {
+        Member old = before.member(member.id());
+        if (old == null || old.state() != member.state()) {
+            return member.node() + " is " + member.state();
+        }
+        return old.incarnation() == member.incarnation()
+                ? "node settings updated"
+                : member.node() + " has restarted";
+    }
+
+    private String phrase(MetadataRecord record) {
         if (record instanceof MetadataRecord.MemberRegistered registered) {
-            return registered.member().node() + " is " + registered.member().state();
+            return registration(registered.member());
         }
         if (record instanceof MetadataRecord.MemberStateChanged changed) {
             return Shards.nodeOf(changed.id()) + " is " + changed.state();

@@ -3,9 +3,11 @@ package io.ringkv.coordinator.core.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
+import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.MetadataRecord.PrimariesChanged;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
@@ -31,6 +33,14 @@ class ViewChangesTest {
     void theDeathOfAPrimaryIsAFailover() {
         assertThat(describe(new MetadataRecord.MemberStateChanged("n1", MemberState.DOWN), toN2))
                 .isEqualTo("n1 is DOWN; failover of " + ofN1.size() + " slots");
+    }
+
+    @Test
+    void aQuickRestartIsNoFailover() {
+        Decision restart = cluster.membership.register(
+                Cluster.registration("n1", 9, "d1").option(Option.PREVIOUS, 1).build(), false);
+        assertThat(describe(restart.records().toArray(MetadataRecord[]::new)))
+                .isEqualTo("n1 has restarted; new term for " + ofN1.size() + " slots");
     }
 
     @Test
