@@ -10,6 +10,8 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.ringkv.http.metrics.MetricSource;
+import io.ringkv.http.metrics.Metrics;
 import io.ringkv.protocol.Port;
 import io.ringkv.transport.IoThread;
 import io.ringkv.transport.process.Address;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
+import io.ringkv.http.console.MemberClient;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -132,12 +133,12 @@ public final class MembersEndpoint implements Endpoint {
                 }));
     }
 
-    private static MemberQueries.Target target(View view, String host, int port) {
-        return new MemberQueries.Target(view.clusterId(), host, port, MEMBER_TIMEOUT);
+    private static MemberClient.Target target(View view, String host, int port) {
+        return new MemberClient.Target(view.clusterId(), host, port, MEMBER_TIMEOUT);
     }
 
     private Member ask(
-            String id, String role, MemberQueries.Target target, Map<String, Request> requests) {
+            String id, String role, MemberClient.Target target, Map<String, Request> requests) {
         Map<String, CompletableFuture<Reply>> replies = new LinkedHashMap<>();
         requests.forEach((name, request) -> replies.put(name, client.send(target, request)));
         return new Member(id, role, target.host() + ":" + target.port(), replies);

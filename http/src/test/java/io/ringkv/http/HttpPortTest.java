@@ -3,6 +3,8 @@ package io.ringkv.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.http.metrics.LoopMetrics;
+import io.ringkv.http.metrics.RequestMetrics;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;

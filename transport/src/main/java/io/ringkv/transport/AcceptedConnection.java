@@ -38,11 +38,9 @@ final class AcceptedConnection extends PausableConnection {
     /** Netty's largest read, plus the unread remainder of the previous read. */
     private static final int READ_BYTES_MAX = 128 << 10;
 
-    private final Connections owner;
     private final ReplyClock clock;
 
     private final boolean loopback;
-    private final String clientAddress;
     private final String peer;
     private final Limits nodeLimits;
     private final ProtocolNegotiator negotiator;
@@ -51,6 +49,7 @@ final class AcceptedConnection extends PausableConnection {
     private final InputBudget.Share inputShare;
     private final Responder responder;
     private final Pipeline pipeline;
+    private final TransportRequests transportRequests;
     private long lastRequestAt = System.nanoTime();
     private long serverHelloSequence = -1;
     private boolean isServer;
@@ -58,11 +57,10 @@ final class AcceptedConnection extends PausableConnection {
     AcceptedConnection(
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
         super(id, owner);
-        this.owner = owner;
         this.clock = owner.turns().clock();
         this.loopback = channel.remoteAddress() instanceof InetSocketAddress from
                 && from.getAddress().isLoopbackAddress();
-        this.clientAddress = Sockets.text(channel.remoteAddress());
+        String clientAddress = Sockets.text(channel.remoteAddress());
         this.peer = "from " + clientAddress;
         this.nodeLimits = nodeLimits;
         this.inputShare = owner.inputBudget().share(this);
@@ -75,6 +73,8 @@ final class AcceptedConnection extends PausableConnection {
                 owner.clientCounts());
         this.responder = new Responder(this, owner, negotiator, limits, clientAddress);
         this.pipeline = responder.pipeline();
+        this.transportRequests =
+                new TransportRequests(this, owner, admission.login(), clientAddress, loopback);
     }
 
     @Override
@@ -248,28 +248,7 @@ final class AcceptedConnection extends PausableConnection {
             closeAfterReplies();
             return;
         }
-        if (request.verb().secret() && !isServer) {
-            servePasswordRequest(sequence, request);
-            return;
-        }
-        if (request.verb() == Verb.RUN_AS && isServer) {
-            owner.inProcess().runAs(request, reply -> sendReply(sequence, reply));
-            return;
-        }
-        NodeWideRequests nodeWide = owner.shards().handlerOf(request);
-        if (nodeWide != null) {
-            var unused = nodeWide.execute(request)
-                    .thenAcceptAsync(
-                            reply -> turns().input(any -> sendReply(sequence, reply)),
-                            owner.loop());
-            return;
-        }
-        Reply local = owner.localReplies().replyTo(request, loopback || isServer);
-        if (local != null) {
-            sendReply(sequence, local);
-            if (request.verb() == Verb.QUIT) {
-                closeAfterReplies();
-            }
+        if (transportRequests.tryServe(sequence, request, isServer)) {
             return;
         }
         if (Admission.isServerHello(request)) {
@@ -292,25 +271,6 @@ final class AcceptedConnection extends PausableConnection {
         if (isInputClosed()) {
             cancelWait();
         }
-    }
-
-    /**
-     * Stops reading until the password request has finished, because its result determines the permissions of the next
-     * request.
-     */
-    private void servePasswordRequest(long sequence, Request request) {
-        blockReading();
-        String host = clientAddress.substring(0, Math.max(0, clientAddress.lastIndexOf(':')));
-        owner.passwordRequests().handle(admission.login(), request, host, next -> {
-            unblockReading();
-            if (next instanceof Request hashedRequest && !closing()) {
-                turns().input(actor ->
-                        actor.request(System.nanoTime(), id(), sequence, hashedRequest));
-            } else if (next instanceof Refusal refusal && refusal.reply() != null) {
-                sendReply(sequence, refusal.reply());
-            }
-            checkResume();
-        });
     }
 
     private void refuse(Refusal refusal) {

@@ -1,11 +1,9 @@
 package io.ringkv.client.inline;
 
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Push;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.transport.AddressOrder;
 import io.ringkv.transport.tls.ClientTls;
 
@@ -28,7 +26,7 @@ import java.util.function.Consumer;
  * An event loop that runs one client on the caller's thread, with the JDK's own sockets. It runs only while the caller
  * waits, and then handles whatever arrived meanwhile. It suits programs that send one request at a time.
  */
-public final class CallerLoop implements Network, AutoCloseable {
+public final class CallerLoop implements ClientNetwork, AutoCloseable {
     private static final long TICK_MILLIS = Actor.TICK_NANOS / 1_000_000;
 
     private final Selector selector;
@@ -175,20 +173,5 @@ public final class CallerLoop implements Network, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    @Override
-    public void sendReply(long connection, long sequence, Reply reply) {
-        throw new IllegalStateException("a client receives no requests");
-    }
-
-    @Override
-    public void allowOutOfOrderReplies(long connection) {
-        throw new IllegalStateException("a client receives no requests");
-    }
-
-    @Override
-    public void push(long connection, Push push) {
-        throw new IllegalStateException("a client receives no requests");
     }
 }

@@ -14,7 +14,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientActor;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -51,7 +51,7 @@ public final class BlockingCalls implements ClientActor {
 
     private final ClientCore core;
     private final ClientSettings settings;
-    private final Network network;
+    private final ClientNetwork network;
     private final Set<BlockingCall> calls = new LinkedHashSet<>();
     private final Map<Long, BlockingCall> byConnection = new HashMap<>();
 
@@ -63,7 +63,7 @@ public final class BlockingCalls implements ClientActor {
     /** The time of the current event, for the callbacks of the core. */
     private long eventTime;
 
-    public BlockingCalls(ClientCore core, ClientSettings settings, Network network) {
+    public BlockingCalls(ClientCore core, ClientSettings settings, ClientNetwork network) {
         this.core = core;
         this.settings = settings;
         this.network = network;
@@ -280,7 +280,7 @@ public final class BlockingCalls implements ClientActor {
             if (call.state == State.PAUSED && call.dueAt <= now) {
                 attempt(now, call);
             } else if (call.state != State.LOCATING && call.dueAt <= now) {
-                broken(now, call, Network.TIMEOUT_REASON);
+                broken(now, call, ClientNetwork.TIMEOUT_REASON);
             }
         }
         while (!idle.isEmpty() && now - idle.getLast().since > IDLE_NANOS_MAX) {
@@ -297,7 +297,7 @@ public final class BlockingCalls implements ClientActor {
         Set<HostAndPort> nodes = new LinkedHashSet<>();
         for (BlockingCall call : List.copyOf(calls)) {
             if (call.state == State.SENT && call.unansweredProbes++ >= UNANSWERED_PROBES_MAX) {
-                broken(now, call, Network.TIMEOUT_REASON);
+                broken(now, call, ClientNetwork.TIMEOUT_REASON);
             } else if (call.state == State.SENT) {
                 nodes.add(Objects.requireNonNull(call.address));
             }

@@ -4,7 +4,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ final class Calls implements Links.Listener {
     private boolean viewChanged;
     private boolean redispatching;
 
-    Calls(ClientSettings settings, Network network, RandomGenerator random) {
+    Calls(ClientSettings settings, ClientNetwork network, RandomGenerator random) {
         this.settings = settings;
         links = new Links(settings, network, random, this);
         routing = new Routing(settings.seeds(), links);
@@ -303,7 +303,7 @@ final class Calls implements Links.Listener {
         link.forget(call);
         lost(now, call, link.address());
         if (silent && link.state == Link.State.READY && !link.awaitsPasswordHash()) {
-            links.fail(now, link, Network.TIMEOUT_REASON);
+            links.fail(now, link, ClientNetwork.TIMEOUT_REASON);
         }
     }
 

@@ -5,7 +5,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientActor;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.view.Member;
@@ -45,7 +45,7 @@ public final class ChangeSubscriber implements ClientActor {
         void refused(Reply refusal);
     }
 
-    private final Network network;
+    private final ClientNetwork network;
     private final RandomGenerator random;
     private final ClientSettings settings;
     private final Request follow;
@@ -69,7 +69,7 @@ public final class ChangeSubscriber implements ClientActor {
      */
     public ChangeSubscriber(
             ClientSettings settings,
-            Network network,
+            ClientNetwork network,
             RandomGenerator random,
             Request follow,
             byte @Nullable [] cursor,

@@ -2,7 +2,7 @@ package io.ringkv.client.core;
 
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.ClientActor;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 public final class ClientCore implements ClientActor {
     private final Calls calls;
 
-    public ClientCore(ClientSettings settings, Network network, RandomGenerator random) {
+    public ClientCore(ClientSettings settings, ClientNetwork network, RandomGenerator random) {
         calls = new Calls(settings, network, random);
     }
 

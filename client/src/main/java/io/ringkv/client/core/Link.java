@@ -1,6 +1,6 @@
 package io.ringkv.client.core;
 
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,9 @@ final class Link {
 
     /** Whether the server may merely be slow: it has neither refused nor closed the last connection. */
     boolean maybeSlow() {
-        return failures == 0 ? state != State.CLOSED : lastError.equals(Network.TIMEOUT_REASON);
+        return failures == 0
+                ? state != State.CLOSED
+                : lastError.equals(ClientNetwork.TIMEOUT_REASON);
     }
 
     /** Whether the server may be hashing a password, during which it reads no other request of this connection. */
@@ -67,7 +69,7 @@ final class Link {
 
     /** Returns why no reply has come from this address. */
     String unreachableReason() {
-        String why = maybeSlow() ? Network.TIMEOUT_REASON : lastError;
+        String why = maybeSlow() ? ClientNetwork.TIMEOUT_REASON : lastError;
         return failures > 1 ? why + ", " + failures + " tries" : why;
     }
 

@@ -5,7 +5,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ final class Links {
     private static final long RETRY_MAX_NANOS = 2_000_000_000L;
 
     private final ClientSettings settings;
-    private final Network network;
+    private final ClientNetwork network;
     private final Backoff backoff;
     private final Listener listener;
     private final Map<HostAndPort, Link> links = new TreeMap<>();
@@ -60,7 +60,11 @@ final class Links {
     private List<HostAndPort> cachedServers = List.of();
     private long lastTag;
 
-    Links(ClientSettings settings, Network network, RandomGenerator random, Listener listener) {
+    Links(
+            ClientSettings settings,
+            ClientNetwork network,
+            RandomGenerator random,
+            Listener listener) {
         this.settings = settings;
         this.network = network;
         this.backoff = new Backoff(random, RETRY_INITIAL_NANOS, RETRY_MAX_NANOS);
@@ -261,7 +265,7 @@ final class Links {
     void tick(long now) {
         for (Link link : new ArrayList<>(links.values())) {
             if (link.connectDeadline <= now) {
-                fail(now, link, Network.TIMEOUT_REASON);
+                fail(now, link, ClientNetwork.TIMEOUT_REASON);
             }
         }
         if (session.claimRenewal(now)) {

@@ -1,11 +1,10 @@
 package io.ringkv.client.core;
 
-import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
@@ -29,7 +28,7 @@ import java.util.TreeSet;
  * A fake network of servers. HELLO and GET_VIEW get their replies at once; other requests wait for the test to reply.
  * Addresses in {@code down} refuse connections; those in {@code silent} never respond.
  */
-final class FakeServers implements Network {
+final class FakeServers implements ClientNetwork {
     record Sent(long connection, String address, Request request) {}
 
     final List<Sent> sent = new ArrayList<>();
@@ -202,20 +201,5 @@ final class FakeServers implements Network {
     @Override
     public void close(long connection) {
         open.remove(connection);
-    }
-
-    @Override
-    public void sendReply(long connection, long sequence, Reply reply) {
-        throw new AssertionError("a client sends no replies");
-    }
-
-    @Override
-    public void allowOutOfOrderReplies(long connection) {
-        throw new AssertionError("a client sends no replies");
-    }
-
-    @Override
-    public void push(long connection, Push push) {
-        throw new AssertionError("a client pushes nothing");
     }
 }

@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.core.CoordinatorCore;
-import io.ringkv.http.MetricSource;
-import io.ringkv.http.Metrics;
+import io.ringkv.http.metrics.MetricSource;
+import io.ringkv.http.metrics.Metrics;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -2,7 +2,6 @@ package io.ringkv.protocol.actor;
 
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Member;
@@ -13,18 +12,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * The network operations available to an {@link Actor}. No call blocks, and none fails: a connection that cannot be
- * opened or used is reported through {@link Actor#disconnected}. Messages on a closed connection are dropped.
- * Everything sent during an event loop turn is flushed together at its end.
- */
-public interface Network {
-    /** The reason for a connection that timed out, as opposed to one that was refused. */
-    String TIMEOUT_REASON = "it does not answer";
-
-    /** Opens a connection; {@link Actor#connected} or {@link Actor#disconnected} reports the result. */
-    long connect(String host, int port);
-
+/** The network of a server, which also accepts connections and knows of shards. */
+public interface Network extends ClientNetwork {
     /** Opens a connection to a member of this view. The address alone suffices for a node with one shard. */
     default long connect(Member to, View view) {
         return to.shard() > 0 || view.shardsOf(to.id()).size() > 1
@@ -41,9 +30,6 @@ public interface Network {
     default long connectInProcess(int shard) {
         throw new UnsupportedOperationException("this process has no shards");
     }
-
-    /** Sends a request on a connection that the actor opened. */
-    void request(long connection, Request request);
 
     /** Sends the reply to the request of this connection and sequence, exactly once, with the request's tag. */
     void sendReply(long connection, long sequence, Reply reply);
@@ -104,7 +90,4 @@ public interface Network {
     default void enforceUsers(Users users) {
         // A process that accepts no connections does not need the users.
     }
-
-    /** Closes a connection once its buffered output has been written. */
-    void close(long connection);
 }

@@ -1,16 +1,16 @@
 package io.ringkv.node.server;
 
-import io.ringkv.http.CertificateMetrics;
 import io.ringkv.http.ClusterEndpoint;
 import io.ringkv.http.CommandsEndpoint;
 import io.ringkv.http.FollowEndpoint;
 import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.KeyEndpoint;
-import io.ringkv.http.LoopMetrics;
-import io.ringkv.http.MemberClient;
 import io.ringkv.http.MembersEndpoint;
-import io.ringkv.http.RequestMetrics;
+import io.ringkv.http.console.MemberClient;
+import io.ringkv.http.metrics.CertificateMetrics;
+import io.ringkv.http.metrics.LoopMetrics;
+import io.ringkv.http.metrics.RequestMetrics;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.transport.ActorLoop;

@@ -1,7 +1,7 @@
 package io.ringkv.node.server;
 
-import io.ringkv.http.MetricSource;
-import io.ringkv.http.Metrics;
+import io.ringkv.http.metrics.MetricSource;
+import io.ringkv.http.metrics.Metrics;
 import io.ringkv.node.store.DiskSpace;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;

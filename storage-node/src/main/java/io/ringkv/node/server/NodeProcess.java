@@ -1,7 +1,7 @@
 package io.ringkv.node.server;
 
-import io.ringkv.http.HistorySampler;
 import io.ringkv.http.HttpPort;
+import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.Reply;

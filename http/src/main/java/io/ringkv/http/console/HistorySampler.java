@@ -1,4 +1,4 @@
-package io.ringkv.http;
+package io.ringkv.http.console;
 
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;

@@ -1,4 +1,4 @@
-package io.ringkv.http;
+package io.ringkv.http.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.ringkv.http;
+package io.ringkv.http.metrics;
 
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -117,7 +117,7 @@ public final class Metrics {
         return this;
     }
 
-    List<MetricSnapshot> snapshots() {
+    public List<MetricSnapshot> snapshots() {
         return all;
     }
 }

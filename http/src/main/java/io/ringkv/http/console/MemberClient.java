@@ -1,4 +1,4 @@
-package io.ringkv.http;
+package io.ringkv.http.console;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -12,11 +12,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends the console's requests to other servers. It connects as a server, so the caller must check the user's permissions. */
 public final class MemberClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberClient.class);
+
+    /** Each timeout has a connection of its own, because a request that times out closes it. */
+    public record Target(String cluster, String host, int port, Duration timeout) {}
 
     private final String secret;
     private final ServerTls tls;
@@ -41,7 +45,7 @@ public final class MemberClient implements AutoCloseable {
     }
 
     /** The reply is an error if the server cannot be reached; its class tells whether the request was sent. */
-    CompletableFuture<Reply> send(MemberQueries.Target target, Request request) {
+    public CompletableFuture<Reply> send(Target target, Request request) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         loop().execute(actor ->
                 ((MemberQueries) actor).send(System.nanoTime(), target, request, reply));

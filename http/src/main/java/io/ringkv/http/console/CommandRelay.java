@@ -1,4 +1,4 @@
-package io.ringkv.http;
+package io.ringkv.http.console;
 
 import static java.util.Objects.requireNonNull;
 
@@ -69,7 +69,7 @@ public final class CommandRelay {
     private CompletableFuture<Reply> send(String cluster, List<Member> nodes, Request request) {
         Member node = nodes.get(0);
         return client.send(
-                        new MemberQueries.Target(cluster, node.host(), node.port(), TIMEOUT),
+                        new MemberClient.Target(cluster, node.host(), node.port(), TIMEOUT),
                         request)
                 .thenCompose(reply -> reply.errorClass() == ErrorClass.RETRY && nodes.size() > 1
                         ? send(cluster, nodes.subList(1, nodes.size()), request)

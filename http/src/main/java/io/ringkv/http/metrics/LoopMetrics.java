@@ -1,4 +1,4 @@
-package io.ringkv.http;
+package io.ringkv.http.metrics;
 
 import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.process.Version;

@@ -1,13 +1,13 @@
-package io.ringkv.http;
+package io.ringkv.http.console;
 
+import io.ringkv.http.console.MemberClient.Target;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,9 +21,6 @@ final class MemberQueries implements Actor {
     private static final long HANDSHAKE_NANOS_MAX = 3_000_000_000L;
     private static final long IDLE_NANOS_MAX = 30_000_000_000L;
     private static final int PENDING_MAX = 256;
-
-    /** Each timeout has a connection of its own, because a request that times out closes it. */
-    record Target(String cluster, String host, int port, Duration timeout) {}
 
     private record Query(Request request, long sentAt, CompletableFuture<Reply> reply) {}
 
@@ -40,17 +37,17 @@ final class MemberQueries implements Actor {
         }
 
         long timeoutNanos() {
-            return isReady ? target.timeout.toNanos() : HANDSHAKE_NANOS_MAX;
+            return isReady ? target.timeout().toNanos() : HANDSHAKE_NANOS_MAX;
         }
     }
 
-    private final Network network;
+    private final ClientNetwork network;
     private final Function<String, Request> helloForCluster;
     private final Map<Target, Long> connections = new HashMap<>();
     private final Map<Long, Link> links = new HashMap<>();
     private long lastTag;
 
-    MemberQueries(Network network, Function<String, Request> helloForCluster) {
+    MemberQueries(ClientNetwork network, Function<String, Request> helloForCluster) {
         this.helloForCluster = helloForCluster;
         this.network = network;
     }
@@ -58,7 +55,7 @@ final class MemberQueries implements Actor {
     /** The reply is an error if the server does not answer in time. */
     void send(long now, Target target, Request request, CompletableFuture<Reply> reply) {
         long connection =
-                connections.computeIfAbsent(target, to -> network.connect(to.host, to.port));
+                connections.computeIfAbsent(target, to -> network.connect(to.host(), to.port()));
         Link link = links.computeIfAbsent(connection, absent -> new Link(target));
         if (link.pending.size() == PENDING_MAX) {
             reply.complete(
@@ -78,7 +75,7 @@ final class MemberQueries implements Actor {
     public void connected(long now, long connection) {
         Link link = links.get(connection);
         if (link != null) {
-            network.request(connection, helloForCluster.apply(link.target.cluster));
+            network.request(connection, helloForCluster.apply(link.target.cluster()));
         }
     }
 
@@ -121,7 +118,7 @@ final class MemberQueries implements Actor {
                 ended.add(connection);
             }
         });
-        ended.forEach(connection -> drop(connection, Network.TIMEOUT_REASON));
+        ended.forEach(connection -> drop(connection, ClientNetwork.TIMEOUT_REASON));
     }
 
     private void drop(long connection, String reason) {
