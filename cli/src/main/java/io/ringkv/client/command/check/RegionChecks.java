@@ -54,7 +54,15 @@ final class RegionChecks {
     }
 
     private void checkKnown(Coordinator coordinator) {
-        if (regionOf(coordinator).isEmpty()) {
+        if (!regionOf(coordinator).isEmpty()) {
+            return;
+        }
+        if (view.coordinators().size() < 3) {
+            findings.add(Finding.wrong(
+                    "coordinator " + coordinator.id(),
+                    "the loss of its region would leave no majority of the coordinators, and so no failover",
+                    "run coordinators in three regions"));
+        } else {
             findings.add(
                     Finding.note(
                             "coordinator " + coordinator.id(),

@@ -95,10 +95,19 @@ class RegionChecksTest {
     }
 
     @Test
+    void oneCoordinatorIsTooFewWhereverItRuns() {
+        nodesAt("eu/a", "us/a", "ap/a");
+        assertThat(findings(Finding.Level.WRONG, "elsewhere"))
+                .singleElement()
+                .asString()
+                .endsWith("no failover");
+    }
+
+    @Test
     void serversWithoutAKnownRegionAreReported() {
         nodesAt("eu/a", "us/a", "a");
         assertThat(problems()).containsExactly("regions: some nodes have no region");
-        assertThat(findings(Finding.Level.NOTE, "elsewhere"))
+        assertThat(findings(Finding.Level.NOTE, "n1", "n2", "elsewhere"))
                 .singleElement()
                 .asString()
                 .startsWith("coordinator c-elsewhere");
