@@ -44,6 +44,7 @@ class DashboardTest {
                         XADD log 1-1 level info
                         CALL SET %s v
                         SETRANGE big 500000 x
+                        SETRANGE big 65535 €
                         """.formatted(MARKUP, MARKUP))).doesNotContain("ERR");
     }
 
@@ -102,11 +103,17 @@ class DashboardTest {
                 until text('keys').includes('tags') && !text('keys').includes('jobs')
                 run click('Find big keys')
                 until /string\\sbig/.test($('keys').tBodies[0].rows[0].innerText) && /^The biggest of 7 keys$/.test(text('search-status'))
+                run click('big')
+                until !$('more-elements').hidden
+                run $('more-elements').click()
+                until $('elements').textContent.includes('€')
                 open URL/#commands
                 run $('lines').value = 'SELECT 2'; click('Run')
                 until $('prompt-database').value === '2'
-                run $('lines').value = 'MULTI\\nINCRBY n 41\\nINCR n\\nEXEC'; click('Run')
+                run for (const line of ['MULTI', 'INCRBY n 41', 'INCR n', 'EXEC']) { $('lines').value += line; click('Run') }
                 until text('replies').includes('* 2 42')
+                run $('lines').value = 'SCAN 0'; click('Run')
+                until text('replies').includes('* 2.1 n')
                 """);
         assertThat(commands("GET --db=2 n")).contains("42");
     }

@@ -8,6 +8,9 @@ const FOLD_MS = 60000;
 /** A node's own report of a change that a coordinator reports too. */
 const REPEATED_BY_NODE = /^(shard \d+: )?(epoch \d+: primary of|registered with a coordinator)/;
 
+/** Without it, the events of a node's shards fold into one. */
+const SHARD_SUFFIX = /(?<=^[\w.-]+)@\d+/;
+
 const time = at => cell(new Date(at).toLocaleTimeString('en-GB'), 'soft');
 const all = list => cluster.members.flatMap(member => (member[list] ?? []).map(item => ({ ...item, member })));
 
@@ -20,7 +23,7 @@ function folded() {
     const [prefix = '', epoch] = /^epoch (\d+): /.exec(event.text) ?? [];
     if (epoch && epochs.has(event.text)) continue;
     epochs.add(event.text);
-    const text = event.text.slice(prefix.length);
+    const text = event.text.slice(prefix.length).replace(SHARD_SUFFIX, '');
     const pattern = `${epoch ? '' : event.member.id} ${text.replace(/\b\d+\b/g, '#')}`;
     const group = latest.get(pattern);
     if (group && group.first - event.at < FOLD_MS) {

@@ -10,7 +10,7 @@ const STATES = {
 const UNREACHABLE = ['▲ unreachable', 'warn'];
 
 const usage = (used, all) => cell([element('meter', null, { value: used / all, high: 0.85, optimum: 0 }), `${bytes(used)} of ${bytes(all)}`]);
-const heap = member => member?.process?.['heap-used'] ? usage(member.process['heap-used'], member.process['heap-max']) : cell();
+const heap = (member, used) => used ? usage(used, member.process['heap-max']) : cell();
 const detail = text => element('small', ` ${text}`, { class: 'soft' });
 
 function processCells(member) {
@@ -35,7 +35,7 @@ function nodeRow(node) {
     ...processCells(member),
     cell(sample && count(rateAt(member.history, member.history.length - 1)), 'number'),
     cell(count(node.primaries), 'number'),
-    heap(member),
+    heap(member, sample?.['heap-bytes']),
     sample ? usage(sample['disk-bytes'], sample['disk-bytes'] + sample['disk-free-bytes']) : cell(),
     cell(isUp(node.id) ? dies : null),
   ]);
@@ -48,7 +48,7 @@ function coordinatorRow(member) {
   const [state, kind] = member.error ? UNREACHABLE : [member.moves ? '● leader' : '● follower', 'good'];
   return element('tr', [
     cell([member.id, detail('coordinator')]), element('td', state, { class: kind, title: member.error ?? '' }), cell(member.address),
-    ...processCells(member), cell(), cell(), heap(member), cell(), cell(),
+    ...processCells(member), cell(), cell(), heap(member, member.process?.['heap-used']), cell(), cell(),
   ]);
 }
 

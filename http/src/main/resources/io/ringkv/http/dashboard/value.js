@@ -19,7 +19,10 @@ const range = (command, rows, ...options) => async (run, from = 0) => {
 const TYPES = {
   string: ['STRLEN', async (run, from = 0) => {
     const part = await run('GETRANGE', from, from + STRING_PAGE - 1);
-    return [[[show(part)]], part.length < STRING_PAGE ? null : from + STRING_PAGE];
+    if (part.length < STRING_PAGE) return [[[show(part)]], null];
+    // The last character may be incomplete, so it goes to the next page.
+    const end = Math.max(STRING_PAGE - 4, part.findLastIndex(byte => (byte & 0xc0) !== 0x80));
+    return [[[show(part.subarray(0, end))]], from + end];
   }],
   hash: ['HLEN', scan('HSCAN', pairs)],
   set: ['SCARD', scan('SSCAN', words => words.map(word => [show(word)]))],
