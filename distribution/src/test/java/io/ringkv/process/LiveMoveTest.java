@@ -31,6 +31,7 @@ class LiveMoveTest extends SharedClusterTestBase {
             "MSET {a}x # {a}y #",
             "INCRBYFLOAT {c}float 0.5",
             "HINCRBY {b}hash f# 3",
+            "HINCRBYFLOAT {b}hash float 0.5",
             "RPUSH {c}queue a# b#",
             "BLMOVE {c}queue {c}done LEFT RIGHT 1",
             "SADD {a}set a# b#",
@@ -102,11 +103,15 @@ class LiveMoveTest extends SharedClusterTestBase {
         return load.exitValue();
     }
 
-    /** The stream alone must have made both sides equal, so the comparison repairs nothing. */
-    private void finish(Process load) throws IOException, InterruptedException {
+    private int pressEnter(Process load) throws IOException, InterruptedException {
         load.getOutputStream().write('\n');
         load.getOutputStream().flush();
-        assertThat(exitCode(load)).as(output()).isZero();
+        return exitCode(load);
+    }
+
+    /** The stream alone must have made both sides equal, so the comparison repairs nothing. */
+    private void finish(Process load) throws IOException, InterruptedException {
+        assertThat(pressEnter(load)).as(output()).isZero();
         assertThat(output())
                 .contains("pass 1: wrote 0 keys", "equal")
                 .doesNotContain("pass 2", "has failed");
@@ -173,10 +178,13 @@ class LiveMoveTest extends SharedClusterTestBase {
             write(redis, 4, 0, 50);
             source.call("CLIENT", "KILL", "TYPE", "replica");
             write(redis, 4, 50, 100);
-            cluster.nodes().get(1).kill9();
+            // The only server that the command was given.
+            node.kill9();
             write(redis, 0, 100, 200);
-            cluster.startAll();
             finish(load);
+        } finally {
+            cluster.startAll();
+            cluster.awaitHealthy();
         }
         assertThat(output()).contains("reconnecting");
         assertEqual(0);
@@ -212,6 +220,59 @@ class LiveMoveTest extends SharedClusterTestBase {
         finish(load);
         assertThat(output()).contains("3 Redis server");
         assertEqual(0);
+
+        try (SeededCollections first = new SeededCollections(servers.get(0).port(), 0);
+                SeededCollections second = new SeededCollections(servers.get(1).port(), 0)) {
+            first.call("CLUSTER", "SETSLOT", 7, "MIGRATING", second.call("CLUSTER", "MYID"));
+        }
+        Tool.Result refused = Tool.kv(
+                dir,
+                node.address(),
+                "",
+                "load",
+                "--timeout=60s",
+                "--final",
+                "--from-redis",
+                servers.get(2).address());
+        assertThat(refused.exitCode()).isEqualTo(4);
+        assertThat(refused.err()).contains("is migrating slot 7");
+    }
+
+    @Test
+    void theComparisonDeletesAWrongResultButNoOtherKeyAndFailsOnAValueThatGrewTooLarge()
+            throws Exception {
+        RealRedis redis = redis("redis-server-8.8");
+        try (SeededCollections source = new SeededCollections(redis.port(), 0);
+                SeededCollections later = new SeededCollections(redis.port(), 1);
+                SeededCollections target = new SeededCollections(node.port(), 0)) {
+            List.of("{a}all", "{a}active", "{a}idle")
+                    .forEach(key -> source.call("SADD", key, "u1"));
+            target.call("SADD", "{a}foreign", "u2");
+            Process load = start(redis.address(), "--among-others");
+            awaitSnapshot(load);
+            // As if it had expired here before its renewal arrived.
+            target.call("DEL", "{a}active");
+            source.call("SDIFFSTORE", "{a}idle", "{a}all", "{a}active", "{a}foreign");
+            later.call("SETBIT", "visitors", 20_000_000, 1);
+
+            assertThat(pressEnter(load)).as(output()).isEqualTo(4);
+            assertThat(output()).contains("cannot take visitors in database 1: value longer");
+            assertThat(target.content()).containsOnlyKeys("{a}all", "{a}active", "{a}foreign");
+        }
+    }
+
+    @Test
+    void aMoveThatNobodyCouldEndIsRefused() {
+        Tool.Result refused = Tool.run(
+                dir,
+                "",
+                "sh",
+                "-c",
+                "\"$0\" load --server=$1 --live --from-redis $1 </dev/null",
+                Tool.KV,
+                node.address());
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err()).contains("has no stdin");
     }
 
     @Test

@@ -133,6 +133,26 @@ class RdbFilesTest extends SharedClusterTestBase {
     }
 
     @Test
+    void functionLibrariesAreAlsoCopiedWithoutASnapshot() throws IOException {
+        try (RealRedis redis = new RealRedis(REDIS_8, List.of());
+                SeededCollections source = new SeededCollections(redis.port(), 0);
+                SeededCollections target = new SeededCollections(node.port(), 0)) {
+            source.call("FUNCTION", "LOAD", LIBRARY);
+            Tool.Result copied = Tool.kv(
+                    dir,
+                    node.address(),
+                    "",
+                    "load",
+                    "--timeout=60s",
+                    "--final",
+                    "--from-redis",
+                    redis.address());
+            assertThat(copied.exitCode()).as(copied.err()).isZero();
+            assertThat(target.call("FCALL", "answer", 0)).hasToString("42");
+        }
+    }
+
+    @Test
     void redisAndValkeyLoadAnExportAndTakeTheValuesOfDump() throws IOException {
         try (SeededCollections first = new SeededCollections(node.port(), 0);
                 SeededCollections other = new SeededCollections(node.port(), 3)) {

@@ -54,7 +54,7 @@ public record KeySpec(
     }
 
     /** Adds the keys to a list. An invalid number of keys is left to the command to report. */
-    void addKeys(List<byte[]> words, List<byte[]> keys) {
+    public void addKeys(List<byte[]> words, List<byte[]> keys) {
         if (keyword != null) {
             addKeysAfter(keyword, words, keys);
             return;

@@ -61,7 +61,7 @@ final class BackupSnapshot implements AutoCloseable {
             pageTimeout = LargeValues.timeout(options.requestTimeout(), cluster);
             mayHaveCollections = cluster.view().format() >= Formats.COLLECTIONS;
         }
-        client = options.connect("kv-backup");
+        client = Cluster.connect(options, "kv-backup");
         timeout = options.requestTimeout();
         try {
             beginReply = await(client.request(

@@ -93,7 +93,7 @@ final class Restorer {
                         throw new CommandException(code, why + "; " + RETRY_HINT);
                     }
                 });
-        try (RingKvClient client = options.connect("kv-restore");
+        try (RingKvClient client = Cluster.connect(options, "kv-restore");
                 InterruptHook interruption = new InterruptHook(
                         () -> options.printMessage("interrupted; " + RETRY_HINT))) {
             Objects.requireNonNull(interruption);

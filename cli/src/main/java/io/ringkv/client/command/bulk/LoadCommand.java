@@ -1,6 +1,7 @@
 package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -102,7 +103,7 @@ public final class LoadCommand implements Callable<Integer> {
         List<String> ignoredFields = checkOptions(format);
         LoadProgress progress = new LoadProgress(options(), isFromRedis(format), skip);
         try (InputStream in = new BufferedInputStream(input());
-                RingKvClient client = options().connect("kv-load")) {
+                RingKvClient client = Cluster.connect(options(), "kv-load")) {
             format.rejectCompressed(in);
             if (format == FileFormat.rdb || FileFormat.startsWithRdb(in)) {
                 loadSnapshot(format, in, client);

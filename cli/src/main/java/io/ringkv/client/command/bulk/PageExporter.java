@@ -1,6 +1,7 @@
 package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.content.KeyWriter;
@@ -60,7 +61,7 @@ final class PageExporter implements AutoCloseable {
 
     CommandServer server(int database) {
         if (client == null) {
-            client = options.connect("kv-export");
+            client = Cluster.connect(options, "kv-export");
         }
         return CommandServer.of(client.database(database), timeout);
     }

@@ -3,6 +3,7 @@ package io.ringkv.client.command.cluster;
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.KvException;
+import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.blocking.BlockingCall;
 import io.ringkv.client.blocking.BlockingCalls;
@@ -23,6 +24,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.redis.TextReplies;
@@ -98,6 +100,20 @@ public final class Cluster implements AutoCloseable {
                 options.database(),
                 options.credentials(),
                 ServerCache.of(options.streams().env()));
+    }
+
+    /** Returns a client of the Java library. Like this class, it finds a known cluster although the named servers are down. */
+    public static RingKvClient connect(CommonOptions options, String name) {
+        try (Cluster cluster = of(options)) {
+            View view = cluster.serverCache.lookup(cluster.seeds) == null
+                    ? View.none()
+                    : cluster.view();
+            List<HostAndPort> nodes = view.members().stream()
+                    .filter(Member::isUp)
+                    .map(node -> new HostAndPort(node.host(), node.port()))
+                    .toList();
+            return options.connect(name, union(cluster.seeds, nodes));
+        }
     }
 
     private static List<HostAndPort> union(List<HostAndPort> first, List<HostAndPort> second) {

@@ -141,10 +141,6 @@ public abstract class CommonOptions {
     }
 
     /** Returns a client of the Java library, for commands that send many requests at once. */
-    public final RingKvClient connect(String name) {
-        return connect(name, servers());
-    }
-
     public final RingKvClient connect(String name, List<HostAndPort> to) {
         return connection.connect(name, to, streams.env());
     }

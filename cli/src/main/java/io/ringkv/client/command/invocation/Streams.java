@@ -7,8 +7,11 @@ import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -28,6 +31,17 @@ public record Streams(
     public boolean stdoutIsTerminal() {
         return terminal
                 || out instanceof Output && STDOUT_TERMINAL.equals(System.getProperty("kv.stdout"));
+    }
+
+    /** Whether stdin is closed or {@code /dev/null}, as under nohup or cron. Reads nothing from it. */
+    public boolean hasNoInput() {
+        try {
+            return in instanceof NoInput
+                    || out instanceof Output
+                            && Files.isSameFile(Path.of("/dev/stdin"), Path.of("/dev/null"));
+        } catch (IOException noSuchDevices) {
+            return false;
+        }
     }
 
     public static Streams ofProcess() {

@@ -23,7 +23,7 @@ public final class LeftOut {
     }
 
     /** @param isListed whether an earlier pass has named the keys */
-    LeftOut(Consumer<String> messages, boolean isTolerated, boolean isListed) {
+    public LeftOut(Consumer<String> messages, boolean isTolerated, boolean isListed) {
         this.isListed = isListed;
         this.messages = messages;
         this.isTolerated = isTolerated;
@@ -37,7 +37,7 @@ public final class LeftOut {
         return database == 0 ? text : text + " in database " + database;
     }
 
-    void addKey(String name, String reason) {
+    public void addKey(String name, String reason) {
         if (isListed && isTolerated) {
             count.incrementAndGet();
         } else {

@@ -41,12 +41,14 @@ final class CollectionCopier implements AutoCloseable {
             ValueType type = info.collectionType();
             return type == null
                     ? CompletableFuture.completedFuture(info)
-                    : submit(() -> new RedisKeyInfo(
-                            redis.hasExpiringFields(key, type)
-                                    ? RdbReader.FIELD_EXPIRY
-                                    : info.type(),
-                            CollectionSummary.read(redis, key, type).longestElement()));
+                    : submit(() -> info(key, type, CollectionSummary.read(redis, key, type)));
         });
+    }
+
+    private RedisKeyInfo info(byte[] key, ValueType type, CollectionSummary summary) {
+        return new RedisKeyInfo(
+                redis.hasExpiringFields(key, type) ? RdbReader.FIELD_EXPIRY : type.typeName(),
+                summary.longestElement());
     }
 
     /**
@@ -58,8 +60,9 @@ final class CollectionCopier implements AutoCloseable {
             byte[] key, ValueType type, boolean compares, long valueBytesMax) {
         return submit(() -> {
             CollectionSummary summary = CollectionSummary.read(redis, key, type);
-            if (summary.longestElement() > valueBytesMax || redis.hasExpiringFields(key, type)) {
-                return CopyResult.leftOut(key);
+            String reason = info(key, type, summary).unsupportedReason(key, valueBytesMax);
+            if (!reason.isEmpty()) {
+                return CopyResult.leftOut(key, reason);
             }
             Entry inRedis = entry(type, summary, Window.await(redis.ttlMs(key)));
             String difference = Entry.difference(inRedis, compares ? inRingKv(key, type) : null);

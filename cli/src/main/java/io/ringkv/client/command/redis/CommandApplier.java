@@ -37,6 +37,9 @@ import java.util.concurrent.CompletableFuture;
 final class CommandApplier {
     private static final Set<String> WITHOUT_DATA =
             Set.of("PING", "REPLCONF", "MULTI", "EXEC", "PUBLISH", "SPUBLISH");
+    /** The commands on several keys whose effect does not depend on any of them. */
+    private static final Set<String> BLIND_WRITES = Set.of("del", "unlink", "mset");
+
     private static final int ROUND_COMMANDS_MAX = 4_000;
     private static final int ROUND_BYTES_MAX = 8 << 20;
     private static final int WARNINGS_MAX = 100;
@@ -74,6 +77,7 @@ final class CommandApplier {
     private final Duration timeout;
     private final Limits limits;
     private final LeftOut leftOut;
+    private final SuspectKeys suspects;
     private final boolean ownsAllKeys;
 
     private final List<Batch> round = new ArrayList<>();
@@ -89,11 +93,13 @@ final class CommandApplier {
             Duration timeout,
             int valueBytesMax,
             LeftOut leftOut,
+            SuspectKeys suspects,
             boolean ownsAllKeys) {
         this.client = client;
         this.timeout = timeout;
         this.limits = Limits.DEFAULT.withValueBytesMax(valueBytesMax);
         this.leftOut = leftOut;
+        this.suspects = suspects;
         this.ownsAllKeys = ownsAllKeys;
     }
 
@@ -124,10 +130,8 @@ final class CommandApplier {
         if (database >= Slots.DATABASES) {
             throw new RespException("RingKV has the databases 0 to " + (Slots.DATABASES - 1));
         }
-        boolean isFlush = name.startsWith("FLUSH")
-                || name.equals("FUNCTION")
-                        && CollectionPart.name(words.subList(1, words.size()))
-                                .equalsIgnoreCase("FLUSH");
+        boolean isFlush =
+                name.startsWith("FLUSH") || name.equals("FUNCTION") && isWord(words, 1, "FLUSH");
         if (isFlush && !ownsAllKeys || name.equals("SWAPDB")) {
             throw new CommandException(
                     ExitCode.REJECTED,
@@ -136,10 +140,7 @@ final class CommandApplier {
                                     ? "here would delete data from elsewhere too"
                                     : "RingKV lacks"));
         }
-        if (name.equals("RESTORE-ASKING")) {
-            words.set(0, KeyCalls.words("RESTORE").get(0));
-        }
-        Args command = RedisCommands.TABLE.parse(words);
+        Args command = RedisCommands.TABLE.parse(translate(name, words));
         if (command.command().name().equals("function|load")) {
             // Every shard of a cluster sends the library.
             return RedisCommands.TABLE.parse(
@@ -150,7 +151,33 @@ final class CommandApplier {
         return command;
     }
 
+    /** Replaces the commands that only a replication stream has, or that newer servers send in place of older ones. */
+    private static List<byte[]> translate(String name, List<byte[]> words) {
+        if (name.equals("RESTORE-ASKING")) {
+            return withRest(KeyCalls.words("RESTORE"), words, 1);
+        }
+        // Redis 8 replicates HINCRBYFLOAT as HSETEX key KEEPTTL FIELDS 1 field value.
+        if (name.equals("HSETEX") && isWord(words, 2, "KEEPTTL") && isWord(words, 3, "FIELDS")) {
+            return withRest(KeyCalls.words("HSET", words.get(1)), words, 5);
+        }
+        return words;
+    }
+
+    private static List<byte[]> withRest(List<byte[]> start, List<byte[]> words, int from) {
+        words.stream().skip(from).forEach(start::add);
+        return start;
+    }
+
+    private static boolean isWord(List<byte[]> words, int index, String word) {
+        return index < words.size()
+                && new String(words.get(index), StandardCharsets.US_ASCII).equalsIgnoreCase(word);
+    }
+
     private void add(Args command) {
+        if (command.keys().size() > 1
+                && !BLIND_WRITES.contains(command.command().name())) {
+            suspects.add(database, command);
+        }
         List<Key> keys = command.keys().stream()
                 .map(key -> new Key(database, ByteBuffer.wrap(key)))
                 .toList();
@@ -206,17 +233,19 @@ final class CommandApplier {
         if (reply.isError() && ExitCode.of(reply) != ExitCode.REJECTED) {
             throw new CommandException(ExitCode.of(reply), subject + ": " + error);
         }
+        suspects.add(inDatabase, command);
         if (command.keys().isEmpty()) {
             leftOut.add(subject, error);
         } else if (++warnings <= WARNINGS_MAX) {
-            leftOut.warn(
-                    subject + " has failed: " + error + "; the final comparison repairs the key"
-                            + (warnings == WARNINGS_MAX ? ", and those of further failures" : ""));
+            leftOut.warn(subject + " has failed: " + error
+                    + "; the final comparison repairs or reports the key"
+                    + (warnings == WARNINGS_MAX ? ", and those of further failures" : ""));
         }
     }
 
     private static String describe(int database, List<byte[]> words) {
+        int key = isWord(words, 0, "MSETEX") ? 2 : 1;
         return LeftOut.name(0, words.get(0))
-                + (words.size() == 1 ? "" : " " + LeftOut.name(database, words.get(1)));
+                + (words.size() <= key ? "" : " " + LeftOut.name(database, words.get(key)));
     }
 }

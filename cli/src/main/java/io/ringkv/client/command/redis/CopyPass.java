@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Scans the keys of Redis once, and writes those that differ in RingKV. */
@@ -22,6 +23,7 @@ final class CopyPass {
     private final long valueBytesMax;
     private final CopiedKeys copied;
     private final TransferProgress progress;
+    private final BiConsumer<byte[], String> leftOut;
 
     private final List<Difference> differences = new ArrayList<>();
     private final Map<String, Long> writtenByDifference = new TreeMap<>();
@@ -29,19 +31,22 @@ final class CopyPass {
     private long skipped;
     private long written;
 
+    /** @param leftOut gets each key that RingKV cannot store, with the reason; it may throw to end the pass */
     CopyPass(
             RedisSource redis,
             Target target,
             CollectionCopier collections,
             long valueBytesMax,
             CopiedKeys copied,
-            TransferProgress progress) {
+            TransferProgress progress,
+            BiConsumer<byte[], String> leftOut) {
         this.redis = redis;
         this.target = target;
         this.collections = collections;
         this.valueBytesMax = valueBytesMax;
         this.copied = copied;
         this.progress = progress;
+        this.leftOut = leftOut;
     }
 
     long keys() {
@@ -97,8 +102,9 @@ final class CopyPass {
             byte[] key = page.get(i);
             RedisKeyInfo keyInfo = Window.await(keyInfos.get(i));
             ValueType collection = keyInfo.collectionType();
-            if (!keyInfo.unsupportedReason(key, valueBytesMax).isEmpty()) {
-                skipped++;
+            String reason = keyInfo.unsupportedReason(key, valueBytesMax);
+            if (!reason.isEmpty()) {
+                onResult(CopyResult.leftOut(key, reason));
             } else if (collection != null) {
                 window.add(collections.copy(key, collection, compares, valueBytesMax), 0);
             } else {
@@ -130,6 +136,8 @@ final class CopyPass {
     private void onResult(CopyResult result) {
         if (result.isLeftOut()) {
             skipped++;
+            progress.clearLine();
+            leftOut.accept(result.key(), result.difference());
             return;
         }
         keys++;

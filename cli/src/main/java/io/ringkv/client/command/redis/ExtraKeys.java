@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Handles the keys that RingKV has and Redis does not: deletes those that a load copied, and reports the others. */
 final class ExtraKeys {
@@ -28,6 +29,7 @@ final class ExtraKeys {
     private final RedisSource redis;
     private final Target target;
     private final CopiedKeys copied;
+    private final Predicate<byte[]> isSuspect;
     /**
      * The keys missing in Redis (as ISO 8859-1 strings), each with the version that it was copied with; NONE if no load
      * copied it.
@@ -38,10 +40,12 @@ final class ExtraKeys {
     private long deleted;
     private long onlyInRingKvCount;
 
-    ExtraKeys(RedisSource redis, Target target, CopiedKeys copied) {
+    /** @param isSuspect whether a key is one of a live move's {@link SuspectKeys} */
+    ExtraKeys(RedisSource redis, Target target, CopiedKeys copied, Predicate<byte[]> isSuspect) {
         this.redis = redis;
         this.target = target;
         this.copied = copied;
+        this.isSuspect = isSuspect;
     }
 
     long deleted() {
@@ -101,6 +105,10 @@ final class ExtraKeys {
     }
 
     private CompletableFuture<Disposition> disposition(byte[] key, Version version) {
+        if (isSuspect.test(key)) {
+            return target.delete(key)
+                    .thenApply(existed -> existed ? Disposition.DELETED : Disposition.EXPIRED);
+        }
         return version.isNone()
                 ? others(key)
                 : target.delete(key, version)

@@ -3,6 +3,7 @@ package io.ringkv.client.command.redis;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
+import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
@@ -39,6 +40,9 @@ final class LiveLoad {
     /** A failover of RingKV must not end a move that has taken hours. */
     private static final Duration WRITE_TIMEOUT_MIN = Duration.ofMinutes(1);
 
+    static final String NOT_VERIFIED =
+            "the copy is not verified; for each database, repeat the command with --final instead of --live";
+
     private static final String START_OVER =
             "RingKV has an incomplete copy; empty it with FLUSHALL, and start again";
 
@@ -48,6 +52,7 @@ final class LiveLoad {
     private final @Nullable Tls tls;
     private final ProgressLine line;
     private final LeftOut leftOut;
+    private final SuspectKeys suspects = new SuspectKeys();
     private final AtomicLong snapshotKeys = new AtomicLong();
     private final List<Replica> replicas = new ArrayList<>();
 
@@ -71,9 +76,14 @@ final class LiveLoad {
                     ExitCode.USAGE,
                     "--live copies all databases under their own numbers; name no database");
         }
+        if (!redisOptions.isFinal() && options.streams().hasNoInput()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "--live waits for Enter, but has no stdin; nothing is written. Run it in a terminal, give it a pipe, or add --final");
+        }
         SortedSet<Integer> databases = new TreeSet<>(List.of(0));
         try (RedisShards shards = new RedisShards(address, tls, options.requestTimeout());
-                RingKvClient client = options.connect("kv-load")) {
+                RingKvClient client = Cluster.connect(options, "kv-load")) {
             if (!redisOptions.amongOthers() && !databasesWithKeys(client).isEmpty()) {
                 throw new CommandException(
                         ExitCode.REJECTED,
@@ -85,11 +95,18 @@ final class LiveLoad {
         }
         try (RedisSource redis = new RedisSource(address, tls, options.requestTimeout())) {
             databases.addAll(redis.databases().orElse(List.of()));
+        } catch (CommandException e) {
+            throw new CommandException(e.exitCode(), e.getMessage() + "; " + NOT_VERIFIED);
+        }
+        if (suspects.isFull()) {
+            print(
+                    "too many keys had multi-key or failed writes to track them all, so some that only RingKV has may come from this move");
         }
         int exitCode = ExitCode.OK;
         for (int database : databases.headSet(Slots.DATABASES)) {
-            exitCode =
-                    Math.max(exitCode, RedisLoad.compare(options, redisOptions, address, database));
+            exitCode = Math.max(
+                    exitCode,
+                    RedisLoad.compare(options, redisOptions, address, database, suspects));
         }
         if (leftOut.count() > 0) {
             options.printMessage(
@@ -155,6 +172,7 @@ final class LiveLoad {
                         timeout,
                         valueBytesMax,
                         leftOut,
+                        suspects,
                         isOnlyShard && !redisOptions.amongOthers()),
                 this::print);
         replicas.add(replica);

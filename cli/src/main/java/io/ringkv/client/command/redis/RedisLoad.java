@@ -2,6 +2,7 @@ package io.ringkv.client.command.redis;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
@@ -10,10 +11,12 @@ import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.TransferProgress;
+import io.ringkv.client.command.rdb.LeftOut;
 
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /** Copies a Redis in passes, until few keys change. Before the final passes, all writers to Redis must be stopped. */
@@ -55,13 +58,17 @@ final class RedisLoad {
 
     /** Compares one database after a live copy, and repairs what differs. Returns the exit code. */
     static int compare(
-            CommonOptions options, RedisOptions redisOptions, RedisAddress address, int database) {
+            CommonOptions options,
+            RedisOptions redisOptions,
+            RedisAddress address,
+            int database,
+            SuspectKeys suspects) {
         return run(
                 options,
                 redisOptions,
                 address.at(address.server(), database),
                 database,
-                RedisLoad::finish);
+                load -> load.finish(key -> suspects.contains(database, key)));
     }
 
     private static int run(
@@ -75,7 +82,7 @@ final class RedisLoad {
             Destination destination = Destination.of(options, database);
             try (CopiedKeys copied = CopiedKeys.open(destination.copiedKeysFile(
                             address, options.streams().env()));
-                    RingKvClient client = options.connect("kv-load");
+                    RingKvClient client = Cluster.connect(options, "kv-load");
                     InterruptHook interruption = new InterruptHook(() -> {
                         copied.flush();
                         options.printMessage("interrupted; " + resumeHint(redisOptions, copied));
@@ -92,7 +99,7 @@ final class RedisLoad {
 
     private static String resumeHint(RedisOptions redisOptions, CopiedKeys copied) {
         if (redisOptions.isLive()) {
-            return "the copy is not verified; for each database, repeat the command with --final instead of --live";
+            return LiveLoad.NOT_VERIFIED;
         }
         return copied.added() == 0
                 ? "nothing is written"
@@ -175,18 +182,27 @@ final class RedisLoad {
     }
 
     private CopyPass copyUntilConverged() {
-        CopyPass pass = pass();
+        CopyPass pass = pass(false);
         while (pass.written() > pass.keys() / CONVERGENCE_RATIO && passes < redisOptions.passes()) {
-            pass = pass();
+            pass = pass(true);
         }
         return pass;
     }
 
-    private CopyPass pass() {
+    /** @param isRepetition whether the pass before has named the keys that are left out */
+    private CopyPass pass(boolean isRepetition) {
         passes++;
         String name = "pass " + passes + ": ";
         TransferProgress transfer = new TransferProgress(options, name + "compared");
-        CopyPass pass = new CopyPass(redis, target, collections, valueBytesMax, copied, transfer);
+        LeftOut leftOut = new LeftOut(options::printMessage, redisOptions.partial(), isRepetition);
+        CopyPass pass = new CopyPass(
+                redis,
+                target,
+                collections,
+                valueBytesMax,
+                copied,
+                transfer,
+                (key, reason) -> leftOut.addKey(LeftOut.name(database, key), reason));
         try {
             pass.run();
         } finally {
@@ -198,12 +214,20 @@ final class RedisLoad {
         return pass;
     }
 
-    /** Runs the final passes. A pass that writes nothing has verified every key. */
     private int finish() {
+        FunctionLibraries.copy(
+                redis,
+                target.commands(),
+                new LeftOut(options::printMessage, redisOptions.partial()));
+        return finish(key -> false);
+    }
+
+    /** Runs the final passes. A pass that writes nothing has verified every key. */
+    private int finish(Predicate<byte[]> isSuspect) {
         int maxPasses = passes + Math.max(2, redisOptions.passes());
-        CopyPass pass = pass();
+        CopyPass pass = pass(false);
         while (pass.written() > 0 && passes < maxPasses) {
-            pass = pass();
+            pass = pass(true);
         }
         if (pass.keys() + pass.skipped() == 0 && copied.hasKeys()) {
             throw new CommandException(
@@ -212,7 +236,10 @@ final class RedisLoad {
                             + " without its data? To delete all keys here: kv delete-all"
                             + (database == 0 ? "" : " --database=" + database));
         }
-        ExtraKeys extraKeys = new ExtraKeys(redis, target, copied);
+        redis.requireSettledSlots();
+        // An empty Redis may have restarted without its data.
+        ExtraKeys extraKeys =
+                new ExtraKeys(redis, target, copied, pass.keys() == 0 ? key -> false : isSuspect);
         extraKeys.reconcile();
         return new RedisLoadReport(options, database, passes, copied)
                 .compared(pass, extraKeys, redisOptions.amongOthers());

@@ -56,7 +56,7 @@ final class RedisLoadReport {
         }
         if (hasUnexpectedKeys) {
             options.printMessage(
-                    "keys that only RingKV has were not copied by this load, and stay; if they"
+                    "keys that only RingKV has are not known to come from this load, and stay; if they"
                             + " belong there, add --among-others");
         }
         return equal ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;

@@ -81,7 +81,7 @@ final class RedisServer implements AutoCloseable {
                             + "; the Redis user needs the permissions ~* +scan +type +strlen +get +pttl"
                             + " +hscan +sscan +zscan +lrange +xrange +xinfo +xpending"
                             + (address.database() > 0 ? " +select" : "")
-                            + ", in a cluster +cluster|slots, and for --live +info +psync +replconf +select");
+                            + ", in a cluster +cluster|slots +cluster|nodes, and for --live +info +psync +replconf +select");
         }
         if (error.startsWith("NOAUTH") || error.startsWith("WRONGPASS")) {
             return new CommandException(

@@ -1,6 +1,8 @@
 package io.ringkv.client.command.redis;
 
 import io.ringkv.client.Tls;
+import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.redis.RedisReply.ReplyType;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
@@ -12,9 +14,13 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The primaries of a Redis Cluster, or a single Redis. */
 final class RedisShards implements AutoCloseable {
+    private static final Pattern OPEN_SLOT = Pattern.compile("\\[([0-9]+)-[<>]-");
+
     private final RedisServer seed;
     private final Map<HostAndPort, RedisServer> primaries = new LinkedHashMap<>();
     private final RedisServer[] bySlot = new RedisServer[Slots.COUNT];
@@ -28,6 +34,7 @@ final class RedisShards implements AutoCloseable {
                 Window.await(seed.expect(ReplyType.ARRAY, "CLUSTER", "SLOTS"))
                         .list()
                         .forEach(range -> add(range.list(), tls, timeout));
+                requireSettledSlots();
             }
         } catch (RuntimeException e) {
             close();
@@ -53,6 +60,24 @@ final class RedisShards implements AutoCloseable {
                 new HostAndPort(host.isEmpty() ? given.server().host() : host, (int) port),
                 server -> new RedisServer(given.at(server, 0), tls, timeout));
         Arrays.fill(bySlot, (int) first, (int) last + 1, primary);
+    }
+
+    /**
+     * Refuses a cluster in which a slot is being migrated. Some of its keys may be on a node that has no slot yet, where
+     * no scan would find them. Each node reports only its own migrations.
+     */
+    void requireSettledSlots() {
+        for (RedisServer primary : primaries.values()) {
+            Matcher open = OPEN_SLOT.matcher(
+                    Window.await(primary.expect(ReplyType.STRING, "CLUSTER", "NODES"))
+                            .text());
+            if (open.find()) {
+                throw new CommandException(
+                        ExitCode.REJECTED,
+                        primary.address() + " is migrating slot " + open.group(1)
+                                + "; wait until the resharding has finished, or run redis-cli --cluster fix");
+            }
+        }
     }
 
     /** Returns the server whose address was given. */

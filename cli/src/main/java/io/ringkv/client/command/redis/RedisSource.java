@@ -53,6 +53,14 @@ final class RedisSource implements CommandServer, AutoCloseable {
         }
     }
 
+    RedisServer seed() {
+        return seed;
+    }
+
+    void requireSettledSlots() {
+        shards.requireSettledSlots();
+    }
+
     /** Returns the numbers of the databases that have keys; empty if INFO is unavailable. */
     Optional<List<Integer>> databases() {
         return keyspace.map(text -> DATABASE.matcher(text)

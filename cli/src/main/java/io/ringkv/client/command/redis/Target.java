@@ -114,6 +114,10 @@ final class Target {
         return client.put(key, entry.value(), options).thenApply(Written::version);
     }
 
+    CompletableFuture<Boolean> delete(byte[] key) {
+        return client.delete(key, writes);
+    }
+
     /** Deletes the key if it is still at this version. Completes with whether it was deleted. */
     CompletableFuture<Boolean> delete(byte[] key, Version version) {
         return client.delete(key, writes.ifVersion(version)).exceptionally(failure -> {

@@ -189,6 +189,23 @@ class RedisLoadTest {
         assertThat(load("--partial", "--final")).as(err).isZero();
         assertThat(cluster.rows).containsOnlyKeys("good");
         assertThat(out).startsWith("result=equal  passes=2  keys=1  left-out=7");
+        assertThat(err.lines())
+                .filteredOn(line -> line.contains("cannot take "))
+                .hasSize(7);
+    }
+
+    @Test
+    void anUnsupportedKeyThatAppearsAfterThePreflightFailsTheLoad() {
+        beforeScan(2, () -> redis.otherTypes.put("late", "ReJSON-RL"));
+        assertThat(load("--final")).isEqualTo(4);
+        assertThat(err).contains("cannot take late: type ReJSON-RL");
+    }
+
+    @Test
+    void functionLibrariesThatCannotBeListedAreMentioned() {
+        redis.replies.put("FUNCTION", "-NOPERM no\r\n");
+        assertThat(load("--final")).as(err).isZero();
+        assertThat(err).contains("function libraries are not copied");
     }
 
     @Test
