@@ -88,7 +88,7 @@ class HttpTest {
                 () -> get(cluster.coordinator(), "/metrics")
                         .contains("ringkv_nodes{state=\"down\"} 1.0"));
         assertThat(get(cluster.coordinator(), "/v1/events"))
-                .contains("\"at-ms\":", victim.name(), "DOWN", "primaries changed");
+                .contains("\"at-ms\":", victim.name(), "DOWN", "failover of");
         assertThat(get(cluster.coordinator(), "/v1/moves")).contains("\"moves\":\"running\"");
         assertThat(send(cluster.coordinator(), "GET", "/v1/keys/k", "").body())
                 .contains("Use a node's HTTP port");
