@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.ringkv</groupId>
   <artifactId>ringkv</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>RingKV</name>
   <description>A distributed key-value store with linearizable keys.</description>
@@ -22,20 +22,20 @@
   </developers>
 
   <modules>
-    <module>bom</module>
+    <module>distribution/bom</module>
     <module>hashing</module>
     <module>protocol</module>
-    <module>redis</module>
+    <module>redis/commands</module>
     <module>transport</module>
-    <module>http</module>
+    <module>server/http</module>
     <module>coordinator</module>
-    <module>scripting</module>
+    <module>redis/scripting</module>
     <module>storage-node</module>
-    <module>server</module>
+    <module>server/combined</module>
     <module>client</module>
-    <module>cli</module>
-    <module>grpc</module>
-    <module>simulation</module>
+    <module>tools/cli</module>
+    <module>server/grpc</module>
+    <module>testing/simulation</module>
     <module>distribution</module>
   </modules>
 
@@ -596,9 +596,10 @@
         </property>
       </activation>
       <modules>
-        <module>embedded</module>
-        <module>examples</module>
-        <module>benchmarks</module>
+        <module>server/embedded</module>
+        <module>docs/examples</module>
+        <module>tools/benchmarks</module>
+        <module>testing/integration</module>
       </modules>
       <dependencies>
         <dependency>

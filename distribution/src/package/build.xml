@@ -4,7 +4,7 @@
 <project name="ringkv-packages" default="packages">
   <property name="name" value="ringkv-${version}"/>
   <!-- Also the source files that documents link to. -->
-  <property name="docs" value="README.md,QUICKREF.md,ARCHITECTURE.md,CONTRIBUTING.md,CHANGELOG.md,LICENSE,grpc/src/main/protobuf/**,examples/src/main/java/**"/>
+  <property name="docs" value="README.md,QUICKREF.md,ARCHITECTURE.md,CONTRIBUTING.md,CHANGELOG.md,LICENSE,docs/**/*.md,docs/images/*,docs/examples/src/**,docs/examples/connect/**,server/grpc/src/main/protobuf/**"/>
 
   <!-- The jars of one platform: all, and RocksDB's with the native libraries that match. -->
   <macrodef name="collect">
@@ -30,10 +30,9 @@
       <tar destfile="${build}/${name}-@{platform}.tar.gz" compression="gzip" longfile="gnu">
         <tarfileset dir="${root}" prefix="${name}" includes="bin/kv,quickstart.sh" filemode="755"/>
         <tarfileset dir="${root}" prefix="${name}" includes="${docs}"/>
-        <tarfileset dir="${root}/docs" prefix="${name}/docs" includes="*.md,decisions/*.md,images/*"/>
-        <tarfileset dir="${root}" prefix="${name}" includes="bin/jvm.options,monitoring/*"/>
+        <tarfileset dir="${root}" prefix="${name}" includes="bin/jvm.options"/>
         <tarfileset dir="${build}/@{platform}/lib" prefix="${name}/lib"/>
-        <tarfileset dir="${basedir}" prefix="${name}" includes="docker/*,kubernetes/*,systemd/*"/>
+        <tarfileset dir="${basedir}" prefix="${name}" includes="docker/*,kubernetes/*,monitoring/*,systemd/*"/>
       </tar>
     </sequential>
   </macrodef>
@@ -52,8 +51,8 @@
       </copy>
       <deb destfile="${build}/ringkv_${version}_@{architecture}.deb" control="${build}/@{architecture}" compression="gzip">
         <tarfileset dir="${root}" prefix="opt/ringkv" includes="bin/kv" filemode="755"/>
-        <tarfileset dir="${root}" prefix="opt/ringkv" includes="bin/jvm.options,${docs},monitoring/*"/>
-        <tarfileset dir="${root}/docs" prefix="opt/ringkv/docs" includes="*.md,decisions/*.md,images/*"/>
+        <tarfileset dir="${root}" prefix="opt/ringkv" includes="bin/jvm.options,${docs}"/>
+        <tarfileset dir="${basedir}" prefix="opt/ringkv" includes="monitoring/*"/>
         <tarfileset dir="${build}/@{platform}/lib" prefix="opt/ringkv/lib"/>
         <tarfileset dir="${basedir}/systemd" prefix="lib/systemd/system"/>
         <tarfileset dir="${basedir}/deb" prefix="etc/ringkv" includes="server.properties"/>
@@ -101,8 +100,8 @@
       <sequential>
         <collect platform="windows" natives="librocksdbjni-win64.dll"/>
         <zip destfile="${build}/${name}-windows.zip">
-          <zipfileset dir="${root}" prefix="${name}" includes="bin/kv.bat,bin/jvm.options,quickstart.bat,monitoring/*,${docs}"/>
-          <zipfileset dir="${root}/docs" prefix="${name}/docs" includes="*.md,decisions/*.md,images/*"/>
+          <zipfileset dir="${root}" prefix="${name}" includes="bin/kv.bat,bin/jvm.options,quickstart.bat,${docs}"/>
+          <zipfileset dir="${basedir}" prefix="${name}" includes="monitoring/*"/>
           <zipfileset dir="${build}/windows/lib" prefix="${name}/lib"/>
         </zip>
       </sequential>

@@ -70,7 +70,7 @@ spec:
                 matchLabels: { app: ringkv }
       containers:
         - name: ringkv
-          image: ringkv:0.3.0
+          image: ringkv:0.4.0
           args: [server]
           # Each variable is an option of kv server: KV_DATA_DIR is --data-dir.
           env:

@@ -1,0 +1,56 @@
+package io.ringkv.integration.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.integration.harness.Tool;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The Node.js scripts of the tests, in a directory with their packages. */
+final class NodeScripts {
+    private static final Path HOME = Tool.ROOT.resolve("testing/integration/target/resp-js");
+
+    private NodeScripts() {}
+
+    /** The installed packages are kept for the next run. */
+    static void install() throws IOException {
+        Files.createDirectories(HOME);
+        Path lock = ScriptRounds.SCRIPTS.resolve("js/package-lock.json");
+        Path installed = HOME.resolve("installed.json");
+        try (var scripts = Files.list(lock.getParent())) {
+            for (Path script : scripts.toList()) {
+                Files.copy(
+                        script,
+                        HOME.resolve(script.getFileName()),
+                        StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        if (!Files.exists(installed) || Files.mismatch(lock, installed) >= 0) {
+            Tool.Result result = Tool.run(
+                    HOME,
+                    "",
+                    Duration.ofMinutes(5),
+                    List.of(
+                            "env",
+                            "HOME=" + System.getProperty("user.home"),
+                            "npm",
+                            "ci",
+                            "--ignore-scripts"));
+            assertThat(result.exitCode()).as("%s", result).isZero();
+            Files.copy(lock, installed, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    static List<String> command(String script, String... arguments) {
+        List<String> command =
+                new ArrayList<>(List.of("node", HOME.resolve(script).toString()));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+}

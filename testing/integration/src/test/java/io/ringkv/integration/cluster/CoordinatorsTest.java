@@ -1,0 +1,156 @@
+package io.ringkv.integration.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.RealCluster;
+import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.Tool;
+import io.ringkv.integration.harness.Writers;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/** A cluster grows from one coordinator to three under write load, and shrinks again. */
+@Tag("process")
+@Tag("load")
+class CoordinatorsTest {
+    private static final Duration TIMEOUT = Tool.TIMEOUT;
+    private static final Duration REMOVED_WITHIN = Duration.ofSeconds(90);
+
+    private RealCluster cluster;
+    private final List<RealServer> added = new ArrayList<>();
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = RealCluster.embedded(3, "coordinator");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        added.stream().filter(RealServer::isRunning).forEach(RealServer::kill9);
+        cluster.close();
+    }
+
+    private RealServer startAndAdd(String id) {
+        int port = Tool.freePort();
+        int logPort = Tool.freePort();
+        RealServer coordinator = new RealServer(
+                id,
+                port,
+                cluster.dir(),
+                List.of(
+                        Tool.KV,
+                        "coordinator",
+                        "--id=" + id,
+                        "--peers=c1=127.0.0.1:" + cluster.coordinator().port() + "/"
+                                + cluster.logPort() + "," + id + "=127.0.0.1:" + port + "/"
+                                + logPort,
+                        "--data-dir=" + cluster.dir().resolve(id)));
+        coordinator.start();
+        added.add(coordinator);
+        Await.until(
+                id + " waits to be added",
+                TIMEOUT,
+                () -> coordinator.logText().contains("waits to be added to the coordinators"));
+        coordinator.kill9();
+        coordinator.start();
+        Await.until(
+                id + " waits again",
+                TIMEOUT,
+                () -> coordinator
+                                .logText()
+                                .split("waits to be added to the coordinators", -1)
+                                .length
+                        == 3);
+        // A starved process can miss the time that it has to catch up, which changes nothing.
+        Await.until(id + " is added", TIMEOUT, () -> {
+            Tool.Result added = coordinators("add", id + "=127.0.0.1:" + port + "/" + logPort);
+            if (added.exitCode() != 0) {
+                assertThat(added.err()).contains("could not catch up");
+            }
+            return added.exitCode() == 0;
+        });
+        return coordinator;
+    }
+
+    private Tool.Result coordinators(String... words) {
+        List<String> command = new ArrayList<>(List.of("--timeout=20s", "coordinators"));
+        command.addAll(List.of(words));
+        return Tool.kv(
+                cluster.dir(), cluster.coordinator().address(), "", command.toArray(String[]::new));
+    }
+
+    private String kv(String... words) {
+        Tool.Result result = coordinators(words);
+        assertThat(result.exitCode()).as("%s", result).isZero();
+        return result.out();
+    }
+
+    /** Retries, because a leader change during the request leaves its outcome unknown. */
+    private void remove(String id) {
+        Await.until(id + " is removed", REMOVED_WITHIN, () -> {
+            Tool.Result result = coordinators("remove", id);
+            System.out.println("remove " + id + ": " + result);
+            return !kv("list").contains(id);
+        });
+    }
+
+    private String throughANode(String... words) {
+        return Tool.kv(cluster.dir(), cluster.nodes().get(0).address(), "", words)
+                .toString();
+    }
+
+    @Test
+    void theCoordinatorsGrowFromOneToThreeAndShrinkAgain() throws IOException {
+        try (Writers writers = new Writers(cluster.nodes(), 4, 400)) {
+            writers.awaitMore(200);
+            RealServer second = startAndAdd("c2");
+            RealServer third = startAndAdd("c3");
+            awaitOutput(() -> coordinators("list").out(), "c1", "c2", "c3", "leader");
+            cluster.awaitHealthy();
+
+            cluster.coordinator().kill9();
+            Await.until(
+                    "the other coordinators report that c1 is down",
+                    TIMEOUT,
+                    () -> RealCluster.status(third).items().toString().contains("coordinator c1"));
+            writers.awaitMore(200);
+            // A node redirects to the coordinators that were added later.
+            awaitOutput(() -> throughANode("status"), "coordinator c1", "is unreachable");
+            awaitOutput(
+                    () -> throughANode("drain", "n1", "--plan"),
+                    "2 nodes for 3 replicas",
+                    "start another node first");
+            cluster.coordinator().start();
+            cluster.awaitHealthy();
+
+            remove("c3");
+            third.awaitExit(TIMEOUT);
+            assertThat(third.logText()).contains("have removed this one");
+            remove("c2");
+            second.awaitExit(TIMEOUT);
+            assertThat(kv("list")).contains("c1").doesNotContain("c2");
+            cluster.awaitHealthy();
+            writers.close();
+            assertThat(writers.check()).isEqualTo(400);
+        }
+    }
+
+    /** Any stall of a coordinator can start an election, during which the output differs. */
+    private static void awaitOutput(Callable<String> command, String... parts) {
+        Await.until(
+                String.join(", ", parts),
+                TIMEOUT,
+                () -> Stream.of(parts).allMatch(command.call()::contains));
+    }
+}

@@ -1,0 +1,90 @@
+package io.ringkv.integration.faults;
+
+import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.RealCluster;
+import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.Wire;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/**
+ * Mirrors CockroachDB's roachtest {@code failover/chaos}, with the same numbers: twenty times, one or two of nine nodes
+ * fail, each in a random way, and come back. In the roachtest, each fault lasts 60 s.
+ */
+class ChaosTest extends FaultTestBase {
+    private static final int NODES = 9;
+    private static final int FAULTS = 20;
+    private static final String REPLICAS = "5";
+    private static final double BETWEEN_SECONDS = 5;
+
+    private final Random random = new Random(1);
+    private final List<Consumer<RealServer>> faultTypes = List.of(
+            RealServer::kill9,
+            RealServer::pause,
+            this::isolate,
+            this::dropInbound,
+            this::dropOutbound);
+
+    private void isolate(RealServer node) {
+        dropInbound(node);
+        dropOutbound(node);
+    }
+
+    private void dropInbound(RealServer node) {
+        allExcept(node).forEach(other -> network.cutOneWay(other, node));
+    }
+
+    private void dropOutbound(RealServer node) {
+        allExcept(node).forEach(other -> network.cutOneWay(node, other));
+    }
+
+    private List<RealServer> allExcept(RealServer node) {
+        return cluster.all().stream().filter(server -> server != node).toList();
+    }
+
+    @Test
+    void oneOrTwoOfNineNodesFailAgainAndAgain() throws Exception {
+        network = new Network(Map.of());
+        cluster = RealCluster.start(NODES, Network.options(), network);
+        useFiveReplicas();
+        run("20 times one or two of nine nodes killed, stopped or cut off", () -> {
+            for (int i = 0; i < FAULTS; i++) {
+                List<RealServer> victims = new ArrayList<>(cluster.nodes());
+                Collections.shuffle(victims, random);
+                victims = victims.subList(0, 1 + random.nextInt(2));
+                for (RealServer victim : victims) {
+                    faultTypes.get(random.nextInt(faultTypes.size())).accept(victim);
+                }
+                hold(SECONDS);
+                network.heal();
+                victims.stream().filter(RealServer::isRunning).forEach(RealServer::resume);
+                cluster.startAll();
+                cluster.awaitHealthy();
+                hold(BETWEEN_SECONDS);
+            }
+        });
+    }
+
+    /** With five replicas, two nodes may fail at once. */
+    private void useFiveReplicas() throws IOException {
+        try (Wire wire = cluster.coordinator().wire()) {
+            wire.call("SET_REPLICAS " + REPLICAS);
+        }
+        Await.until("each slot has five replicas", Duration.ofSeconds(60), cluster::isBalanced);
+    }
+
+    /** Each node stores only some of the slots, so the nodes compare their replicas with {@code kv verify}. */
+    @Override
+    protected void compareReplicas() throws IOException {
+        ReplicaComparison.verify(cluster);
+    }
+}

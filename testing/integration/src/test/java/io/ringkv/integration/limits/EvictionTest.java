@@ -1,0 +1,73 @@
+package io.ringkv.integration.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.RealCluster;
+import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.Tool;
+import io.ringkv.integration.harness.Transient;
+import io.ringkv.integration.harness.Wire;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** The cluster as a cache: clients write far more than the nodes may store. */
+@Tag("process")
+class EvictionTest {
+    private static final long LIMIT = 17_000_000;
+    private static final int VALUE_BYTES = 20_000;
+    private static final int VALUES = 1_400;
+
+    private static Reply put(Wire wire, String key) throws IOException {
+        return Transient.call(
+                wire,
+                Request.builder(Verb.PUT)
+                        .key(key.getBytes(StandardCharsets.US_ASCII))
+                        .value(new byte[VALUE_BYTES])
+                        .build());
+    }
+
+    private static boolean isNearLimit(long bytes) {
+        return bytes >= LIMIT / 2 && bytes <= LIMIT + LIMIT / 20;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"memory", "rocksdb", "log"})
+    void writesContinueWithinTheLimitAndAHotKeyIsNotEvicted(String store) throws IOException {
+        List<String> options =
+                List.of("--store=" + store, "--max-store-bytes=" + LIMIT, "--eviction=allkeys-lru");
+        try (RealCluster cluster = RealCluster.embedded(
+                        3, new RealCluster.Options(Map.of(), List.of(), options));
+                Wire wire = cluster.nodes().get(0).wire()) {
+            assertThat(put(wire, "often").isOk()).isTrue();
+            for (int i = 0; i < VALUES; i++) {
+                assertThat(put(wire, "k" + i).toString()).startsWith("OK");
+                assertThat(Transient.call(wire, "GET often").toString())
+                        .as("after " + i)
+                        .startsWith("VALUE");
+            }
+            long evicted = 0;
+            for (RealServer node : cluster.nodes()) {
+                Await.until(
+                        node.name() + " is near its limit",
+                        Tool.TIMEOUT,
+                        () -> isNearLimit(node.counter("store-bytes")));
+                evicted += node.counter("evicted");
+            }
+            // Only primaries evict, and a node that has stalled may be the primary of nothing.
+            assertThat(evicted).isGreaterThan(VALUES - LIMIT / VALUE_BYTES - VALUES / 20);
+            assertThat(wire.call("GET k0").block()).isNull();
+            assertThat(wire.call("GET k" + (VALUES - 1)).block()).hasSize(VALUE_BYTES);
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package io.ringkv.integration.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.RealCluster;
+import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.Release;
+import io.ringkv.integration.harness.RespTable;
+import io.ringkv.integration.harness.RespWire;
+import io.ringkv.integration.harness.Wire;
+import io.ringkv.integration.harness.Writers;
+import io.ringkv.protocol.Reply;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** A rolling upgrade from a released version to this build, while clients write. */
+@Tag("process")
+class UpgradeTest {
+    private static final String EXPIRING = "PUT --ttl=1m expires soon";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Starts each server with the old jars, until a marker file with its name says that it is upgraded. */
+    private static final class Machines implements RealCluster.Machines {
+        private final Release release;
+        private Path dir = Path.of("");
+
+        Machines(Release release) {
+            this.release = release;
+        }
+
+        @Override
+        public void prepare(Path cluster, List<String> processes) throws IOException {
+            dir = cluster;
+            release.install(cluster.resolve("old"));
+            Path versionScript = Files.writeString(script(), """
+                    #!/bin/sh
+                    name=$1
+                    new=$2
+                    shift 2
+                    [ -e "%1$s/upgraded-$name" ] || new=%1$s/old/bin/kv
+                    exec "$new" "$@"
+                    """.formatted(cluster));
+            assertThat(versionScript.toFile().setExecutable(true)).isTrue();
+        }
+
+        private Path script() {
+            return dir.resolve("version");
+        }
+
+        @Override
+        public List<String> launcher(String process) {
+            // The directory is not known yet when the commands are built.
+            return List.of("sh", "-c", "exec ./version " + process + " \"$0\" \"$@\"");
+        }
+
+        void upgrade(RealServer server) throws IOException {
+            Files.createFile(dir.resolve("upgraded-" + server.name()));
+            assertThat(server.stop(TIMEOUT)).isZero();
+            server.start();
+        }
+    }
+
+    @Test
+    void servers_of_the_latest_release_are_upgraded_one_by_one_while_clients_write()
+            throws IOException {
+        Machines machines = new Machines(Release.V0_2_0);
+        try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines)) {
+            RealServer first = cluster.nodes().get(0);
+            upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
+            // Two thirds of the keys still have a primary that cannot execute a forwarded command.
+            RespTable.check(first.port(), "commands", 2);
+            assertThat(ask(first, "PUT typed 1").isOk()).isTrue();
+            assertThat(ask(first, "SCAN --type=string typed").toString()).contains("KEY typed");
+            assertThat(ask(first, "SCAN --type=hash typed").toString()).isEqualTo("OK");
+            upgradeUnderLoad(cluster, machines, cluster.nodes().subList(1, 3));
+
+            Await.until(
+                    "collections are accepted",
+                    TIMEOUT,
+                    () -> ask(first, "SADD s m").isOk());
+            assertThat(first.stop(TIMEOUT)).isZero();
+            Files.delete(cluster.dir().resolve("upgraded-" + first.name()));
+            first.start();
+            Await.until(
+                    "the old version refuses the data directory by its format",
+                    TIMEOUT,
+                    () -> first.logText().contains("has format 3"));
+        }
+    }
+
+    private static void upgradeUnderLoad(
+            RealCluster cluster, Machines machines, List<RealServer> servers) throws IOException {
+        try (Writers writers = new Writers(cluster.nodes(), 4, 400);
+                RedisCounter counter = new RedisCounter(cluster.nodes())) {
+            writers.awaitMore(500);
+            for (RealServer server : servers) {
+                assertThat(version(server)).isEqualTo(Release.V0_2_0.version());
+                machines.upgrade(server);
+                cluster.awaitHealthy();
+                assertThat(version(server)).isNotEqualTo(Release.V0_2_0.version());
+                counter.awaitMore(100);
+                writers.awaitMore(300);
+            }
+            counter.check();
+            writers.close();
+            assertThat(writers.check()).isEqualTo(400);
+        }
+    }
+
+    @Test
+    void servers_of_the_first_release_get_new_features_once_all_are_upgraded() throws IOException {
+        Machines machines = new Machines(Release.V0_1_0);
+        try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines)) {
+            RealServer first = cluster.nodes().get(0);
+            assertThat(version(first)).isEqualTo("0.1.0");
+            try (Writers writers = new Writers(cluster.nodes(), 4, 400)) {
+                writers.awaitMore(500);
+                machines.upgrade(cluster.coordinator());
+                Await.until(
+                        "the status names the older nodes",
+                        TIMEOUT,
+                        () -> cluster.status().toString().contains("n1, n2, n3"));
+                for (RealServer node : cluster.nodes()) {
+                    machines.upgrade(node);
+                    cluster.awaitHealthy();
+                    writers.awaitMore(300);
+                    if (node == first) {
+                        assertThat(ask(node, EXPIRING).errorCode())
+                                .as("two nodes do not support expiry yet")
+                                .isEqualTo("STARTING");
+                        assertServesForOldNodes(first);
+                    }
+                }
+                Await.until(
+                        "a TTL is accepted once every member supports expiry",
+                        TIMEOUT,
+                        () -> ask(first, EXPIRING).isOk());
+                Await.until(
+                        "databases 1–15 are available",
+                        TIMEOUT,
+                        () -> ask(first, "PUT --db=15 k of-15").isOk());
+                Await.until(
+                        "clients in cluster mode find every node",
+                        TIMEOUT,
+                        () -> clusterNodes(first) == 3);
+                writers.awaitMore(300);
+                writers.close();
+                assertThat(writers.check()).isEqualTo(400);
+            }
+            assertThat(cluster.status().toString()).doesNotContain("every member runs");
+            assertOldNodesAreRefused(cluster);
+        }
+    }
+
+    /** Redis Cluster clients cannot talk to the old nodes, so this node serves all keys. */
+    private static void assertServesForOldNodes(RealServer node) throws IOException {
+        assertThat(clusterNodes(node)).isEqualTo(1);
+        try (RespWire wire = new RespWire(node.port() + 10_000)) {
+            for (int i = 0; i < 20; i++) {
+                assertThat(wire.call("SET", "cluster:" + i, "1")).isEqualTo("+OK\r\n");
+            }
+        }
+    }
+
+    private static long clusterNodes(RealServer node) throws IOException {
+        try (RespWire wire = new RespWire(node.port())) {
+            return wire.call("CLUSTER", "NODES")
+                    .lines()
+                    .filter(line -> line.contains(" connected "))
+                    .count();
+        }
+    }
+
+    private static void assertOldNodesAreRefused(RealCluster cluster) {
+        RealServer old = cluster.join();
+        Await.until(
+                "the status reports the refused node of the old version",
+                TIMEOUT,
+                () -> cluster.status().toString().contains("it runs an older version"));
+        old.kill9();
+    }
+
+    private static Reply ask(RealServer node, String line) throws IOException {
+        try (Wire wire = node.wire()) {
+            return wire.call(line);
+        }
+    }
+
+    private static String version(RealServer server) throws IOException {
+        try (Wire wire = server.wire()) {
+            return wire.call("INFO process").items().stream()
+                    .filter(item -> item.word(0).equals("version"))
+                    .map(item -> item.word(1))
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.ringkv.integration.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.embedded.RingKvExtension;
+import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.RespWire;
+import io.ringkv.integration.harness.Tool;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.util.List;
+
+/** What a user without all channels or keys can publish, hear and wait for. */
+@Tag("process")
+class ChannelPermissionsTest {
+    @RegisterExtension
+    static final RingKvExtension KV = new RingKvExtension();
+
+    private static void setUser(String rules) throws IOException {
+        try (RespWire admin = new RespWire(KV.get().port(), Tool.TIMEOUT)) {
+            Await.until(
+                    rules,
+                    Tool.TIMEOUT,
+                    () -> admin.call(("ACL SETUSER " + rules).split(" ")).equals("+OK\r\n"));
+        }
+    }
+
+    private static RespWire logIn(String user, String rules) throws IOException {
+        setUser(user + " on nopass " + rules);
+        RespWire wire = new RespWire(KV.get().port(), Tool.TIMEOUT);
+        Await.until(
+                "the user can log in",
+                Tool.TIMEOUT,
+                () -> wire.call("AUTH", user, "any").equals("+OK\r\n"));
+        return wire;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "PUBLISH other m",
+                "SPUBLISH other m",
+                "SUBSCRIBE own:1 other",
+                "SSUBSCRIBE other",
+                "PSUBSCRIBE own:1*",
+                "EVAL return(redis.call('PUBLISH','other','m')) 0",
+                "BLPOP own:1 other 0",
+                "CLIENT TRACKING ON BCAST",
+                "MONITOR",
+                "CLIENT LIST",
+                "CLIENT KILL ID 1",
+                "CLIENT UNBLOCK 1",
+                "CONFIG SET notify-keyspace-events KEA"
+            })
+    void a_command_outside_the_rules_is_refused(String command) throws IOException {
+        try (RespWire wire = logIn("limited", "~own:* &own:* +@all -@admin")) {
+            assertThat(wire.call(command.split(" ")))
+                    .containsPattern("^-(NOPERM|ERR The user executing)");
+            assertThat(wire.call("EVAL", "return redis.call('PUBLISH', 'own:1', 'm')", "0"))
+                    .isEqualTo(":0\r\n");
+        }
+    }
+
+    @Test
+    void all_keys_and_commands_do_not_include_the_channels() throws IOException {
+        try (RespWire wire = logIn("deaf", "~* +@all")) {
+            assertThat(wire.call("SUBSCRIBE", "news")).startsWith("-NOPERM");
+            assertThat(wire.call("EVAL", "return redis.call('PUBLISH', 'news', 'm')", "0"))
+                    .contains("can't publish");
+        }
+    }
+
+    @Test
+    void a_monitor_cannot_keep_listening_as_another_user() throws IOException {
+        try (RespWire wire = new RespWire(KV.get().port(), Tool.TIMEOUT)) {
+            wire.call("MONITOR");
+            assertThat(wire.call("AUTH", "default", "any"))
+                    .startsWith("-ERR a monitor cannot log in");
+        }
+    }
+
+    @Test
+    void losing_a_permission_closes_the_subscriber_and_the_blocked_client() throws IOException {
+        try (RespWire subscriber = logIn("fading", "~jobs &news +@all");
+                RespWire worker = logIn("fading", "+@all");
+                RespWire admin = new RespWire(KV.get().port(), Tool.TIMEOUT)) {
+            subscriber.call("SUBSCRIBE", "news");
+            worker.send(RespWire.command(List.of("BLPOP", "jobs", "0")));
+            Await.until(
+                    "the worker waits",
+                    Tool.TIMEOUT,
+                    () -> admin.call("INFO", "clients").contains("blocked_clients:1"));
+            setUser("fading resetkeys resetchannels");
+            assertThat(subscriber.readToEnd()).isEmpty();
+            assertThat(worker.readToEnd()).contains("nothing was taken");
+        }
+    }
+}
