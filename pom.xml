@@ -27,6 +27,7 @@
     <module>protocol</module>
     <module>redis/commands</module>
     <module>transport</module>
+    <module>server/runtime</module>
     <module>server/http</module>
     <module>coordinator</module>
     <module>redis/scripting</module>
@@ -207,6 +208,11 @@
       <dependency>
         <groupId>io.ringkv</groupId>
         <artifactId>ringkv-transport</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

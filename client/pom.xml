@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-redis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-transport</artifactId>
     </dependency>
     <dependency>
@@ -70,14 +74,15 @@
         </property>
       </activation>
       <dependencies>
+        <!-- The scripted server. -->
         <dependency>
-          <groupId>ch.qos.logback</groupId>
-          <artifactId>logback-classic</artifactId>
+          <groupId>io.ringkv</groupId>
+          <artifactId>ringkv-runtime</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.ringkv</groupId>
-          <artifactId>ringkv-transport</artifactId>
+          <artifactId>ringkv-runtime</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

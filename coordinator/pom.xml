@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-http</artifactId>
     </dependency>
     <dependency>
@@ -113,7 +117,7 @@
         </dependency>
         <dependency>
           <groupId>io.ringkv</groupId>
-          <artifactId>ringkv-transport</artifactId>
+          <artifactId>ringkv-runtime</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-transport</artifactId>
+      <artifactId>ringkv-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>

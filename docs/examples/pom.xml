@@ -36,6 +36,7 @@
               <rules>
                 <bannedDependencies>
                   <excludes>
+                    <exclude>io.ringkv:ringkv-runtime</exclude>
                     <exclude>ch.qos.logback</exclude>
                     <exclude>info.picocli</exclude>
                     <exclude>org.jline</exclude>

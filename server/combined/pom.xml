@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-transport</artifactId>
+      <artifactId>ringkv-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>

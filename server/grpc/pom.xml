@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-cli</artifactId>
     </dependency>
     <dependency>

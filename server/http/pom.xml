@@ -24,6 +24,10 @@
       <artifactId>ringkv-transport</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-runtime</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>
@@ -95,19 +99,9 @@
       <dependencies>
         <dependency>
           <groupId>io.ringkv</groupId>
-          <artifactId>ringkv-transport</artifactId>
+          <artifactId>ringkv-runtime</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>bcpkix-jdk18on</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>bcprov-jdk18on</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

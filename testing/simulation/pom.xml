@@ -26,7 +26,7 @@
     <!-- Its package of text alone, for histories. -->
     <dependency>
       <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-transport</artifactId>
+      <artifactId>ringkv-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>

@@ -29,7 +29,15 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-redis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-transport</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -86,25 +94,10 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>ch.qos.logback</groupId>
-          <artifactId>logback-classic</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>io.ringkv</groupId>
-          <artifactId>ringkv-transport</artifactId>
+          <artifactId>ringkv-runtime</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>bcpkix-jdk18on</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>bcprov-jdk18on</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -16,8 +16,8 @@ import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,8 @@ import java.util.function.Function;
 public final class ScriptedServer implements Actor, AutoCloseable {
     private static final long EPOCH = 3;
 
-    private final ActorLoop loop =
-            ActorLoop.create("scripted", Limits.DEFAULT, Duration.ZERO, failure -> {});
+    private final ServerLoop loop =
+            ServerLoop.create("scripted", Limits.DEFAULT, Duration.ZERO, failure -> {});
     private final boolean coordinator;
     private final Function<Request, @Nullable Reply> handler;
     private final ConcurrentLinkedQueue<Request> requests = new ConcurrentLinkedQueue<>();

@@ -1,135 +1,76 @@
 package io.ringkv.transport;
 
+import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.transport.stats.Activity;
-import io.ringkv.transport.stats.LoopStats;
-import io.ringkv.transport.stats.SlowLog;
 import io.ringkv.transport.tls.Outgoing;
-import io.ringkv.transport.tls.ServerTls;
 
-import org.jspecify.annotations.Nullable;
-
-import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * The event loop thread that drives one actor. Every event of the actor passes through it, so the actor needs no lock.
- * {@link Listeners} owns the listening sockets, {@link Connections} the connections, and {@link Turns}
- * groups events into turns, which are iterations of the event loop.
+ * {@link ConnectionTable} owns the connections, and {@link Turns} groups events into turns, which are iterations of the
+ * event loop. It accepts no connections; a server adds that around it.
  */
 public final class ActorLoop implements AutoCloseable {
+    private final Sockets sockets = Sockets.best();
     private final IoThread loop;
     private final Turns turns;
-    private final Connections connections;
-    private final Listeners listeners;
-    private final ShardGroup shards;
-    private final int shard;
+    private final ConnectionTable connections;
 
-    private ActorLoop(
-            String name,
-            ShardGroup shards,
-            int shard,
-            Limits limits,
-            long bytesMax,
-            @Nullable LongSupplier stallClock,
-            SlowLog slowLog,
-            Consumer<Throwable> onFailure) {
-        this.shards = shards;
-        this.shard = shard;
-        Sockets sockets = Sockets.best();
+    private ActorLoop(String name, Limits limits, Consumer<Throwable> onFailure) {
         loop = new IoThread(new DefaultThreadFactory(name), sockets.ioHandlers());
         turns = new Turns(loop, onFailure);
-        LongSupplier clock = stallClock == null ? turns.clock()::now : stallClock;
-        connections =
-                new Connections(loop, sockets, turns, shards, limits, bytesMax, clock, slowLog);
-        listeners = new Listeners(sockets, connections);
+        connections = new ConnectionTable(turns, new Dialer(loop, sockets), limits);
     }
 
     /** @param onFailure receives the exception that the actor threw, once; the actor gets no events afterwards */
     public static ActorLoop create(String name, Limits limits, Consumer<Throwable> onFailure) {
-        return create(name, limits, SlowLog.SLOW_AFTER, onFailure);
+        return new ActorLoop(name, limits, onFailure);
     }
 
-    /** @param slowAfter {@code SLOWLOG} records requests that take at least this long; zero records every request */
-    public static ActorLoop create(
-            String name, Limits limits, Duration slowAfter, Consumer<Throwable> onFailure) {
-        return create(name, new ShardGroup(1), 0, limits, slowAfter, onFailure);
+    public Sockets sockets() {
+        return sockets;
     }
 
-    /** Creates the loop of a shard, which joins its group when it runs. Only the first shard's loop may listen. */
-    public static ActorLoop create(
-            String name,
-            ShardGroup shards,
-            int shard,
-            Limits limits,
-            Duration slowAfter,
-            Consumer<Throwable> onFailure) {
-        long bytesMax = OutputBudget.bytesMax(limits, shards.capacity());
-        return new ActorLoop(
-                name, shards, shard, limits, bytesMax, null, new SlowLog(slowAfter), onFailure);
+    public EventLoop eventLoop() {
+        return loop;
     }
 
-    /**
-     * For tests of the memory limits.
-     *
-     * @param bytesMax the limit for the unread replies of all clients together, and separately for their incomplete
-     *     requests
-     * @param stallClock the clock by which a client counts as stalled, in nanoseconds
-     */
-    static ActorLoop create(long bytesMax, LongSupplier stallClock, Consumer<Throwable> onFailure) {
-        SlowLog slowLog = new SlowLog(SlowLog.SLOW_AFTER);
-        return new ActorLoop(
-                "test",
-                new ShardGroup(1),
-                0,
-                Limits.DEFAULT,
-                bytesMax,
-                stallClock,
-                slowLog,
-                onFailure);
-    }
-
-    Connections connections() {
-        return connections;
+    public Turns turns() {
+        return turns;
     }
 
     /** Returns the network through which the actor sends; for the event loop thread only. */
-    public Network network() {
+    public ConnectionTable network() {
         return connections;
     }
 
-    /**
-     * Starts the actor and its ticks. From now on, connections to a bound port are accepted, including those in the
-     * backlog.
-     */
+    /** Starts the actor and its ticks; callable from any thread. */
     public void run(Actor actor) {
-        loop.execute(() -> {
-            shards.started(shard, this);
-            turns.begin(actor);
-            var unused = loop.scheduleAtFixedRate(
-                    this::tick,
-                    Actor.TICK_PERIOD_NANOS,
-                    Actor.TICK_PERIOD_NANOS,
-                    TimeUnit.NANOSECONDS);
-            listeners.acceptIfRunning();
-        });
+        loop.execute(() -> begin(actor, () -> {}));
     }
 
-    private void tick() {
+    /**
+     * Like {@link #run}, for a caller on the event loop thread.
+     *
+     * @param afterTick runs after each tick of the actor
+     */
+    public void begin(Actor actor, Runnable afterTick) {
+        turns.begin(actor);
+        var unused = loop.scheduleAtFixedRate(
+                () -> tick(afterTick),
+                Actor.TICK_PERIOD_NANOS,
+                Actor.TICK_PERIOD_NANOS,
+                TimeUnit.NANOSECONDS);
+    }
+
+    private void tick(Runnable afterTick) {
         turns.input(actor -> actor.tick(now()));
-        connections.outputBudget().tick();
-        connections.mailboxes().tick();
+        afterTick.run();
     }
 
     /**
@@ -138,36 +79,6 @@ public final class ActorLoop implements AutoCloseable {
      */
     public void useTls(Outgoing outgoing) {
         loop.execute(() -> connections.useTls(outgoing));
-    }
-
-    /** Enables TLS for a server's inbound and outbound connections; call it before {@link #run}. */
-    public void useTls(ServerTls tls) {
-        loop.execute(() -> connections.useTls(tls));
-    }
-
-    /** Listens on the main port; 0 picks a free one. Connections are not accepted before {@link #run}. */
-    public void bind(String host, int port) throws IOException {
-        bind(host, port, PortKind.MAIN);
-    }
-
-    /** Listens on one more port; 0 picks a free one. Returns the port. */
-    public int bind(String host, int port, PortKind kind) throws IOException {
-        return listeners.bind(host, port, kind);
-    }
-
-    /** Returns the first port that the loop listens on, or -1 before {@link #bind}. */
-    public int boundPort() {
-        return listeners.firstPort();
-    }
-
-    /** For tests, on the event loop thread: the bytes of replies that clients have not read. */
-    long unsentBytes() {
-        return connections.outputBudget().bytes();
-    }
-
-    /** For tests, on the event loop thread: the bytes of incomplete requests. */
-    long partialRequestBytes() {
-        return connections.inputBudget().bytes();
     }
 
     /** Whether the caller runs on the loop, and so must not wait for it. */
@@ -187,106 +98,15 @@ public final class ActorLoop implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends a request to the actor, as a local client would; callable from any thread. The future never completes if
-     * the actor has failed or the loop has stopped, so the caller must set a timeout.
-     */
-    public CompletableFuture<Reply> submit(Request request) {
-        CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.inProcess().requests().submit(actor, request, reply));
-        return reply;
-    }
-
-    /** Like {@link #submit}, but this shard answers alone, even a request that is {@link NodeWideRequests node-wide}. */
-    public CompletableFuture<Reply> submitToShard(Request request) {
-        CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.inProcess().requests().submitToShard(actor, request, reply));
-        return reply;
-    }
-
-    /** Sends a request on behalf of an HTTP client. The reply is an error if that user lacks the permission. */
-    public CompletableFuture<Reply> submit(Request request, HttpCaller caller) {
-        CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.inProcess().requests().submit(actor, request, caller, reply));
-        return reply;
-    }
-
-    /** Checks the credentials of an HTTP client. The reply has the fields {@code user} and {@code users-version}, or is an error. */
-    public CompletableFuture<Reply> authenticate(HttpCaller caller) {
-        CompletableFuture<Reply> reply = new CompletableFuture<>();
-        execute(actor -> connections.inProcess().authenticate(caller, reply::complete));
-        return reply;
-    }
-
-    /** Executes a {@code RUN_AS}. Completes with the replies to its lines as a block, or with an error. */
-    public CompletableFuture<Reply> runAs(Request request) {
-        CompletableFuture<Reply> replies = new CompletableFuture<>();
-        execute(actor -> connections.inProcess().runAs(request, replies::complete));
-        return replies;
-    }
-
-    /** Returns the recent activity of the whole process. */
-    public Activity activity() {
-        return shards.activity();
-    }
-
-    /**
-     * Sends a request on behalf of an HTTP client, and delivers pushes to it until either side cancels the
-     * subscription.
-     */
-    public void subscribe(Request request, HttpCaller caller, Subscriber subscriber) {
-        execute(actor -> connections.inProcess().subscribe(actor, request, caller, subscriber));
-    }
-
-    /** Cancels the subscriber's subscription; callable from any thread. */
-    public void unsubscribe(Subscriber subscriber) {
-        execute(actor -> connections.inProcess().subscriptions().unsubscribe(actor, subscriber));
-    }
-
-    /** Returns the metrics of all loops of the group; callable from any thread. The caller must set a timeout, as for {@link #submit}. */
-    public CompletableFuture<LoopStats> stats() {
-        CompletableFuture<LoopStats> sum = ownStats();
-        for (ActorLoop other : shards.loops()) {
-            if (other.shard != shard) {
-                sum = sum.thenCombine(other.ownStats(), LoopStats::plus);
-            }
-        }
-        return sum;
-    }
-
-    private CompletableFuture<LoopStats> ownStats() {
-        CompletableFuture<LoopStats> stats = new CompletableFuture<>();
-        execute(actor -> stats.complete(
-                connections.stats(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime())));
-        return stats;
-    }
-
     /** Returns the monotonic clock that drives the actor, in nanoseconds. */
     public long now() {
         return System.nanoTime();
-    }
-
-    /**
-     * Returns the time since the last turn finished; callable from any thread. It exceeds a tick only while the loop is
-     * blocked.
-     */
-    public long turnAgeNanos() {
-        // Read this before the clock. Otherwise a turn that finishes in between would have a
-        // negative age.
-        long ended = turns.endedAt();
-        return ended == 0 ? 0 : System.nanoTime() - ended;
-    }
-
-    /** Returns the highest {@link #turnAgeNanos} of the loops of the group. */
-    public long longestTurnAgeNanos() {
-        return shards.longestTurnAgeNanos();
     }
 
     /** Stops the loop and closes every connection. Must not be called on the event loop thread. */
     @Override
     public void close() {
         execute(actor -> turns.stop());
-        shards.stopped(shard);
         loop.stop();
         connections.close();
     }

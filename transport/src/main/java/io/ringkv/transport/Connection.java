@@ -26,12 +26,13 @@ import java.util.function.Consumer;
  * The base class of inbound and outbound connections: the input buffer, the output buffer that is flushed at the end of
  * each event loop turn, and closing. Subclasses implement the protocol.
  */
-abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.Output {
+public abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.Output {
     /** The memory that Netty counts for each pending write, besides its bytes. */
     private static final int ENTRY_BYTES =
             Integer.getInteger("io.netty.transport.outboundBufferEntrySizeOverhead", 96);
 
-    static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);
+    public static final WriteBufferWaterMark WATER_MARK =
+            new WriteBufferWaterMark(256 << 10, 1 << 20);
 
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.transport");
     private static final int OUT_BYTES_MIN = 512;
@@ -40,7 +41,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
     private static final long DROPPED_BYTES_MAX = 8 << 20;
 
     private final long id;
-    private final Connections owner;
+    private final ConnectionTable owner;
     private @Nullable Channel channel;
     private @Nullable ByteBuf in;
     private @Nullable ByteBuf out;
@@ -56,49 +57,49 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
      */
     private int expectedBytes = OUT_BYTES_MIN;
 
-    Connection(long id, Connections owner) {
+    protected Connection(long id, ConnectionTable owner) {
         this.id = id;
         this.owner = owner;
     }
 
     /** Decodes as much of the received bytes as possible. */
-    abstract void decode(Actor actor, ByteBuf bytes);
+    protected abstract void decode(Actor actor, ByteBuf bytes);
 
     /** Called when the peer has shut down its output. */
-    abstract void inputEnded();
+    protected abstract void inputEnded();
 
     /** Called after this turn's output was flushed to the channel. */
-    abstract void flushed();
+    protected abstract void flushed();
 
-    final long id() {
+    public final long id() {
         return id;
     }
 
-    final Turns turns() {
+    public final Turns turns() {
         return owner.turns();
     }
 
-    final boolean closing() {
+    public final boolean closing() {
         return closing;
     }
 
-    final boolean writable() {
+    public final boolean writable() {
         Channel current = channel;
         return current != null && current.isWritable();
     }
 
     /** Returns the bytes written in this turn so far. */
-    final int outBytes() {
+    public final int outBytes() {
         return out == null ? 0 : out.readableBytes();
     }
 
     /** Returns the unsent bytes of earlier turns above the low water mark. */
-    final long backlogBytes() {
+    public final long backlogBytes() {
         return channel == null ? 0 : channel.bytesBeforeWritable();
     }
 
     /** Returns the unsent bytes of earlier turns. Their memory is freed one whole turn's output at a time. */
-    final long pendingBytes() {
+    public final long pendingBytes() {
         ChannelOutboundBuffer buffer = buffer();
         return buffer == null ? 0 : buffer.totalPendingWriteBytes();
     }
@@ -107,7 +108,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
      * Returns the bytes that the socket has accepted so far. Once the socket buffers are full, the number grows only
      * when the peer reads.
      */
-    final long sentBytes() {
+    public final long sentBytes() {
         ChannelOutboundBuffer buffer = buffer();
         return buffer == null
                 ? flushedBytes
@@ -121,14 +122,14 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
         return current == null ? null : current.unsafe().outboundBuffer();
     }
 
-    final void autoRead(boolean on) {
+    protected final void autoRead(boolean on) {
         if (channel != null) {
             channel.config().setAutoRead(on);
         }
     }
 
     /** Returns the buffer for this turn's messages. Nothing may be written after {@link #closing}. */
-    final ByteBuf out(Channel to) {
+    public final ByteBuf out(Channel to) {
         ByteBuf bytes = out;
         if (bytes == null) {
             bytes = to.alloc().ioBuffer(expectedBytes);
@@ -138,12 +139,12 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
         return bytes;
     }
 
-    final @Nullable Channel channel() {
+    public final @Nullable Channel channel() {
         return channel;
     }
 
     /** Schedules a flush at the end of the turn, even if nothing is written. */
-    final void scheduleFlush() {
+    public final void scheduleFlush() {
         if (!flushScheduled) {
             flushScheduled = true;
             turns().written(this);
@@ -151,7 +152,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
     }
 
     /** Called when this turn's output is about to be flushed, so that more can be added. */
-    void beforeFlush() {
+    protected void beforeFlush() {
         // Only subscribers have output that is encoded late.
     }
 
@@ -216,7 +217,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
     }
 
     /** Closes the connection once its output is sent, or cannot be sent. */
-    final void close() {
+    public final void close() {
         closing = true;
         scheduleFlush();
     }
@@ -243,9 +244,9 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
     }
 
     /** Returns the direction and the peer's address, for logs. */
-    abstract String peer();
+    protected abstract String peer();
 
-    final void closeNow(String why) {
+    public final void closeNow(String why) {
         LOG.warn("closing the connection {}: {}", peer(), why);
         closing = true;
         if (channel != null) {
@@ -264,7 +265,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
     }
 
     /** Passes the first event of this connection to the actor. */
-    abstract void opened(Actor actor);
+    protected abstract void opened(Actor actor);
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
@@ -304,7 +305,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
     }
 
     /** Returns the received bytes that are not decoded yet. */
-    final ByteBuf received() {
+    protected final ByteBuf received() {
         ByteBuf bytes = in;
         return bytes == null ? Unpooled.EMPTY_BUFFER : bytes;
     }
@@ -313,7 +314,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
      * Decodes the received bytes, as an input of the actor's turn. Even without bytes there may be requests left,
      * because one Redis command can expand to many.
      */
-    final void decodeMore() {
+    protected final void decodeMore() {
         turns().input(actor -> {
             if (!closing) {
                 decode(actor, received());
@@ -347,7 +348,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
     }
 
     /** Also called when the channel moves to another event loop. */
-    final void onChannelClosed() {
+    public final void onChannelClosed() {
         terminate(actor -> actor.disconnected(System.nanoTime(), id));
     }
 
@@ -361,7 +362,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter implements Turns.
     }
 
     /** Frees what the subclass holds for this connection, which is closed. */
-    abstract void freeResources();
+    protected abstract void freeResources();
 
     private void release() {
         freeResources();

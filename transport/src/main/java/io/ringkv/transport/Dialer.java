@@ -4,6 +4,8 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
@@ -163,7 +165,22 @@ final class Dialer implements AutoCloseable {
         return new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
-                channel.pipeline().addLast(ShardSelector.requesting(shard), first);
+                channel.pipeline().addLast(requestingShard(shard), first);
+            }
+        };
+    }
+
+    /** Returns the first handler of an outbound connection to a shard. */
+    private static ChannelHandler requestingShard(int shard) {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelActive(ChannelHandlerContext context) {
+                ChannelFuture unused = context.writeAndFlush(context.alloc()
+                        .ioBuffer(2)
+                        .writeByte(OutboundConnection.SHARD_MARKER)
+                        .writeByte(shard));
+                context.fireChannelActive();
+                context.pipeline().remove(this);
             }
         };
     }

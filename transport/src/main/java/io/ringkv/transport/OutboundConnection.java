@@ -24,10 +24,16 @@ import java.util.List;
  * reading, because two processes that each waited for the other to read would deadlock.
  */
 @ChannelHandler.Sharable // After a reconnect with TLS, the handler is added to a second channel.
-final class OutboundConnection extends Connection {
+public final class OutboundConnection extends Connection {
+    /**
+     * The first byte of a connection that asks for a shard, whose index follows: the ASCII record separator. Neither a
+     * request nor a TLS handshake starts with it.
+     */
+    public static final int SHARD_MARKER = 0x1e;
+
     static final int ANY_SHARD = -1;
 
-    private final Connections owner;
+    private final ConnectionTable owner;
     private final String host;
     private final int port;
     private final int shard;
@@ -42,7 +48,7 @@ final class OutboundConnection extends Connection {
 
     /** @param shard the index of the shard to ask for; {@link #ANY_SHARD} to ask for none */
     OutboundConnection(
-            long id, Connections owner, String host, int port, int shard, Limits limits) {
+            long id, ConnectionTable owner, String host, int port, int shard, Limits limits) {
         super(id, owner);
         this.owner = owner;
         this.host = host;
@@ -56,12 +62,12 @@ final class OutboundConnection extends Connection {
     }
 
     @Override
-    String peer() {
+    protected String peer() {
         return "to " + host + ":" + port;
     }
 
     @Override
-    void opened(Actor actor) {
+    protected void opened(Actor actor) {
         if (!actorNotified) {
             actorNotified = true;
             actor.connected(System.nanoTime(), id());
@@ -94,7 +100,7 @@ final class OutboundConnection extends Connection {
         terminate(actor -> actor.disconnected(System.nanoTime(), id()));
     }
 
-    void request(Request request) {
+    public void request(Request request) {
         if (replayBuffer != null) {
             replayBuffer.add(request);
         }
@@ -109,7 +115,7 @@ final class OutboundConnection extends Connection {
     }
 
     @Override
-    void decode(Actor actor, ByteBuf bytes) {
+    protected void decode(Actor actor, ByteBuf bytes) {
         long now = System.nanoTime();
         try {
             Incoming found = decoder.next(bytes);
@@ -140,17 +146,17 @@ final class OutboundConnection extends Connection {
     }
 
     @Override
-    void inputEnded() {
+    protected void inputEnded() {
         turns().input(actor -> close());
     }
 
     @Override
-    void freeResources() {
+    protected void freeResources() {
         // The actor does its own accounting of sent requests, so there is nothing to free here.
     }
 
     @Override
-    void flushed() {
+    protected void flushed() {
         // No part of this connection waits for a flush.
     }
 }

@@ -4,16 +4,16 @@ package io.ringkv.transport;
  * A cached clock for timing replies. An actor sends many replies in a row, and reading the clock would be a large part
  * of each one's cost. So the first reply after each event reads the clock for all. For the event loop thread only.
  */
-final class ReplyClock {
+public final class ReplyClock {
     private boolean isCached;
     private long nanos;
 
     /** Discards the cached time before the actor gets an event, which may take arbitrarily long. */
-    void invalidate() {
+    public void invalidate() {
         isCached = false;
     }
 
-    long now() {
+    public long now() {
         if (!isCached) {
             isCached = true;
             nanos = System.nanoTime();

@@ -16,20 +16,20 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
 /** The best socket implementation on this machine: epoll on Linux, the JDK's NIO elsewhere. */
-record Sockets(
+public record Sockets(
         IoHandlerFactory ioHandlers,
         Class<? extends ServerChannel> serverChannel,
         Class<? extends Channel> channel) {
 
     /** Formats an address as {@code host:port}. */
-    static String text(SocketAddress address) {
+    public static String text(SocketAddress address) {
         return address instanceof InetSocketAddress inet
                 ? NetUtil.toSocketAddressString(inet)
                 : String.valueOf(address);
     }
 
     /** A blocked client or a subscriber sends nothing, so only keepalive probes show that its machine is gone. */
-    static void probeWhenIdle(Channel channel) {
+    public static void probeWhenIdle(Channel channel) {
         if (channel instanceof EpollSocketChannel socket) {
             socket.config().setTcpKeepIdle(60).setTcpKeepIntvl(20).setTcpKeepCnt(3);
         }

@@ -2,7 +2,6 @@ package io.ringkv.transport;
 
 import io.netty.channel.EventLoop;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.transport.flow.ReadSlice;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +16,9 @@ import java.util.function.Consumer;
  * reads of that iteration; a turn with large values ends sooner. Output is sent only then, in one write per connection. An actor that throws gets no more
  * events, because its state cannot be trusted.
  */
-final class Turns {
+public final class Turns {
     /** A connection, whose output is sent at the end of a turn. */
-    interface Output {
+    public interface Output {
         void flush();
     }
 
@@ -46,19 +45,19 @@ final class Turns {
     }
 
     /** Returns when the last turn ended, in nanoseconds, or 0 before the first one; callable from any thread. */
-    long endedAt() {
+    public long endedAt() {
         return endedAt;
     }
 
-    ReplyClock clock() {
+    public ReplyClock clock() {
         return clock;
     }
 
-    ReadSlice slice() {
+    public ReadSlice slice() {
         return slice;
     }
 
-    boolean running() {
+    public boolean running() {
         return actor != null && !stopped;
     }
 
@@ -72,7 +71,7 @@ final class Turns {
     }
 
     /** Passes an input to the actor, within the turn. */
-    void input(Consumer<Actor> event) {
+    public void input(Consumer<Actor> event) {
         Actor current = actor;
         if (stopped) {
             return;
@@ -98,7 +97,7 @@ final class Turns {
     }
 
     /** Notes that a connection has output to flush at the end of the turn. */
-    void written(Output connection) {
+    public void written(Output connection) {
         written.add(connection);
         openTurn();
     }

@@ -1,4 +1,4 @@
-/** The network side of a process: connections, and the one event loop that drives its actor. */
+/** What clients and servers share of the network: the event loop that drives an actor, and the connections that it opens. */
 @NullMarked
 package io.ringkv.transport;
 

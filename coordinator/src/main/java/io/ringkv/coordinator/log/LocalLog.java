@@ -5,8 +5,8 @@ import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.process.AtomicFile;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.AtomicFile;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ public final class LocalLog implements MetadataLog {
     private static final int HEADER_BYTES = Integer.BYTES + 1 + Integer.BYTES;
     private static final String NO_PEERS = "an embedded cluster has exactly one coordinator";
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final LogGroup group;
     private final @Nullable Path file;
 
@@ -43,7 +43,7 @@ public final class LocalLog implements MetadataLog {
     private boolean isEmpty = true;
 
     /** @param file null to keep nothing */
-    public LocalLog(ActorLoop loop, Coordinator self, @Nullable Path file) {
+    public LocalLog(ServerLoop loop, Coordinator self, @Nullable Path file) {
         this.loop = loop;
         this.group = new LogGroup(self.id(), self.id(), List.of(self), List.of());
         this.file = file;

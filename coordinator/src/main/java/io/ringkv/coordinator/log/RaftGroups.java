@@ -2,7 +2,7 @@ package io.ringkv.coordinator.log;
 
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.process.Address;
+import io.ringkv.runtime.process.Address;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;

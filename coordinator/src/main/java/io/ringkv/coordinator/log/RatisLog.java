@@ -4,8 +4,8 @@ import io.ringkv.coordinator.port.LogEvents;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.tls.ClusterCa;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.tls.ClusterCa;
 import io.ringkv.transport.tls.Identity;
 
 import org.apache.ratis.conf.Parameters;
@@ -55,7 +55,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
     }
 
     private final Path dataDir;
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final RatisStateMachine machine;
     private final RaftServer server;
     private final RaftGroup group;
@@ -68,7 +68,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
 
     private RatisLog(
             RatisLogConfig config,
-            ActorLoop loop,
+            ServerLoop loop,
             RatisStateMachine machine,
             RaftServer server,
             RaftGroup group) {
@@ -87,7 +87,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
      * @param onFailure receives a disk error, after which no entry is appended
      */
     public static RatisLog open(
-            RatisLogConfig config, ActorLoop loop, Consumer<Throwable> onFailure)
+            RatisLogConfig config, ServerLoop loop, Consumer<Throwable> onFailure)
             throws IOException {
         LogProblems.requireFreePort(config);
         RaftGroups.requireSameAddress(config);

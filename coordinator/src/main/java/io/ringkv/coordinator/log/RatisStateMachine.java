@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.log;
 
 import io.ringkv.coordinator.port.LogEvents;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -47,7 +47,7 @@ import java.util.function.Function;
 final class RatisStateMachine extends BaseStateMachine {
     private static final long SNAPSHOT_SECONDS_MAX = 10;
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final Path dataDir;
     private final Consumer<Throwable> onFailure;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
@@ -58,7 +58,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final CompletableFuture<byte[]> closing = new CompletableFuture<>();
 
     /** @param dataDir the coordinator's data directory, for messages */
-    RatisStateMachine(ActorLoop loop, Path dataDir, Consumer<Throwable> onFailure) {
+    RatisStateMachine(ServerLoop loop, Path dataDir, Consumer<Throwable> onFailure) {
         this.loop = loop;
         this.dataDir = dataDir;
         this.onFailure = onFailure;

@@ -13,8 +13,8 @@ import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.tls.ServerTls;
 
 import java.io.IOException;
 import java.net.Socket;

@@ -1,10 +1,10 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.log.RatisLogConfig;
-import io.ringkv.transport.process.AtomicFile;
-import io.ringkv.transport.process.DirectoryLock;
-import io.ringkv.transport.process.ServerDirectory;
-import io.ringkv.transport.process.ServerMain;
+import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.DirectoryLock;
+import io.ringkv.runtime.process.ServerDirectory;
+import io.ringkv.runtime.process.ServerMain;
 
 import java.io.IOException;
 import java.io.StringReader;

@@ -8,7 +8,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.MemberState;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import java.util.Locale;
 import java.util.Objects;
@@ -17,9 +17,9 @@ import java.util.concurrent.CompletionStage;
 
 /** The metrics of a coordinator. Only the leader reports cluster-wide metrics, so that sums count nothing twice. */
 final class CoordinatorMetrics implements MetricSource {
-    private final ActorLoop loop;
+    private final ServerLoop loop;
 
-    CoordinatorMetrics(ActorLoop loop) {
+    CoordinatorMetrics(ServerLoop loop) {
         this.loop = loop;
     }
 

@@ -20,12 +20,12 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.DataDirectoryGuard;
-import io.ringkv.transport.process.LogSetup;
-import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.DataDirectoryGuard;
+import io.ringkv.runtime.process.LogSetup;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +53,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final CoordinatorSettings settings;
     private final Consumer<Throwable> onFailure;
     private final CoordinatorDirectory directory;
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private volatile LongSupplier timesElected = () -> 0;
     private final ServerTls tls;
     private final DeferredLog log;
@@ -74,7 +74,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         if (!directory.newlyCreated().isEmpty()) {
             LOG.info("{} starts with {}", settings.self().id(), directory.newlyCreated());
         }
-        this.loop = ActorLoop.create(
+        this.loop = ServerLoop.create(
                 "coordinator", Limits.DEFAULT, settings.listen().slowAfter(), onFailure);
         this.tls = ServerTls.open(settings.listen().tls(), settings.listen().secret());
         loop.useTls(tls);

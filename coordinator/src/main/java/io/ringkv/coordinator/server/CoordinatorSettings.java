@@ -2,7 +2,7 @@ package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.port.LogMember;
-import io.ringkv.transport.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.ListenOptions.Listen;
 
 import java.security.SecureRandom;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.transport.process.Address;
+import io.ringkv.runtime.process.Address;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

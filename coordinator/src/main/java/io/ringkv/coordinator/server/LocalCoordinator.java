@@ -6,8 +6,8 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.process.Address;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.Address;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 public final class LocalCoordinator implements AutoCloseable {
     private static final Logger JOURNAL = LoggerFactory.getLogger("io.ringkv.coordinator");
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
 
     /**
      * @param replicas of each key, in a new cluster
@@ -30,7 +30,7 @@ public final class LocalCoordinator implements AutoCloseable {
      */
     public LocalCoordinator(int replicas, @Nullable Path metadata, Consumer<Throwable> onFailure)
             throws IOException {
-        loop = ActorLoop.create("coordinator", Limits.DEFAULT, onFailure);
+        loop = ServerLoop.create("coordinator", Limits.DEFAULT, onFailure);
         try {
             loop.bind(Address.LOOPBACK, 0);
             LocalLog log =
@@ -53,7 +53,7 @@ public final class LocalCoordinator implements AutoCloseable {
         return loop.boundPort();
     }
 
-    /** See {@link ActorLoop#submit(Request)}. */
+    /** See {@link ServerLoop#submit(Request)}. */
     public CompletableFuture<Reply> submit(Request request) {
         return loop.submit(request);
     }

@@ -5,7 +5,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.process.ServerMain;
+import io.ringkv.runtime.process.ServerMain;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.port.LogMember;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.Problems;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.Problems;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,9 +3,9 @@ package io.ringkv.coordinator.server;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Port;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.process.Problems;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.Problems;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.process.DataDirectoryGuard;
+import io.ringkv.runtime.process.DataDirectoryGuard;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -8,8 +8,8 @@ import io.ringkv.coordinator.contract.RecordingCore;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.TestPorts;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.TestPorts;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,8 +62,8 @@ class DamagedLogTest {
 
     private List<String> run(Predicate<RecordingCore> until, String... entries) throws Exception {
         RecordingCore core = new RecordingCore();
-        try (ActorLoop loop =
-                ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace)) {
+        try (ServerLoop loop =
+                ServerLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace)) {
             LogMember self =
                     new LogMember(new Coordinator("c1", "127.0.0.1", 5000), TestPorts.next());
             RatisLogConfig config = new RatisLogConfig(

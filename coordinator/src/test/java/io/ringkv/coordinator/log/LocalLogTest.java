@@ -6,7 +6,7 @@ import io.ringkv.coordinator.contract.MetadataLogContract;
 import io.ringkv.coordinator.contract.RecordingCore;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ class LocalLogTest extends MetadataLogContract {
     @TempDir
     private Path directory = Path.of("");
 
-    private record LocalProcess(RecordingCore core, ActorLoop loop, LocalLog log)
+    private record LocalProcess(RecordingCore core, ServerLoop loop, LocalLog log)
             implements Process {
         @Override
         public void kill() {
@@ -31,7 +31,7 @@ class LocalLogTest extends MetadataLogContract {
     @Override
     protected Process start() throws IOException {
         RecordingCore core = new RecordingCore();
-        ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
+        ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
         LocalLog log = new LocalLog(
                 loop, new Coordinator("c1", "127.0.0.1", 5000), directory.resolve("metadata"));
         loop.run(core);

@@ -9,8 +9,8 @@ import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.TestPorts;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.TestPorts;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,7 @@ class RatisLogTest extends MetadataLogContract {
     @Override
     protected Process start() throws Exception {
         RecordingCore core = new RecordingCore();
-        ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
+        ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
         LogMember self = new LogMember(new Coordinator("c1", "127.0.0.1", 5000), TestPorts.next());
         RatisLog log = RatisLog.open(
                 new RatisLogConfig(
@@ -52,7 +52,7 @@ class RatisLogTest extends MetadataLogContract {
         LockSupport.parkNanos(5_000_000L);
     }
 
-    private record RatisProcess(RecordingCore core, ActorLoop loop, RatisLog ratis)
+    private record RatisProcess(RecordingCore core, ServerLoop loop, RatisLog ratis)
             implements Process {
         @Override
         public MetadataLog log() {

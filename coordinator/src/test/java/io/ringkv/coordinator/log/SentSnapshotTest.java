@@ -7,8 +7,8 @@ import io.ringkv.coordinator.contract.RecordingCore;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.TestPorts;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.TestPorts;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -44,8 +44,8 @@ class SentSnapshotTest {
     /** A running process with its data directory. */
     private final class Running implements AutoCloseable {
         private final RecordingCore core = new RecordingCore();
-        private final ActorLoop loop =
-                ActorLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
+        private final ServerLoop loop =
+                ServerLoop.create("test", Limits.DEFAULT, Throwable::printStackTrace);
         private final RatisLog log;
 
         Running(LogMember self, List<LogMember> initialMembers, @Nullable String group)

@@ -2,7 +2,7 @@ package io.ringkv.server;
 
 import io.ringkv.coordinator.server.CoordinatorProcess;
 import io.ringkv.node.server.NodeProcess;
-import io.ringkv.transport.process.ServerCommand;
+import io.ringkv.runtime.process.ServerCommand;
 
 import java.io.IOException;
 import java.util.function.Consumer;

@@ -4,13 +4,13 @@ import io.ringkv.coordinator.server.CoordinatorOptions;
 import io.ringkv.coordinator.server.Peer;
 import io.ringkv.node.server.NodeOptions;
 import io.ringkv.protocol.Port;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.process.ListenOptions.Listen;
-import io.ringkv.transport.process.Problems;
-import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.process.ServerDirectory;
-import io.ringkv.transport.process.ServerMain;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.Problems;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerDirectory;
+import io.ringkv.runtime.process.ServerMain;
 
 import org.jspecify.annotations.Nullable;
 

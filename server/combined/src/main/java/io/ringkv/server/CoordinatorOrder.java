@@ -2,8 +2,8 @@ package io.ringkv.server;
 
 import io.ringkv.coordinator.server.Peer;
 import io.ringkv.node.core.config.NodeConfig.Endpoint;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.ListenOptions.Listen;
 
 import org.jspecify.annotations.Nullable;
 

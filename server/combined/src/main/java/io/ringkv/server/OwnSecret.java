@@ -1,7 +1,7 @@
 package io.ringkv.server;
 
-import io.ringkv.transport.process.AtomicFile;
-import io.ringkv.transport.process.ServerDirectory;
+import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.ServerDirectory;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

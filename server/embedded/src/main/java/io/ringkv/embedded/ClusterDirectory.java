@@ -1,7 +1,7 @@
 package io.ringkv.embedded;
 
-import io.ringkv.transport.process.DirectoryLock;
-import io.ringkv.transport.process.DirectoryTrees;
+import io.ringkv.runtime.process.DirectoryLock;
+import io.ringkv.runtime.process.DirectoryTrees;
 
 import org.jspecify.annotations.Nullable;
 

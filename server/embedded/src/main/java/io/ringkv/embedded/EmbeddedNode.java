@@ -8,7 +8,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.StartPhase;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.transport.process.Address;
+import io.ringkv.runtime.process.Address;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.ringkv.embedded;
 
-import io.ringkv.transport.process.Address;
+import io.ringkv.runtime.process.Address;
 
 import org.jspecify.annotations.Nullable;
 

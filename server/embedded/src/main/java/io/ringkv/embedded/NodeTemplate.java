@@ -4,11 +4,11 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.server.Heap;
 import io.ringkv.node.server.NodeOptions;
 import io.ringkv.node.server.NodeSettings;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.process.LogFormat;
-import io.ringkv.transport.process.Problems;
-import io.ringkv.transport.stats.SlowLog;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.LogFormat;
+import io.ringkv.runtime.process.Problems;
+import io.ringkv.runtime.stats.SlowLog;
 
 import picocli.CommandLine;
 

@@ -14,13 +14,13 @@ import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ConnectionOptions;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Port;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.LogFormat;
-import io.ringkv.transport.process.LogSetup;
-import io.ringkv.transport.process.Problems;
-import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.process.ServerMain;
-import io.ringkv.transport.process.Version;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.LogFormat;
+import io.ringkv.runtime.process.LogSetup;
+import io.ringkv.runtime.process.Problems;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.runtime.process.Version;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.HttpCaller;
+import io.ringkv.runtime.HttpCaller;
+import io.ringkv.runtime.ServerLoop;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -19,7 +19,7 @@ final class BasicLogin {
 
     /** Executes a request as the HTTP request's user. The reply is an error if that user lacks the permission. */
     static CompletableFuture<Reply> executeAsUser(
-            ActorLoop loop, Request request, HttpCall httpRequest) {
+            ServerLoop loop, Request request, HttpCall httpRequest) {
         try {
             return loop.submit(request, caller(httpRequest));
         } catch (IllegalArgumentException invalid) {

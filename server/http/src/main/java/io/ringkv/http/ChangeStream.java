@@ -11,8 +11,8 @@ import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.KeyText;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.Subscriber;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.Subscriber;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ final class ChangeStream implements Subscriber {
     private static final int KEEP_ALIVE_SECONDS = 15;
     private static final byte[] KEEP_ALIVE = ":\n\n".getBytes(StandardCharsets.UTF_8);
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final boolean isEventSource;
     private final CompletableFuture<HttpReply> response = new CompletableFuture<>();
     private final CompletableFuture<Channel> opened = new CompletableFuture<>();
@@ -40,7 +40,7 @@ final class ChangeStream implements Subscriber {
      * @param isEventSource whether the client is a browser's EventSource, which never reconnects after a status other
      *     than 200
      */
-    ChangeStream(ActorLoop loop, boolean isEventSource) {
+    ChangeStream(ServerLoop loop, boolean isEventSource) {
         this.isEventSource = isEventSource;
         this.loop = loop;
     }

@@ -12,7 +12,7 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +51,9 @@ public final class ClusterEndpoint implements Endpoint {
     /** Computed locally, since a key's slot depends only on the key. */
     private static final String SLOT = "/v1/slot";
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
 
-    public ClusterEndpoint(ActorLoop loop) {
+    public ClusterEndpoint(ServerLoop loop) {
         this.loop = loop;
     }
 

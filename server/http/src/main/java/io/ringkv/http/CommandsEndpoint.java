@@ -8,8 +8,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.HttpCaller;
+import io.ringkv.runtime.HttpCaller;
+import io.ringkv.runtime.ServerLoop;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,11 +22,11 @@ public final class CommandsEndpoint implements Endpoint {
     /** A browser lets another site send this type only after a preflight request, which is never granted. */
     private static final String TYPE = "application/x-ringkv";
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final Function<Request, CompletableFuture<Reply>> executor;
 
     /** @param executor executes a {@code RUN_AS} on a node */
-    public CommandsEndpoint(ActorLoop loop, Function<Request, CompletableFuture<Reply>> executor) {
+    public CommandsEndpoint(ServerLoop loop, Function<Request, CompletableFuture<Reply>> executor) {
         this.executor = executor;
         this.loop = loop;
     }

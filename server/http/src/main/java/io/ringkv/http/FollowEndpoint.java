@@ -4,7 +4,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +16,9 @@ import java.util.concurrent.CompletionStage;
 public final class FollowEndpoint implements Endpoint {
     static final String PATH = "/v1/follow";
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
 
-    public FollowEndpoint(ActorLoop loop) {
+    public FollowEndpoint(ServerLoop loop) {
         this.loop = loop;
     }
 

@@ -2,7 +2,7 @@ package io.ringkv.http;
 
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +19,7 @@ public final class HealthEndpoint implements Endpoint {
     private static final long STALL_SECONDS_MAX = 60;
     private static final int TIMEOUT_SECONDS = 2;
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final Request readinessProbe;
     private final Function<Reply, String> notReadyReason;
     private volatile boolean stopping;
@@ -29,7 +29,7 @@ public final class HealthEndpoint implements Endpoint {
      * @param notReadyReason returns why the process is not ready, given the probe's reply; empty if it is ready
      */
     public HealthEndpoint(
-            ActorLoop loop, Request readinessProbe, Function<Reply, String> notReadyReason) {
+            ServerLoop loop, Request readinessProbe, Function<Reply, String> notReadyReason) {
         this.loop = loop;
         this.readinessProbe = readinessProbe;
         this.notReadyReason = notReadyReason;

@@ -23,8 +23,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.transport.tls.CertifiedUser;
-import io.ringkv.transport.tls.TlsDetector;
+import io.ringkv.runtime.tls.CertifiedUser;
+import io.ringkv.runtime.tls.TlsDetector;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -13,10 +13,10 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.http.metrics.MetricSource;
 import io.ringkv.http.metrics.Metrics;
 import io.ringkv.protocol.Port;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.ListenOptions.Listen;
+import io.ringkv.runtime.tls.ServerTls;
 import io.ringkv.transport.IoThread;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.ListenOptions.Listen;
-import io.ringkv.transport.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -11,7 +11,7 @@ import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,10 +25,10 @@ public final class KeyEndpoint implements Endpoint {
 
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE");
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final int keyBytesMax;
 
-    public KeyEndpoint(ActorLoop loop, int keyBytesMax) {
+    public KeyEndpoint(ServerLoop loop, int keyBytesMax) {
         this.loop = loop;
         this.keyBytesMax = keyBytesMax;
     }

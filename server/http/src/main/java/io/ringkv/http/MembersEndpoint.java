@@ -12,8 +12,8 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.stats.ProcessInfo;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.stats.ProcessInfo;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -42,11 +42,11 @@ public final class MembersEndpoint implements Endpoint {
             String address,
             Map<String, CompletableFuture<Reply>> replies) {}
 
-    private final ActorLoop own;
+    private final ServerLoop own;
     private final MemberClient client;
 
     /** @param client is closed with this endpoint */
-    public MembersEndpoint(ActorLoop own, MemberClient client) {
+    public MembersEndpoint(ServerLoop own, MemberClient client) {
         this.own = own;
         this.client = client;
     }

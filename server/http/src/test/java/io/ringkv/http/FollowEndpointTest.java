@@ -9,12 +9,12 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.TestPorts;
-import io.ringkv.transport.process.ListenOptions.Http;
-import io.ringkv.transport.process.ListenOptions.Listen;
-import io.ringkv.transport.process.LogFormat;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.TestPorts;
+import io.ringkv.runtime.process.ListenOptions.Http;
+import io.ringkv.runtime.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.LogFormat;
+import io.ringkv.runtime.tls.ServerTls;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +39,7 @@ class FollowEndpointTest {
     private static final int VALUE_BYTES = 100_000;
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
-    private final ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failure::set);
+    private final ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, failure::set);
     private final FeedActor feed = new FeedActor(loop.network());
     private int port;
     private ServerTls plain;

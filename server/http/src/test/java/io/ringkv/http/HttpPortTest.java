@@ -9,14 +9,14 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.TestPorts;
-import io.ringkv.transport.process.ListenOptions.Http;
-import io.ringkv.transport.process.ListenOptions.Listen;
-import io.ringkv.transport.process.ListenOptions.Tls;
-import io.ringkv.transport.process.LogFormat;
-import io.ringkv.transport.tls.ServerTls;
-import io.ringkv.transport.tls.TestCertificate;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.TestPorts;
+import io.ringkv.runtime.process.ListenOptions.Http;
+import io.ringkv.runtime.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.ListenOptions.Tls;
+import io.ringkv.runtime.process.LogFormat;
+import io.ringkv.runtime.tls.ServerTls;
+import io.ringkv.runtime.tls.TestCertificate;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +55,7 @@ class HttpPortTest {
     private final ServerTls plain = withoutTls();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final HttpClient client = HttpClient.newHttpClient();
-    private final ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failure::set);
+    private final ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, failure::set);
     private int port;
     private HttpPort http = open(0);
 

@@ -5,7 +5,7 @@ import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.DiskSpace;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.node.store.StoreKind;
-import io.ringkv.transport.process.DirectoryLock;
+import io.ringkv.runtime.process.DirectoryLock;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.ringkv.node.directory;
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.StoreErrors;
-import io.ringkv.transport.process.AtomicFile;
+import io.ringkv.runtime.process.AtomicFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

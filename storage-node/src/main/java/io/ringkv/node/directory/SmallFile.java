@@ -1,7 +1,7 @@
 package io.ringkv.node.directory;
 
 import io.ringkv.node.store.StoreErrors;
-import io.ringkv.transport.process.AtomicFile;
+import io.ringkv.runtime.process.AtomicFile;
 
 import java.io.IOException;
 import java.nio.file.Path;

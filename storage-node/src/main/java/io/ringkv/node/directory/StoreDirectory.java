@@ -6,7 +6,7 @@ import io.ringkv.node.store.StoreErrors;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.rocksdb.LogScan;
-import io.ringkv.transport.process.AtomicFile;
+import io.ringkv.runtime.process.AtomicFile;
 
 import org.jspecify.annotations.Nullable;
 

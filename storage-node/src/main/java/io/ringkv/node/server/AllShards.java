@@ -6,8 +6,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.transport.NodeWideRequests;
-import io.ringkv.transport.ShardGroup;
+import io.ringkv.runtime.NodeWideRequests;
+import io.ringkv.runtime.ShardGroup;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.ringkv.node.server;
 
 import io.ringkv.node.port.Background;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -20,7 +20,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
     private static final long OTHER_BYTES = 192L << 20;
     private static final int CONCURRENCY_MAX = 4;
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final int concurrency;
     private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(work, "script");
@@ -29,7 +29,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
     });
 
     /** @param heapBytes the heap excluding a memory store; a small heap allows one script at a time */
-    BackgroundThreads(ActorLoop loop, long heapBytes) {
+    BackgroundThreads(ServerLoop loop, long heapBytes) {
         this.loop = loop;
         this.concurrency = (int)
                 Math.max(1, Math.min(CONCURRENCY_MAX, (heapBytes - OTHER_BYTES) / SCRIPT_BYTES));

@@ -5,8 +5,8 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.ShardGroup;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.ShardGroup;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -47,7 +47,7 @@ final class BackupPages {
     }
 
     /** Returns the first page of any shard, which lists the shards that have a part of the backup. */
-    private static CompletableFuture<Reply> findShards(Request read, List<ActorLoop> loops) {
+    private static CompletableFuture<Reply> findShards(Request read, List<ServerLoop> loops) {
         return loops.get(0)
                 .submitToShard(page(read, 0))
                 .thenCompose(reply -> reply.isError(ErrorCode.BAD_ARGUMENT) && loops.size() > 1
@@ -98,7 +98,7 @@ final class BackupPages {
                                 + wanted));
             }
             Position position = unfinished.element();
-            ActorLoop loop = group.loop(position.shard);
+            ServerLoop loop = group.loop(position.shard);
             return loop == null
                     ? CompletableFuture.completedFuture(SHARD_GONE)
                     : loop.submitToShard(page(read, position.page))

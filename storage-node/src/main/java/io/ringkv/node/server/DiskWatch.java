@@ -3,8 +3,8 @@ package io.ringkv.node.server;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.DiskSpace;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.process.DataDirectoryGuard;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.DataDirectoryGuard;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,7 @@ final class DiskWatch implements AutoCloseable {
     private static final long EXHAUSTED_BELOW_BYTES = 48L << 20;
 
     private final OpenStore store;
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final FileNodeDisk disk;
     private final DataDirectoryGuard directoryGuard;
     private final long reserveBytes;
@@ -38,7 +38,7 @@ final class DiskWatch implements AutoCloseable {
     /** @param reserveBytes the space that puts leave free in a memory store */
     DiskWatch(
             OpenStore store,
-            ActorLoop loop,
+            ServerLoop loop,
             FileNodeDisk disk,
             DataDirectoryGuard directoryGuard,
             long reserveBytes) {

@@ -10,7 +10,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,7 +27,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     private static final long STOP_SECONDS = 5;
 
     private final OpenStore store;
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final Consumer<View> onSaved;
     private final Consumer<Throwable> onFailure;
     private final RecentTimes syncTimes = new RecentTimes();
@@ -45,7 +45,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
      */
     FileNodeDisk(
             OpenStore store,
-            ActorLoop loop,
+            ServerLoop loop,
             View saved,
             Consumer<View> onSaved,
             Consumer<Throwable> onFailure) {

@@ -8,7 +8,7 @@ import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.StoreCopy;
 import io.ringkv.node.store.StoreKind;
-import io.ringkv.transport.process.Version;
+import io.ringkv.runtime.process.Version;
 
 import org.jspecify.annotations.Nullable;
 

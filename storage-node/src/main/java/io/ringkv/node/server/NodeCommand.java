@@ -1,12 +1,12 @@
 package io.ringkv.node.server;
 
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.process.LogSetup;
-import io.ringkv.transport.process.Problems;
-import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.process.ServerMain;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.LogSetup;
+import io.ringkv.runtime.process.Problems;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerMain;
 
 import org.jspecify.annotations.Nullable;
 

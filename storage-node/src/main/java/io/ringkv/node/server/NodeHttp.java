@@ -13,8 +13,8 @@ import io.ringkv.http.metrics.LoopMetrics;
 import io.ringkv.http.metrics.RequestMetrics;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.tls.ServerTls;
 
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.List;
 final class NodeHttp {
     private NodeHttp() {}
 
-    static HttpPort open(NodeSettings settings, NodeMetrics metrics, ServerTls tls, ActorLoop loop)
+    static HttpPort open(NodeSettings settings, NodeMetrics metrics, ServerTls tls, ServerLoop loop)
             throws IOException {
         return HttpPort.open(
                 settings.listen(),

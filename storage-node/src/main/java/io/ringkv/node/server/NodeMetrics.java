@@ -7,7 +7,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import java.util.HashMap;
 import java.util.List;
@@ -93,12 +93,12 @@ final class NodeMetrics implements MetricSource {
                     "pages",
                     "Pages of large collections on this node, including those that are yet to be freed."));
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final OpenStore store;
     private final LongSupplier stalledNanos;
 
     /** @param stalledNanos returns the time in slow writes to the stores of all shards */
-    NodeMetrics(ActorLoop loop, OpenStore store, LongSupplier stalledNanos) {
+    NodeMetrics(ServerLoop loop, OpenStore store, LongSupplier stalledNanos) {
         this.stalledNanos = stalledNanos;
         this.loop = loop;
         this.store = store;

@@ -11,8 +11,8 @@ import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Port;
-import io.ringkv.transport.process.ListenOptions.Listen;
-import io.ringkv.transport.process.Problems;
+import io.ringkv.runtime.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.Problems;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,13 +6,13 @@ import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.ShardGroup;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.process.ServerMain;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.ShardGroup;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.runtime.tls.ServerTls;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +30,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private final NodeSettings settings;
     private final OpenStore openStore;
     private final ShardCount count;
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final ServerTls tls;
     private final RedisPorts redisPorts;
     private final RunningShards shards;
@@ -153,7 +153,7 @@ public final class NodeProcess implements ServerCommand.Running {
         return redisPorts.cluster();
     }
 
-    /** See {@link ActorLoop#submit(Request)}. */
+    /** See {@link ServerLoop#submit(Request)}. */
     public CompletableFuture<Reply> submit(Request request) {
         return loop.submit(request);
     }

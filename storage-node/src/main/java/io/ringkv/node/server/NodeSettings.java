@@ -8,7 +8,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
-import io.ringkv.transport.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.ListenOptions.Listen;
 
 import org.jspecify.annotations.Nullable;
 

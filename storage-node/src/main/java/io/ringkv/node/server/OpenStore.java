@@ -12,7 +12,7 @@ import io.ringkv.node.store.MemoryStore;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.node.store.log.LogStore;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.transport.process.ServerDirectory;
+import io.ringkv.runtime.process.ServerDirectory;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,8 +1,8 @@
 package io.ringkv.node.server;
 
 import io.ringkv.protocol.Port;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.PortKind;
+import io.ringkv.runtime.PortKind;
+import io.ringkv.runtime.ServerLoop;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,11 +32,11 @@ record RedisPorts(int standalone, int cluster) {
             boolean standaloneIfFree,
             @Nullable Integer cluster) {}
 
-    static RedisPorts open(ActorLoop loop, NodeSettings settings) throws IOException {
+    static RedisPorts open(ServerLoop loop, NodeSettings settings) throws IOException {
         return new RedisPorts(openStandalone(loop, settings), openCluster(loop, settings));
     }
 
-    private static int openStandalone(ActorLoop loop, NodeSettings settings) throws IOException {
+    private static int openStandalone(ServerLoop loop, NodeSettings settings) throws IOException {
         Requested wanted = settings.redisPorts();
         if (wanted.standalone() == 0) {
             return 0;
@@ -55,7 +55,7 @@ record RedisPorts(int standalone, int cluster) {
         }
     }
 
-    private static int openCluster(ActorLoop loop, NodeSettings settings) throws IOException {
+    private static int openCluster(ServerLoop loop, NodeSettings settings) throws IOException {
         String host = settings.listen().host();
         Integer given = settings.redisPorts().cluster();
         if (given != null) {

@@ -7,8 +7,8 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
-import io.ringkv.transport.ShardGroup;
-import io.ringkv.transport.process.ServerMain;
+import io.ringkv.runtime.ShardGroup;
+import io.ringkv.runtime.process.ServerMain;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

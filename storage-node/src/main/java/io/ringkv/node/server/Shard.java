@@ -15,12 +15,12 @@ import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.ShardGroup;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.DataDirectoryGuard;
-import io.ringkv.transport.process.ServerMain;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.ShardGroup;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.DataDirectoryGuard;
+import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.runtime.tls.ServerTls;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -50,7 +50,7 @@ final class Shard {
      */
     record Opened(
             OpenStore store,
-            ActorLoop loop,
+            ServerLoop loop,
             DataDirectoryGuard guard,
             Consumer<Throwable> onFailure) {
         static Opened of(
@@ -63,15 +63,15 @@ final class Shard {
             DataDirectoryGuard guard = DataDirectoryGuard.of(directory);
             Consumer<Throwable> failed =
                     failure -> onFailure.accept(explained(failure, store, guard));
-            ActorLoop loop = ActorLoop.create(
+            ServerLoop loop = ServerLoop.create(
                     "node", group, index, settings.limits(), settings.listen().slowAfter(), failed);
             return new Opened(store, loop, guard, failed);
         }
     }
 
     private final OpenStore store;
-    private final ActorLoop loop;
-    private final ActorLoop pulseLoop;
+    private final ServerLoop loop;
+    private final ServerLoop pulseLoop;
     private final NodeCore core;
     private final NodeConfig config;
     private final FileNodeDisk disk;
@@ -115,7 +115,7 @@ final class Shard {
                 .map(Users::decode)
                 .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
         diskWatch = new DiskWatch(store, loop, disk, opened.guard, settings.storeReserveBytes());
-        pulseLoop = ActorLoop.create("pulse", settings.limits(), opened.onFailure);
+        pulseLoop = ServerLoop.create("pulse", settings.limits(), opened.onFailure);
         loop.useTls(host.tls);
         pulseLoop.useTls(host.tls);
     }

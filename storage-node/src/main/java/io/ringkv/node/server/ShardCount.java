@@ -3,7 +3,7 @@ package io.ringkv.node.server;
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.store.StoreKind;
-import io.ringkv.transport.process.ServerMain;
+import io.ringkv.runtime.process.ServerMain;
 
 import java.util.List;
 

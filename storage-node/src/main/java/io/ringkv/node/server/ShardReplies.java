@@ -5,7 +5,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.transport.stats.SlowLog;
+import io.ringkv.runtime.stats.SlowLog;
 
 import java.util.Collections;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 class BackgroundThreadsTest {
     private final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
-    private final ActorLoop loop = ActorLoop.create("loop", Limits.DEFAULT, failures::add);
+    private final ServerLoop loop = ServerLoop.create("loop", Limits.DEFAULT, failures::add);
     private final BackgroundThreads background = new BackgroundThreads(loop, 1L << 30);
 
     @BeforeEach

@@ -19,7 +19,7 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.View;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +43,7 @@ class FileNodeDiskTest {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
         StoreException corruption =
                 new StoreException(StoreException.Kind.CORRUPT, "rows are gone");
-        ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
+        ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, failures::add);
         try (DataDirectory directory = DataDirectory.open(path, N1);
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT)) {
@@ -64,7 +64,7 @@ class FileNodeDiskTest {
     @Test
     void coalesced_views_are_all_reported_as_saved_once_the_newest_is() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
-        ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
+        ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, failures::add);
         SavedViews listener = new SavedViews();
         loop.run(listener);
         try (DataDirectory directory = DataDirectory.open(path, N1);
@@ -96,7 +96,7 @@ class FileNodeDiskTest {
     @Test
     void a_failed_save_is_not_reported_as_saved_by_a_later_one() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
-        ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
+        ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, failures::add);
         SavedViews listener = new SavedViews();
         loop.run(listener);
         try (DataDirectory directory = DataDirectory.open(path.resolve("gone"), N1);
@@ -125,7 +125,7 @@ class FileNodeDiskTest {
     @Test
     void a_view_does_not_wait_for_a_sync() throws Exception {
         BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
-        ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
+        ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, failures::add);
         SavedViews listener = new SavedViews();
         loop.run(listener);
         CountDownLatch synced = new CountDownLatch(1);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.node.directory.ShardDirectories;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.process.Problems;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.Problems;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

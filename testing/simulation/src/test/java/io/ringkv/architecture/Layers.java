@@ -30,19 +30,28 @@ final class Layers {
             mayDependOn("hashing"),
             mayDependOn("protocol", "hashing"),
             mayDependOn("redis", "hashing", "protocol"),
-            mayDependOn("transport", "protocol", "redis"),
-            mayDependOn("http", "protocol", "transport"),
-            mayDependOn("coordinator", "hashing", "protocol", "transport", "http"),
+            mayDependOn("transport", "protocol"),
+            mayDependOn("runtime", "protocol", "redis", "transport"),
+            mayDependOn("http", "protocol", "transport", "runtime"),
+            mayDependOn("coordinator", "hashing", "protocol", "transport", "runtime", "http"),
             mayDependOn("script"),
-            mayDependOn("node", "hashing", "protocol", "redis", "script", "transport", "http"),
-            mayDependOn("client", "hashing", "protocol", "redis", "transport"),
-            mayDependOn("grpc", "protocol", "transport", "client"),
+            mayDependOn(
+                    "node",
+                    "hashing",
+                    "protocol",
+                    "redis",
+                    "script",
+                    "transport",
+                    "runtime",
+                    "http"),
+            mayDependOn("client", "hashing", "protocol", "redis", "transport", "runtime"),
+            mayDependOn("grpc", "protocol", "transport", "runtime", "client"),
             mayDependOn(
                     "simulation",
                     "hashing",
                     "protocol",
                     "redis",
-                    "transport.text",
+                    "runtime.text",
                     "coordinator",
                     "node",
                     "client"),
@@ -57,6 +66,7 @@ final class Layers {
             onlyIn(
                     List.of(
                             "io.ringkv.transport..",
+                            "io.ringkv.runtime..",
                             "io.ringkv.http..",
                             "io.ringkv.client.command.redis.."),
                     resideInAPackage("io.netty..")
@@ -85,9 +95,13 @@ final class Layers {
                 .resideInAPackage("io.ringkv..core..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
-                                "io.ringkv.transport..", "io.ringkv..store..", "io.ringkv..log..")
+                                "io.ringkv.transport..",
+                                "io.ringkv.runtime..",
+                                "io.ringkv..store..",
+                                "io.ringkv..log..")
                         .or(resideInAPackage("io.netty..").and(not(NETTY_BUFFER))))
-                .as("cores do not depend on transport, store, log, or Netty except its buffers");
+                .as(
+                        "cores do not depend on transport, runtime, store, log, or Netty except its buffers");
     }
 
     private static ArchRule onlyIn(String allowedPackage, DescribedPredicate<JavaClass> library) {

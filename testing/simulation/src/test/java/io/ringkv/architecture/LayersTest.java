@@ -25,6 +25,7 @@ class LayersTest {
                     io.ringkv.redis.wire.Trespasser.class,
                     io.ringkv.script.Trespasser.class,
                     io.ringkv.transport.Trespasser.class,
+                    io.ringkv.runtime.Trespasser.class,
                     io.ringkv.http.Trespasser.class,
                     io.ringkv.coordinator.Trespasser.class,
                     Trespasser.class,

@@ -83,6 +83,7 @@ public final class CpuSplit {
         }
         if (className.startsWith("io.netty")
                 || className.startsWith("io.ringkv.transport")
+                || className.startsWith("io.ringkv.runtime")
                 || className.startsWith("io.ringkv.protocol.codec")) {
             return Part.TRANSPORT;
         }

@@ -65,7 +65,7 @@ public final class ChangingFiles<T extends ChangingFiles.Certified> {
     }
 
     /** Reloads the value if the files have changed. */
-    synchronized void reload() {
+    public synchronized void reload() {
         try {
             byte[][] contents = read();
             if (!Arrays.deepEquals(contents, lastContents)) {

@@ -93,7 +93,7 @@ public final class ClientTls implements Outgoing {
     }
 
     /** Wraps a connected blocking socket in TLS, with the same checks as {@link #newEngine}. */
-    Socket wrap(Socket connected, String host, int port) throws IOException {
+    public Socket wrap(Socket connected, String host, int port) throws IOException {
         SSLSocket secure =
                 (SSLSocket) context.getSocketFactory().createSocket(connected, host, port, true);
         secure.setSSLParameters(withHostVerification(secure.getSSLParameters()));

@@ -47,7 +47,7 @@ public final class HandshakeProblem {
      * Whether two servers failed to authenticate each other. Their certificates have the same name and do not expire,
      * so the only possible reason is a different cluster secret, or none.
      */
-    static boolean isSecretMismatch(@Nullable Throwable failure) {
+    public static boolean isSecretMismatch(@Nullable Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
             if (cause instanceof CertificateException

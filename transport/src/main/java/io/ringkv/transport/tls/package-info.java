@@ -1,4 +1,4 @@
-/** TLS for connections with clients and between servers. */
+/** TLS for outbound connections, and certificates read from files. */
 @NullMarked
 package io.ringkv.transport.tls;
 

@@ -11,7 +11,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.transport.ActorLoop;
+import io.ringkv.runtime.ServerLoop;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,10 +26,10 @@ public final class CommandRelay {
     private static final int ATTEMPTS_MAX = 3;
     private static final int FIRST_WORD_BYTES_MAX = 64;
 
-    private final ActorLoop own;
+    private final ServerLoop own;
     private final MemberClient client;
 
-    public CommandRelay(ActorLoop own, MemberClient client) {
+    public CommandRelay(ServerLoop own, MemberClient client) {
         this.own = own;
         this.client = client;
     }

@@ -4,10 +4,10 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.stats.Latencies;
-import io.ringkv.transport.stats.ProcessInfo;
-import io.ringkv.transport.stats.RequestCounts;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.stats.Latencies;
+import io.ringkv.runtime.stats.ProcessInfo;
+import io.ringkv.runtime.stats.RequestCounts;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +24,7 @@ public final class HistorySampler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HistorySampler.class);
     private static final int PERIOD_SECONDS = 3;
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
     private final LongSupplier diskFreeBytes;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(work -> {
@@ -33,7 +33,7 @@ public final class HistorySampler implements AutoCloseable {
                 return created;
             });
 
-    public HistorySampler(ActorLoop loop, LongSupplier diskFreeBytes) {
+    public HistorySampler(ServerLoop loop, LongSupplier diskFreeBytes) {
         this.loop = loop;
         this.diskFreeBytes = diskFreeBytes;
     }

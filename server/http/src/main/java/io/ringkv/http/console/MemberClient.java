@@ -5,8 +5,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ public final class MemberClient implements AutoCloseable {
     private final ServerTls tls;
 
     /** Started by the first request, so that a process without a console pays nothing. */
-    private @Nullable ActorLoop loop;
+    private @Nullable ServerLoop loop;
 
     private boolean isClosed;
 
@@ -52,12 +52,12 @@ public final class MemberClient implements AutoCloseable {
         return reply;
     }
 
-    private synchronized ActorLoop loop() {
+    private synchronized ServerLoop loop() {
         if (loop == null) {
             if (isClosed) {
                 throw new IllegalStateException("this process is stopping");
             }
-            loop = ActorLoop.create(
+            loop = ServerLoop.create(
                     "console",
                     Limits.DEFAULT,
                     failure -> LOG.error("the console has failed", failure));

@@ -1,6 +1,6 @@
 package io.ringkv.http.metrics;
 
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.tls.ServerTls;
 
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;

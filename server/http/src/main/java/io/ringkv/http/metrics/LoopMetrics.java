@@ -1,8 +1,8 @@
 package io.ringkv.http.metrics;
 
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.process.Version;
-import io.ringkv.transport.stats.LoopStats;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.Version;
+import io.ringkv.runtime.stats.LoopStats;
 
 import java.util.concurrent.CompletionStage;
 
@@ -12,10 +12,10 @@ public final class LoopMetrics implements MetricSource {
 
     private final String version = Version.number();
     private final String role;
-    private final ActorLoop loop;
+    private final ServerLoop loop;
 
     /** @param role {@code node} or {@code coordinator} */
-    public LoopMetrics(String role, ActorLoop loop) {
+    public LoopMetrics(String role, ServerLoop loop) {
         this.role = role;
         this.loop = loop;
     }

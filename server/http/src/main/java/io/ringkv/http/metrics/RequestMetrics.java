@@ -1,7 +1,7 @@
 package io.ringkv.http.metrics;
 
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.stats.LoopStats;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.stats.LoopStats;
 
 import java.util.concurrent.CompletionStage;
 
@@ -10,9 +10,9 @@ public final class RequestMetrics implements MetricSource {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final String COMMAND = "command";
 
-    private final ActorLoop loop;
+    private final ServerLoop loop;
 
-    public RequestMetrics(ActorLoop loop) {
+    public RequestMetrics(ServerLoop loop) {
         this.loop = loop;
     }
 

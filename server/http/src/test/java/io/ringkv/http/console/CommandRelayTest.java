@@ -19,9 +19,9 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
-import io.ringkv.transport.ActorLoop;
-import io.ringkv.transport.TestPorts;
-import io.ringkv.transport.tls.ServerTls;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.TestPorts;
+import io.ringkv.runtime.tls.ServerTls;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,8 +113,8 @@ class CommandRelayTest {
         assertThat(failures).isEmpty();
     }
 
-    private ActorLoop server(View view) throws IOException {
-        ActorLoop loop = ActorLoop.create("test", Limits.DEFAULT, failures::add);
+    private ServerLoop server(View view) throws IOException {
+        ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, failures::add);
         resources.add(loop);
         loop.bind(HOST, 0);
         loop.run(new Server(loop.network(), view));

@@ -3,9 +3,9 @@ package io.ringkv.http.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.ringkv.transport.process.ListenOptions.Tls;
-import io.ringkv.transport.tls.ServerTls;
-import io.ringkv.transport.tls.TestCertificate;
+import io.ringkv.runtime.process.ListenOptions.Tls;
+import io.ringkv.runtime.tls.ServerTls;
+import io.ringkv.runtime.tls.TestCertificate;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamReadFeature;
 
-import io.ringkv.transport.text.TextLines;
+import io.ringkv.runtime.text.TextLines;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -48,8 +48,8 @@ import io.ringkv.client.command.keys.PutCommand;
 import io.ringkv.client.command.keys.SubscribeCommand;
 import io.ringkv.client.command.line.Commands;
 import io.ringkv.client.command.line.LineOptions;
-import io.ringkv.transport.process.DnsCache;
-import io.ringkv.transport.process.Version;
+import io.ringkv.runtime.process.DnsCache;
+import io.ringkv.runtime.process.Version;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

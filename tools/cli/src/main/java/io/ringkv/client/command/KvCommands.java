@@ -13,7 +13,7 @@ import io.ringkv.client.command.line.LineOptions;
 import io.ringkv.client.command.output.Output;
 import io.ringkv.client.command.redis.RedisOptions;
 import io.ringkv.redis.RedisCommands;
-import io.ringkv.transport.process.UsageProblem;
+import io.ringkv.runtime.process.UsageProblem;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -12,10 +12,10 @@ import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.quickstart.LocalStatus;
 import io.ringkv.client.quickstart.Quickstart;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.FileProblem;
-import io.ringkv.transport.process.OptionValue;
-import io.ringkv.transport.process.Problems;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.process.OptionValue;
+import io.ringkv.runtime.process.Problems;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.ringkv.client.quickstart;
 
-import io.ringkv.transport.process.DirectoryTrees;
+import io.ringkv.runtime.process.DirectoryTrees;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.ringkv.client.quickstart;
 
 import io.ringkv.client.core.HostAndPort;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.process.DirectoryTrees;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.DirectoryTrees;
 
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.ringkv.client.quickstart;
 
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Port;
-import io.ringkv.transport.process.Address;
+import io.ringkv.runtime.process.Address;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.ringkv.client.quickstart;
 
 import io.ringkv.client.Health;
 import io.ringkv.protocol.Reply;
-import io.ringkv.transport.process.Address;
+import io.ringkv.runtime.process.Address;
 
 import org.jspecify.annotations.Nullable;
 

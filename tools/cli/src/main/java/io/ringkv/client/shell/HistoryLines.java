@@ -1,7 +1,7 @@
 package io.ringkv.client.shell;
 
-import io.ringkv.transport.text.NoTextException;
-import io.ringkv.transport.text.TextLines;
+import io.ringkv.runtime.text.NoTextException;
+import io.ringkv.runtime.text.TextLines;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

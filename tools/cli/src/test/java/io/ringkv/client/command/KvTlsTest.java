@@ -12,9 +12,9 @@ import io.ringkv.client.Tls;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.tls.ServerTls;
-import io.ringkv.transport.tls.TestCertificate;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.tls.ServerTls;
+import io.ringkv.runtime.tls.TestCertificate;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;

@@ -8,7 +8,7 @@ import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
-import io.ringkv.transport.process.FileProblem;
+import io.ringkv.runtime.process.FileProblem;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

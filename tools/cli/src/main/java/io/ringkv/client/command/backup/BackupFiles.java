@@ -7,7 +7,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.Row;
-import io.ringkv.transport.process.FileProblem;
+import io.ringkv.runtime.process.FileProblem;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;

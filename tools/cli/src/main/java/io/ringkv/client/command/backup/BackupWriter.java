@@ -8,8 +8,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
-import io.ringkv.transport.process.FileProblem;
-import io.ringkv.transport.process.Version;
+import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.process.Version;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

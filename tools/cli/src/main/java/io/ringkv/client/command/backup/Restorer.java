@@ -21,7 +21,7 @@ import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.message.KeyEvents;
-import io.ringkv.transport.process.FileProblem;
+import io.ringkv.runtime.process.FileProblem;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.ringkv.client.command.bulk;
 
 import io.ringkv.protocol.Request;
-import io.ringkv.transport.text.Utf8;
+import io.ringkv.runtime.text.Utf8;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,8 +5,8 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 
 import io.ringkv.protocol.Limits;
-import io.ringkv.transport.text.TextInput;
-import io.ringkv.transport.text.Utf8;
+import io.ringkv.runtime.text.TextInput;
+import io.ringkv.runtime.text.Utf8;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.transport.process.AtomicFile;
-import io.ringkv.transport.process.FileProblem;
+import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.transport.text.WhiteSpace;
+import io.ringkv.runtime.text.WhiteSpace;
 
 import java.io.IOException;
 import java.util.Base64;

@@ -10,7 +10,7 @@ import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.transport.text.Utf8;
+import io.ringkv.runtime.text.Utf8;
 
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.PartBuilder;
-import io.ringkv.transport.text.TextInput;
+import io.ringkv.runtime.text.TextInput;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
-import io.ringkv.transport.text.TextLines;
-import io.ringkv.transport.text.Utf8;
+import io.ringkv.runtime.text.TextLines;
+import io.ringkv.runtime.text.Utf8;
 
 import org.jspecify.annotations.Nullable;
 

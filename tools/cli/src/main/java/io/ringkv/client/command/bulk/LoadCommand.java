@@ -9,7 +9,7 @@ import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.rdb.RdbLoad;
 import io.ringkv.client.command.redis.RedisOptions;
-import io.ringkv.transport.process.FileProblem;
+import io.ringkv.runtime.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.ringkv.client.command.bulk;
 
 import io.ringkv.protocol.Limits;
-import io.ringkv.transport.text.TextInput;
+import io.ringkv.runtime.text.TextInput;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.ringkv.client.command.cluster;
 
 import io.ringkv.client.core.HostAndPort;
-import io.ringkv.transport.process.Address;
+import io.ringkv.runtime.process.Address;
 
 import java.io.IOException;
 

@@ -5,7 +5,7 @@ import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.RedisCommands;
-import io.ringkv.transport.process.UsageProblem;
+import io.ringkv.runtime.process.UsageProblem;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.core.HostAndPort;
-import io.ringkv.transport.process.Address;
-import io.ringkv.transport.text.WhiteSpace;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.text.WhiteSpace;
 
 import org.jspecify.annotations.Nullable;
 

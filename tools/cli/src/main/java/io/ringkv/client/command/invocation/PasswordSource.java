@@ -1,8 +1,8 @@
 package io.ringkv.client.command.invocation;
 
-import io.ringkv.transport.process.FileProblem;
-import io.ringkv.transport.text.NoTextException;
-import io.ringkv.transport.text.TextLines;
+import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.text.NoTextException;
+import io.ringkv.runtime.text.TextLines;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.ringkv.client.command.invocation;
 
 import io.ringkv.client.Tls;
-import io.ringkv.transport.process.FileProblem;
+import io.ringkv.runtime.process.FileProblem;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;

@@ -3,8 +3,8 @@ package io.ringkv.client.command.keys;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.Limits;
-import io.ringkv.transport.process.FileProblem;
-import io.ringkv.transport.text.TextLines;
+import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.text.TextLines;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.ringkv.client.command.line;
 
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.transport.process.FileProblem;
-import io.ringkv.transport.text.TextInput;
+import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.text.TextInput;
 
 import java.io.IOException;
 import java.io.InputStream;

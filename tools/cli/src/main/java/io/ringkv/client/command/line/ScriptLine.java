@@ -1,6 +1,6 @@
 package io.ringkv.client.command.line;
 
-import io.ringkv.transport.text.Utf8;
+import io.ringkv.runtime.text.Utf8;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.ringkv.client.command.output;
 
-import io.ringkv.transport.text.Utf8;
+import io.ringkv.runtime.text.Utf8;
 
 import java.io.IOException;
 import java.io.StringWriter;

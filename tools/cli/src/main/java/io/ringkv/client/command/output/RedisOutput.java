@@ -1,7 +1,7 @@
 package io.ringkv.client.command.output;
 
 import io.ringkv.redis.wire.RespValue;
-import io.ringkv.transport.text.Utf8;
+import io.ringkv.runtime.text.Utf8;
 
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.ringkv.client.command.output;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ringkv.transport.text.WhiteSpace;
+import io.ringkv.runtime.text.WhiteSpace;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -3,7 +3,7 @@ package io.ringkv.client.command.redis;
 import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.transport.process.FileProblem;
+import io.ringkv.runtime.process.FileProblem;
 
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

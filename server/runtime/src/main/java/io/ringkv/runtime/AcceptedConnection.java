@@ -1,0 +1,399 @@
+package io.ringkv.runtime;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.ClientInfo;
+import io.ringkv.redis.VerbPermissions;
+import io.ringkv.runtime.flow.OrderingBarrier;
+import io.ringkv.runtime.flow.Pipeline;
+import io.ringkv.runtime.tls.CertifiedUser;
+import io.ringkv.runtime.tls.TlsDetector;
+import io.ringkv.transport.ReadSlice;
+import io.ringkv.transport.ReplyClock;
+import io.ringkv.transport.Sockets;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetSocketAddress;
+
+/**
+ * An inbound connection: requests come in, and replies go out in request order. Reading pauses while the connection has
+ * too many requests in flight or too much unsent output, so a client that does not read stalls only itself. Once the
+ * actor has accepted the peer as a server, the limits for connections between servers apply.
+ */
+final class AcceptedConnection extends PausableConnection {
+    /**
+     * A Redis client that closes its socket after waiting this long has timed out, and may retry its command. A program
+     * like netcat closes its output at once, and still reads the replies.
+     */
+    private static final long CLIENT_TIMED_OUT_NANOS = 200_000_000L;
+
+    /** Netty's largest read, plus the unread remainder of the previous read. */
+    private static final int READ_BYTES_MAX = 128 << 10;
+
+    private final ReplyClock clock;
+
+    private final boolean loopback;
+    private final String peer;
+    private final Limits nodeLimits;
+    private final ProtocolNegotiator negotiator;
+    private final OrderingBarrier barrier = new OrderingBarrier();
+    private final Admission admission;
+    private final InputBudget.Share inputShare;
+    private final Responder responder;
+    private final Pipeline pipeline;
+    private final TransportRequests transportRequests;
+    private long lastRequestAt = System.nanoTime();
+    private long serverHelloSequence = -1;
+    private boolean isServer;
+
+    AcceptedConnection(
+            long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
+        super(id, owner);
+        this.clock = owner.turns().clock();
+        this.loopback = channel.remoteAddress() instanceof InetSocketAddress from
+                && from.getAddress().isLoopbackAddress();
+        String clientAddress = Sockets.text(channel.remoteAddress());
+        this.peer = "from " + clientAddress;
+        this.nodeLimits = nodeLimits;
+        this.inputShare = owner.inputBudget().share(this);
+        this.admission = new Admission(owner.users());
+        this.negotiator = new ProtocolNegotiator(
+                clusterMode -> owner.newClient(id, channel, clusterMode),
+                admission.login(),
+                limits,
+                inputShare,
+                owner.clientCounts());
+        this.responder = new Responder(this, owner, negotiator, limits, clientAddress);
+        this.pipeline = responder.pipeline();
+        this.transportRequests =
+                new TransportRequests(this, owner, admission.login(), clientAddress, loopback);
+    }
+
+    @Override
+    protected String peer() {
+        return peer;
+    }
+
+    /** Admits only servers, because the limit for client connections has been reached. */
+    void admitServersOnly() {
+        admission.admitServersOnly();
+    }
+
+    /** Uses RESP from the first byte, so that a plain text line is parsed as a RESP inline command. */
+    void forceResp(boolean onClusterPort) {
+        negotiator.useResp(onClusterPort);
+    }
+
+    /** Applies a changed user list, and closes the connection if its user was deleted, or may no longer run its FOLLOW or its blocking command. */
+    void updateUsers(Users users) {
+        Request blocked = responder.blocked();
+        boolean isAllowed = admission.updateUsers(users)
+                && (blocked == null || VerbPermissions.refusal(admission.login(), blocked) == null);
+        if (!isAllowed && !isServer) {
+            closeGracefully();
+        }
+        checkResume();
+    }
+
+    /** Closes the connection after its pending replies, without waiting for data. */
+    void closeGracefully() {
+        cancelWait();
+        closeAfterReplies();
+    }
+
+    private void cancelWait() {
+        if (responder.blocked() != null) {
+            turns().input(actor -> actor.cancelWait(id()));
+        }
+    }
+
+    /** Returns null for a server, and for a connection that is closing. */
+    @Nullable
+    ClientInfo info() {
+        return isServer || closing()
+                ? null
+                : negotiator
+                        .client()
+                        .info(
+                                id(),
+                                admission.login(),
+                                (System.nanoTime() - lastRequestAt) / 1_000_000_000);
+    }
+
+    @Override
+    protected void opened(Actor actor) {
+        actor.accepted(System.nanoTime(), id(), loopback);
+        Channel current = channel();
+        if (current != null) {
+            admission.opened(current, this::closeUnlessServer, this::checkResume);
+        }
+    }
+
+    private void closeUnlessServer() {
+        if (!isServer && !draining() && !closing()) {
+            turns().input(actor -> refuse(Refusal.of(ConnectionLimit.EXCEEDED, true)));
+        }
+    }
+
+    // ---- requests in
+
+    @Override
+    protected void decode(Actor actor, ByteBuf bytes) {
+        decodeAll(actor, bytes);
+        long held = heldBytes(bytes);
+        if (paused() && responder.blocked() == null || draining() || closing()) {
+            // This connection reads no more input for now, so its bytes are only accounted for, and
+            // never refused.
+            inputShare.setHeld(held);
+        } else if (!inputShare.tryHold(held)) {
+            cancelWait();
+            refuse(negotiator.codec().closeOutOfMemory());
+            bytes.skipBytes(bytes.readableBytes());
+            inputShare.setHeld(0);
+        }
+    }
+
+    /**
+     * Returns the input memory to account for. A whole buffer stays in memory while any part of it is unread. One
+     * read's worth of requests that are only waiting to be served is not counted: with many clients, these buffers
+     * would use up the budget, and any request that arrives in two fragments would be refused. Those behind a blocking command may stay for ever, so they count.
+     */
+    private long heldBytes(ByteBuf bytes) {
+        boolean onlyDeferred = paused()
+                && responder.blocked() == null
+                && pendingBytes() == 0
+                && bytes.capacity() <= READ_BYTES_MAX;
+        return negotiator.codec().heldBytes()
+                + barrier.heldBytes()
+                + (bytes.isReadable() && !onlyDeferred ? bytes.capacity() : 0);
+    }
+
+    private void decodeAll(Actor actor, ByteBuf bytes) {
+        ReadSlice slice = turns().slice();
+        slice.begin();
+        while (!draining() && !closing() && !mustPause()) {
+            Inbound found =
+                    barrier.hasWaitingRequest() ? barrier.release() : negotiator.next(bytes);
+            if (found == null && negotiator.codec().isPaused()) {
+                break;
+            }
+            if (found == null) {
+                return;
+            }
+            long now = slice.countRequest(found);
+            lastRequestAt = now;
+            clock.invalidate();
+            if (slice.isExhausted(isServer)) {
+                yieldLoop();
+            }
+            if (found instanceof Request request
+                    && barrier.tryStart(request, pipeline.keepsOrder())) {
+                serve(now, actor, request);
+            } else if (found instanceof Refusal refusal) {
+                refuse(refusal);
+            }
+        }
+        if (draining()) {
+            bytes.skipBytes(bytes.readableBytes());
+        } else if (!closing()) {
+            pause(true);
+        }
+    }
+
+    /**
+     * Connections between nodes have their own limits, and forwarded requests on them must not stall the replication
+     * stream.
+     */
+    @Override
+    boolean mustPause() {
+        boolean waits = barrier.hasWaitingRequest()
+                ? !pipeline.isEmpty()
+                : negotiator.codec().isPaused();
+        // Queued messages go before the replies to later commands, but after those to the commands
+        // that have been read.
+        boolean sendsMessages = responder.hasMessages()
+                && negotiator.codec().isBetweenCommands()
+                && !barrier.hasWaitingRequest();
+        if (isReadBlocked() || waits || sendsMessages) {
+            return true;
+        }
+        boolean unsent = !writable() || outBytes() >= WATER_MARK.high();
+        return unsent || !isServer && (pipeline.isFull(paused()) || responder.mustWait());
+    }
+
+    @Override
+    boolean watchesForClose() {
+        return (responder.blocked() != null || hasWaitingRedisCommand())
+                && received().readableBytes() < READ_BYTES_MAX;
+    }
+
+    private boolean hasWaitingRedisCommand() {
+        return negotiator.isResp()
+                && (barrier.hasWaitingRequest() || negotiator.codec().hasWaitingCommand());
+    }
+
+    private void serve(long now, Actor actor, Request request) {
+        long sequence = pipeline.arrived(request);
+        turns().slice().countBytes(request, pipeline.expectedReplyBytes());
+        if (!isServer && admission.rejectsOverLimit(request)) {
+            sendReply(sequence, ConnectionLimit.EXCEEDED);
+            closeAfterReplies();
+            return;
+        }
+        if (transportRequests.tryServe(sequence, request, isServer)) {
+            return;
+        }
+        if (Admission.isServerHello(request)) {
+            serverHelloSequence = sequence;
+        }
+        if (request.verb() == Verb.FOLLOW) {
+            // Not timed: FOLLOW waits for changes, so it is not a slow request.
+            admission.follows(request);
+        } else if (request.verb().role() != Verb.Role.NODE) {
+            responder.started(sequence, now, request);
+        }
+        try {
+            actor.request(now, id(), sequence, request);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            if (request.verb().role() != Verb.Role.NODE) {
+                throw malformed;
+            }
+            closeNow(request.verb() + " cannot be read: " + malformed.getMessage());
+        }
+        if (isInputClosed()) {
+            cancelWait();
+        }
+    }
+
+    private void refuse(Refusal refusal) {
+        Reply reply = refusal.reply();
+        byte[] raw = refusal.raw();
+        if (reply != null) {
+            sendReply(pipeline.refused(reply.tag()), reply);
+        } else if (raw != null && channel() != null) {
+            // Raw bytes are only ever the first reply on a connection, so no other reply is due
+            // before them.
+            out(channel()).writeBytes(raw);
+        }
+        if (refusal.closes()) {
+            closeAfterReplies();
+        }
+    }
+
+    @Override
+    protected void inputEnded() {
+        cancelWait();
+        turns().input(actor -> {
+            if (negotiator.isResp() && responder.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
+                actor.abandoned(id());
+                // The client may have repeated the command elsewhere, and written its keys since.
+                if (hasWaitingRedisCommand()) {
+                    closeAfterReplies();
+                }
+            }
+            if (!paused()) {
+                finishInput();
+            }
+        });
+        markInputClosed();
+    }
+
+    /** Handles the end of the input. A truncated request gets an error reply, because its client may be waiting. */
+    @Override
+    void finishInput() {
+        Refusal truncated =
+                draining() || closing() ? null : negotiator.codec().onEndOfInput(received());
+        if (truncated != null) {
+            refuse(truncated);
+        } else if (!draining() && negotiator.codec().isPaused()) {
+            pause(true);
+            return;
+        }
+        closeAfterReplies();
+    }
+
+    // ---- replies out
+
+    Responder responder() {
+        return responder;
+    }
+
+    void sendReply(long sequence, Reply reply) {
+        if (closing() || channel() == null) {
+            return;
+        }
+        responder.reply(sequence, reply);
+        if (sequence == serverHelloSequence && reply.isOk() && !isServer) {
+            isServer = true;
+            responder.useServerLimits();
+            negotiator.useServerCodec(nodeLimits);
+            inputShare.release();
+        }
+    }
+
+    @Override
+    protected void beforeFlush() {
+        responder.writeMessages();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (writable() && (paused() || responder.hasMessages())) {
+            scheduleFlush();
+        }
+    }
+
+    /**
+     * Whether the client has read all replies so far, and so may be waiting for the replies to its pending requests.
+     */
+    boolean waitsForReplies() {
+        return (paused() || !pipeline.isEmpty() && !admission.follows())
+                && responder.unsentBytes() == 0;
+    }
+
+    /** Closes the connection, because other connections need the memory of its incomplete request. */
+    void closeStalledInput() {
+        negotiator.codec().close();
+        closeNow("its incomplete request has not grown for a while, and others need the memory");
+    }
+
+    @Override
+    protected void freeResources() {
+        negotiator.release();
+        responder.release();
+        inputShare.release();
+    }
+
+    @Override
+    protected void flushed() {
+        responder.flushed();
+        if (draining()) {
+            if (pipeline.isEmpty()) {
+                close();
+            }
+        } else {
+            resumeIfPossible();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event == TlsDetector.PLAIN_REFUSED) {
+            negotiator.refusePlaintext();
+        }
+        if (event instanceof CertifiedUser user) {
+            admission.login().logInByCertificate(user.name());
+        }
+        super.userEventTriggered(context, event);
+    }
+}

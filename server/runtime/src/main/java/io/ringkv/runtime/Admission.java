@@ -1,0 +1,87 @@
+package io.ringkv.runtime;
+
+import io.netty.channel.Channel;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.ClusterSecret;
+import io.ringkv.redis.VerbPermissions;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Access control for an inbound connection: tracks its user, and admits only servers once the limit for client
+ * connections is reached.
+ */
+final class Admission {
+    private static final int HANDSHAKE_TIMEOUT_SECONDS = 2;
+
+    /** A starting server receives the user list within this time, unless no coordinator responds. */
+    private static final int USERS_TIMEOUT_SECONDS = 5;
+
+    private final Login login;
+    private boolean serversOnly;
+
+    /** The FOLLOW request with which this client subscribed to changes; null if there is none. */
+    private @Nullable Request followRequest;
+
+    Admission(Users users) {
+        login = new Login(users);
+    }
+
+    Login login() {
+        return login;
+    }
+
+    void admitServersOnly() {
+        serversOnly = true;
+    }
+
+    /**
+     * Starts the timeouts of a new connection.
+     *
+     * @param closeUnlessServer runs when the timeout for a server's HELLO expires, if only servers are admitted
+     * @param resume runs when requests stop waiting for the user list
+     */
+    void opened(Channel channel, Runnable closeUnlessServer, Runnable resume) {
+        if (serversOnly) {
+            Future<?> unused = channel.eventLoop()
+                    .schedule(closeUnlessServer, HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        }
+        if (!login.users().areKnown()) {
+            login.waitForUsers(true);
+            Runnable stopWaiting = () -> {
+                login.waitForUsers(false);
+                resume.run();
+            };
+            Future<?> unused = channel.eventLoop()
+                    .schedule(stopWaiting, USERS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    static boolean isServerHello(Request request) {
+        return request.verb() == Verb.HELLO && ClusterSecret.isFromServer(request);
+    }
+
+    boolean rejectsOverLimit(Request request) {
+        return serversOnly && !isServerHello(request);
+    }
+
+    void follows(Request follow) {
+        followRequest = follow;
+    }
+
+    boolean follows() {
+        return followRequest != null;
+    }
+
+    /** Applies a changed user list. Returns false if the user was deleted, or may no longer run its FOLLOW. */
+    boolean updateUsers(Users users) {
+        return login.updateUsers(users)
+                && (followRequest == null || VerbPermissions.refusal(login, followRequest) == null);
+    }
+}

@@ -1,0 +1,371 @@
+package io.ringkv.runtime;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.ClientInfo;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.CommandMonitor;
+import io.ringkv.redis.session.LastCommits;
+import io.ringkv.runtime.auth.PasswordRequests;
+import io.ringkv.runtime.auth.PasswordWorker;
+import io.ringkv.runtime.flow.GlobalInFlightLimit;
+import io.ringkv.runtime.stats.ClientCounts;
+import io.ringkv.runtime.stats.Latencies;
+import io.ringkv.runtime.stats.LoopStats;
+import io.ringkv.runtime.stats.RequestCounts;
+import io.ringkv.runtime.stats.RequestTimes;
+import io.ringkv.runtime.stats.SlowLog;
+import io.ringkv.runtime.tls.ServerTls;
+import io.ringkv.transport.ActorLoop;
+import io.ringkv.transport.Connection;
+import io.ringkv.transport.ConnectionTable;
+import io.ringkv.transport.OutboundConnection;
+import io.ringkv.transport.Sockets;
+import io.ringkv.transport.Turns;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The network of a server's actor: the sockets in its loop's {@link ConnectionTable}, the links to other shards, and the
+ * clients within the process. It also holds what these connections share. For the event loop thread only.
+ */
+final class Connections implements Network {
+    private final EventLoop loop;
+    private final Turns turns;
+    private final ConnectionTable table;
+    private final ShardGroup shards;
+    private final ShardLinks links;
+    private final SiblingClients siblings;
+    private final Limits limits;
+    private final SlowLog slowLog;
+    private final GlobalInFlightLimit inFlightLimit = new GlobalInFlightLimit();
+    private final ClientCounts clientCounts = new ClientCounts();
+    private final Latencies latencies = new Latencies();
+    private final RequestCounts counts = new RequestCounts(Verb.GET, Verb.PUT, Verb.DELETE);
+    private final LocalReplies localReplies;
+    private final OutputBudget outputBudget;
+    private final InputBudget inputBudget;
+    private final Mailboxes mailboxes;
+    private final LastCommits lastCommits = new LastCommits();
+    private final CommandMonitor monitor = new CommandMonitor(System::currentTimeMillis);
+
+    /** Random, so that client ids are unique in the cluster; small enough that a double holds them exactly. */
+    private final long firstClientId = ThreadLocalRandom.current().nextLong(1L << 52);
+
+    private final InProcessClients inProcess;
+    private final PasswordWorker passwordWorker;
+    private final PasswordRequests passwordRequests;
+    private Users users = Users.NONE;
+    private @Nullable ServerTls tls;
+
+    Connections(
+            ActorLoop actorLoop,
+            ShardGroup shards,
+            Limits limits,
+            long bytesMax,
+            LongSupplier stallClock,
+            SlowLog slowLog) {
+        this.slowLog = slowLog;
+        this.localReplies =
+                new LocalReplies(slowLog, latencies, clientCounts, counts, shards.activity());
+        this.loop = actorLoop.eventLoop();
+        this.turns = actorLoop.turns();
+        this.table = actorLoop.network();
+        this.siblings = new SiblingClients(this, table::newId);
+        this.shards = shards;
+        this.links = new ShardLinks(loop, turns, shards, table::newId);
+        this.outputBudget = new OutputBudget(bytesMax, stallClock);
+        this.mailboxes = new Mailboxes(bytesMax, limits);
+        this.inputBudget = new InputBudget(bytesMax, stallClock);
+        this.limits = limits;
+        this.passwordWorker = new PasswordWorker(work -> later(actor -> work.run()));
+        this.passwordRequests = new PasswordRequests(passwordWorker);
+        this.inProcess = new InProcessClients(this, limits, table::newId);
+        table.onRemoval(this::removed);
+    }
+
+    /** Runs an input after the current one, so that the actor is never called from within itself; callable from any thread. */
+    void later(Consumer<Actor> input) {
+        loop.execute(() -> turns.input(input));
+    }
+
+    Turns turns() {
+        return turns;
+    }
+
+    ConnectionTable table() {
+        return table;
+    }
+
+    EventLoop loop() {
+        return loop;
+    }
+
+    ShardGroup shards() {
+        return shards;
+    }
+
+    ShardLinks links() {
+        return links;
+    }
+
+    GlobalInFlightLimit inFlightLimit() {
+        return inFlightLimit;
+    }
+
+    ClientCounts clientCounts() {
+        return clientCounts;
+    }
+
+    OutputBudget outputBudget() {
+        return outputBudget;
+    }
+
+    Mailboxes mailboxes() {
+        return mailboxes;
+    }
+
+    ClientState newClient(long connection, Channel channel, boolean clusterMode) {
+        return newClient(
+                connection,
+                Sockets.text(channel.remoteAddress()),
+                Sockets.text(channel.localAddress()),
+                clusterMode);
+    }
+
+    ClientState newClient(long connection, String remote, String local, boolean clusterMode) {
+        return new ClientState(
+                firstClientId + connection,
+                remote,
+                local,
+                clusterMode,
+                monitor,
+                lastCommits,
+                System::currentTimeMillis);
+    }
+
+    InputBudget inputBudget() {
+        return inputBudget;
+    }
+
+    RequestTimes requestTimes(String from) {
+        return new RequestTimes(slowLog, latencies, counts, shards.activity().hotKeys(), from);
+    }
+
+    LocalReplies localReplies() {
+        return localReplies;
+    }
+
+    PasswordRequests passwordRequests() {
+        return passwordRequests;
+    }
+
+    Users users() {
+        return users;
+    }
+
+    @Override
+    public void enforceUsers(Users changed) {
+        users = changed;
+        inProcess.updateUsers(changed);
+        for (Connection connection : table.all()) {
+            if (connection instanceof AcceptedConnection accepted) {
+                accepted.updateUsers(changed);
+            }
+        }
+    }
+
+    /** Enables TLS for all new connections. */
+    void useTls(ServerTls serverTls) {
+        tls = serverTls;
+        table.useTls(serverTls.outgoing());
+    }
+
+    InProcessClients inProcess() {
+        return inProcess;
+    }
+
+    /** @param cpuNanos the CPU time of the event loop thread */
+    LoopStats stats(long cpuNanos) {
+        int clients = clientCounts.clients();
+        return new LoopStats(
+                clients,
+                table.all().size() - clients,
+                ConnectionLimit.MAX,
+                1,
+                cpuNanos,
+                counts.read(),
+                passwordRequests.failures());
+    }
+
+    /** Returns null if the connection is refused. */
+    @Nullable
+    AcceptedConnection accept(Channel channel, PortKind port) {
+        if (shards.connectionLimit().refuses(channel, port)) {
+            return null;
+        }
+        AcceptedConnection accepted =
+                new AcceptedConnection(table.newId(), this, channel, limits, table.nodeLimits());
+        if (port != PortKind.MAIN) {
+            accepted.forceResp(port == PortKind.REDIS_CLUSTER);
+        }
+        if (!shards.connectionLimit().admitsClients()) {
+            accepted.admitServersOnly();
+        }
+        table.add(accepted);
+        shards.connectionLimit().add(1);
+        siblings.opened(firstClientId + accepted.id(), accepted.id());
+        if (tls != null) {
+            channel.pipeline().addLast(tls.newDetector());
+        }
+        channel.pipeline().addLast(accepted);
+        return accepted;
+    }
+
+    private void removed(Connection connection) {
+        shards.connectionLimit().add(-1);
+        siblings.closed(firstClientId + connection.id());
+    }
+
+    @Override
+    public long connect(String host, int port) {
+        shards.connectionLimit().add(1);
+        return table.connect(host, port);
+    }
+
+    @Override
+    public long connectToShard(String host, int port, int shard) {
+        shards.connectionLimit().add(1);
+        return table.connectToShard(host, port, shard);
+    }
+
+    @Override
+    public long connectInProcess(int shard) {
+        return links.connect(shard);
+    }
+
+    @Override
+    public void request(long connection, Request request) {
+        if (table.get(connection) instanceof OutboundConnection outbound) {
+            outbound.request(request);
+        } else {
+            links.request(connection, request);
+        }
+    }
+
+    @Override
+    public void sendReply(long connection, long sequence, Reply reply) {
+        if (table.get(connection) instanceof AcceptedConnection accepted) {
+            accepted.sendReply(sequence, reply);
+        } else {
+            links.reply(connection, sequence, reply);
+            inProcess.onReply(connection, sequence, reply);
+        }
+    }
+
+    @Override
+    public void allowOutOfOrderReplies(long connection) {
+        if (table.get(connection) instanceof AcceptedConnection accepted) {
+            accepted.responder().pipeline().allowOutOfOrderReplies();
+        } else {
+            links.allowOutOfOrderReplies(connection);
+        }
+    }
+
+    @Override
+    public void push(long connection, Push push) {
+        if (table.get(connection) instanceof AcceptedConnection accepted) {
+            accepted.responder().push(push);
+        } else {
+            links.push(connection, push);
+            inProcess.subscriptions().push(connection, push);
+        }
+    }
+
+    @Override
+    public void deliver(long connection, Message message) {
+        if (table.get(connection) instanceof AcceptedConnection accepted) {
+            accepted.responder().deliver(message);
+        } else {
+            siblings.deliver(connection, message);
+        }
+    }
+
+    @Override
+    public long connectionOf(long clientId) {
+        long connection = clientId - firstClientId;
+        return client(connection) == null ? siblings.connectionOf(clientId) : connection;
+    }
+
+    @Override
+    public List<ClientInfo> clients() {
+        return table.all().stream()
+                .map(Connection::id)
+                .sorted()
+                .map(this::client)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    @Override
+    public @Nullable ClientInfo client(long connection) {
+        return table.get(connection) instanceof AcceptedConnection accepted
+                ? accepted.info()
+                : null;
+    }
+
+    @Override
+    public void monitor(@Nullable Consumer<byte[]> receiver) {
+        monitor.sendTo(receiver);
+    }
+
+    @Override
+    public void disconnect(long connection, @Nullable String reason) {
+        if (!(table.get(connection) instanceof AcceptedConnection accepted)) {
+            return;
+        }
+        if (reason == null) {
+            accepted.closeGracefully();
+        } else {
+            accepted.closeNow(reason);
+        }
+    }
+
+    @Override
+    public long unsentBytes(long connection) {
+        return table.get(connection) instanceof AcceptedConnection accepted
+                ? accepted.responder().unsentBytes()
+                : links.unsentBytes(connection) + inProcess.subscriptions().unsentBytes(connection);
+    }
+
+    @Override
+    public void close(long connection) {
+        if (table.get(connection) != null) {
+            table.close(connection);
+        } else {
+            links.close(connection);
+            inProcess.subscriptions().close(connection);
+        }
+    }
+
+    /** Frees the remaining resources after the loop has stopped. */
+    void close() {
+        links.closeAll();
+        passwordWorker.close();
+    }
+}

@@ -1,0 +1,74 @@
+package io.ringkv.runtime;
+
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.Actor;
+
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The clients of one event loop that have no socket: this process itself, and the callers of an HTTP port. For the event
+ * loop thread only.
+ */
+final class InProcessClients {
+    private final LongSupplier newConnectionId;
+    private final InProcessRequests requests;
+    private final InProcessSubscriptions subscriptions;
+    private final TypedRequests typed;
+
+    InProcessClients(Connections owner, Limits limits, LongSupplier newConnectionId) {
+        this.newConnectionId = newConnectionId;
+        requests = new InProcessRequests(owner, newConnectionId.getAsLong(), true);
+        subscriptions = new InProcessSubscriptions(owner::later);
+        typed = new TypedRequests(owner, limits);
+    }
+
+    InProcessRequests requests() {
+        return requests;
+    }
+
+    InProcessSubscriptions subscriptions() {
+        return subscriptions;
+    }
+
+    void updateUsers(Users changed) {
+        subscriptions.updateUsers(changed);
+        typed.updateUsers(changed);
+    }
+
+    /** Authorizes an HTTP client's subscription request, and then opens the subscription. */
+    void subscribe(Actor actor, Request request, HttpCaller caller, Subscriber subscriber) {
+        long connection = newConnectionId.getAsLong();
+        requests.authorize(
+                request,
+                caller,
+                login -> subscriptions.open(actor, connection, request, login, subscriber),
+                subscriber::replied);
+    }
+
+    /** See {@link ServerLoop#authenticate}. */
+    void authenticate(HttpCaller caller, Consumer<Reply> done) {
+        requests.authorize(
+                Request.of(Verb.PING),
+                caller,
+                login -> done.accept(Reply.ok()
+                        .with("user", login.user().name())
+                        .with("users-version", login.users().version())),
+                done);
+    }
+
+    /** Executes a {@code RUN_AS}, which must come from a server. */
+    void runAs(Request request, Consumer<Reply> done) {
+        typed.start(newConnectionId.getAsLong(), request, done);
+    }
+
+    void onReply(long connection, long sequence, Reply reply) {
+        requests.onReply(connection, sequence, reply);
+        typed.onReply(connection, sequence, reply);
+        subscriptions.sendReply(connection, reply);
+    }
+}

@@ -1,0 +1,129 @@
+package io.ringkv.runtime;
+
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.transport.Connection;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The messages that subscribers have not been sent yet. A message stays unencoded until its subscriber can take it, so
+ * all subscribers share one copy, and publishers never wait. A subscriber that is too far behind is disconnected.
+ */
+final class Mailboxes {
+    /** The hard limit of Redis for the output of a subscriber. */
+    private static final long BACKLOG_BYTES_MAX = 32L << 20;
+
+    /** The memory of a message in a further mailbox. */
+    private static final int REFERENCE_BYTES = 8;
+
+    private static final class Shared {
+        final long bytes;
+        int holders;
+
+        Shared(long bytes) {
+            this.bytes = bytes;
+        }
+    }
+
+    private final long bytesMax;
+    private final long backlogBytesMax;
+    private final Set<Mailbox> nonEmpty = new LinkedHashSet<>();
+    private final IdentityHashMap<byte[], Shared> references = new IdentityHashMap<>();
+    private long bytes;
+
+    /** @param bytesMax the limit for all subscribers together */
+    Mailboxes(long bytesMax, Limits limits) {
+        this.bytesMax = bytesMax;
+        this.backlogBytesMax = Math.max(BACKLOG_BYTES_MAX, 2L * limits.valueBytesMax());
+    }
+
+    Mailbox of(Connection connection) {
+        return new Mailbox(connection);
+    }
+
+    /** Retries the subscribers whose messages did not fit into the output budget. */
+    void tick() {
+        nonEmpty.forEach(mailbox -> mailbox.connection.scheduleFlush());
+    }
+
+    /** Counts the content of a message once, however many mailboxes have it. */
+    private void count(Message message, int change) {
+        // The longer array, because messages on different channels may share the other.
+        byte[] content = message.payload().length > message.channel().length
+                ? message.payload()
+                : message.channel();
+        Shared shared = references.get(content);
+        if (shared == null) {
+            shared = new Shared(message.bytes());
+            references.put(content, shared);
+            bytes += shared.bytes;
+        }
+        shared.holders += change;
+        bytes += (long) change * REFERENCE_BYTES;
+        if (shared.holders == 0) {
+            bytes -= shared.bytes;
+            references.remove(content);
+        }
+    }
+
+    final class Mailbox {
+        private final Connection connection;
+        private final Deque<Message> messages = new ArrayDeque<>(0);
+        private long backlogBytes;
+
+        private Mailbox(Connection connection) {
+            this.connection = connection;
+        }
+
+        boolean isEmpty() {
+            return messages.isEmpty();
+        }
+
+        void add(Message message) {
+            if (messages.isEmpty()) {
+                nonEmpty.add(this);
+            }
+            messages.add(message);
+            backlogBytes += message.bytes();
+            count(message, 1);
+            if (backlogBytes > backlogBytesMax) {
+                closeAsSlow();
+            }
+            while (bytes > bytesMax) {
+                Collections.max(nonEmpty, Comparator.comparingLong(mailbox -> mailbox.backlogBytes))
+                        .closeAsSlow();
+            }
+        }
+
+        private void closeAsSlow() {
+            long unread = backlogBytes;
+            clear();
+            connection.closeNow(
+                    "it is a subscriber with " + (unread >> 10) + " KiB of unread messages");
+        }
+
+        /** Passes on the oldest messages until the receiver declines one. */
+        void drain(Predicate<Message> receiver) {
+            while (!messages.isEmpty() && receiver.test(messages.element())) {
+                Message sent = messages.remove();
+                backlogBytes -= sent.bytes();
+                count(sent, -1);
+                if (messages.isEmpty()) {
+                    nonEmpty.remove(this);
+                }
+            }
+        }
+
+        void clear() {
+            drain(message -> true);
+        }
+    }
+}

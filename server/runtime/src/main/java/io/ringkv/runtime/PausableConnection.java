@@ -1,0 +1,113 @@
+package io.ringkv.runtime;
+
+import io.netty.channel.Channel;
+import io.ringkv.transport.Connection;
+
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A connection that applies backpressure: it pauses reading, and resumes at the end of a later turn. The subclass
+ * decides when to pause. This is a superclass rather than a field, because its state is checked for every request.
+ */
+abstract class PausableConnection extends Connection {
+    /** The number of pending events (a yield or a password check) that must finish before the next request is read. */
+    private int readBlockers;
+
+    private boolean paused;
+    private boolean draining;
+    private boolean inputClosed;
+
+    PausableConnection(long id, Connections owner) {
+        super(id, owner.table());
+    }
+
+    /** Whether the next request must wait. */
+    abstract boolean mustPause();
+
+    /** Whether the socket is read even during a pause, because the end of the input must be noticed. */
+    abstract boolean watchesForClose();
+
+    /** Handles the end of the input, once all requests before it have been read. */
+    abstract void finishInput();
+
+    final boolean paused() {
+        return paused;
+    }
+
+    /** Whether reading has stopped for good, because the connection closes after its pending replies. */
+    final boolean draining() {
+        return draining;
+    }
+
+    final void markInputClosed() {
+        inputClosed = true;
+    }
+
+    final boolean isInputClosed() {
+        return inputClosed;
+    }
+
+    final boolean isReadBlocked() {
+        return readBlockers > 0;
+    }
+
+    /** Holds back the next request until the matching {@link #unblockReading}. */
+    final void blockReading() {
+        readBlockers++;
+    }
+
+    final void unblockReading() {
+        readBlockers--;
+    }
+
+    /**
+     * Postpones this connection's next requests until the event loop has served the other connections and the timer.
+     */
+    final void yieldLoop() {
+        Channel current = channel();
+        if (current != null && readBlockers == 0) {
+            readBlockers++;
+            Future<?> unused =
+                    current.eventLoop().schedule(this::unblockAndResume, 1, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void unblockAndResume() {
+        readBlockers--;
+        checkResume();
+    }
+
+    final void pause(boolean on) {
+        paused = on;
+        // A socket cannot be read after its input has been closed.
+        autoRead((!on || watchesForClose()) && !inputClosed);
+        if (on) {
+            scheduleFlush();
+        }
+    }
+
+    /** Stops reading. The connection closes once all its pending requests have their replies. */
+    final void closeAfterReplies() {
+        draining = true;
+        scheduleFlush();
+    }
+
+    /** Schedules a check, at the end of the turn, of whether reading can resume. */
+    final void checkResume() {
+        if (paused) {
+            scheduleFlush();
+        }
+    }
+
+    /** Resumes with the requests that are already buffered, because no read event will announce them. */
+    final void resumeIfPossible() {
+        if (paused && !mustPause()) {
+            pause(false);
+            decodeMore();
+            if (inputClosed && !paused) {
+                turns().input(actor -> finishInput());
+            }
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package io.ringkv.runtime;
+
+import io.netty.channel.Channel;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.codec.PushEncoder;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.command.Args;
+import io.ringkv.runtime.flow.Pipeline;
+import io.ringkv.runtime.stats.RequestTimes;
+import io.ringkv.transport.Connection;
+import io.ringkv.transport.ReplyClock;
+
+import org.jspecify.annotations.Nullable;
+
+/** The output of an {@link AcceptedConnection}: its replies in request order, its messages and pushes, and their accounting. */
+final class Responder {
+    private static final int PUSH_BACKLOG_BYTES_MAX = 16 << 20;
+
+    private final PausableConnection connection;
+    private final ProtocolNegotiator negotiator;
+    private final ReplyClock clock;
+    private final Pipeline pipeline;
+    private final RequestTimes times;
+    private final OutputBudget.Share share;
+    private final Mailboxes.Mailbox mailbox;
+
+    /** The blocking command without a reply. It counts neither as slow nor as in flight. */
+    private @Nullable Request blocked;
+
+    private long blockedSequence;
+
+    Responder(
+            PausableConnection connection,
+            Connections owner,
+            ProtocolNegotiator negotiator,
+            Limits limits,
+            String clientAddress) {
+        this.connection = connection;
+        this.negotiator = negotiator;
+        this.clock = owner.turns().clock();
+        this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
+        this.times = owner.requestTimes(clientAddress);
+        this.share = owner.outputBudget().share(connection, this);
+        this.mailbox = owner.mailboxes().of(connection);
+    }
+
+    Pipeline pipeline() {
+        return pipeline;
+    }
+
+    /** Records that the actor gets a client's request. */
+    void started(long sequence, long now, Request request) {
+        if (request.invocation() instanceof Args args
+                && args.blocks()
+                && !request.has(Option.WAITER)) {
+            blocked = request;
+            blockedSequence = sequence;
+            pipeline.waitsForData(true);
+        } else {
+            times.started(sequence, now, request);
+        }
+    }
+
+    @Nullable
+    Request blocked() {
+        return blocked;
+    }
+
+    long longestWaitNanos() {
+        return times.longestWaitNanos();
+    }
+
+    void reply(long sequence, Reply reply) {
+        if (blocked != null && blockedSequence == sequence) {
+            times.started(sequence, clock.now(), blocked);
+            pipeline.waitsForData(false);
+            blocked = null;
+        }
+        Reply bounded = share.replyOrError(times.inFlight(sequence), reply);
+        long before = pipeline.parkedBytes() + connection.outBytes();
+        pipeline.complete(sequence, bounded);
+        times.finished(sequence, clock.now(), bounded);
+        share.grew(pipeline.parkedBytes() + connection.outBytes() - before);
+        connection.scheduleFlush();
+    }
+
+    private void write(Reply reply) {
+        Channel to = connection.channel();
+        if (to != null && !negotiator.tryWrite(reply, connection.out(to))) {
+            connection.closeNow("its reply could not be encoded");
+        } else if (negotiator.codec().isInReply()) {
+            // Resuming asks the codec for the next request, once the client has read enough.
+            connection.pause(true);
+        }
+    }
+
+    /** Stops the accounting that is only for clients. */
+    void useServerLimits() {
+        times.fromServer();
+        share.release();
+    }
+
+    /**
+     * Returns the size of the replies that have not reached the client. They wait for earlier replies, for the end of
+     * the event loop turn, or for the client to read.
+     */
+    long unsentBytes() {
+        return pipeline.parkedBytes() + connection.outBytes() + connection.pendingBytes();
+    }
+
+    /** Whether the client must read some replies before more of its requests are read. */
+    boolean mustWait() {
+        return share.mustWait();
+    }
+
+    boolean isEvictable() {
+        return !negotiator.client().noEvict();
+    }
+
+    void deliver(Message message) {
+        if (!connection.closing() && !connection.draining()) {
+            connection.scheduleFlush();
+            mailbox.add(message);
+        }
+    }
+
+    boolean hasMessages() {
+        return !mailbox.isEmpty();
+    }
+
+    /** Encodes as many queued messages as the socket and the output budget can take. */
+    void writeMessages() {
+        if (hasMessages() && !connection.closing() && negotiator.codec().acceptsMessages()) {
+            mailbox.drain(this::tryWrite);
+        }
+    }
+
+    private boolean tryWrite(Message message) {
+        Channel to = connection.channel();
+        int before = connection.outBytes();
+        if (to == null
+                || !connection.writable()
+                || before >= Connection.WATER_MARK.high()
+                || !share.fits(message.bytes())) {
+            return false;
+        }
+        negotiator.codec().write(message, connection.out(to));
+        share.grew((long) connection.outBytes() - before);
+        return true;
+    }
+
+    void push(Push push) {
+        Channel to = connection.channel();
+        if (connection.closing() || to == null) {
+            return;
+        }
+        if (!push.answersNode() && connection.backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
+            connection.closeNow("it does not read the pushes that it subscribed to");
+        } else {
+            PushEncoder.encode(push, connection.out(to));
+        }
+    }
+
+    void flushed() {
+        share.count();
+    }
+
+    void release() {
+        mailbox.clear();
+        times.clientDisconnected();
+        pipeline.release();
+        share.release();
+    }
+}

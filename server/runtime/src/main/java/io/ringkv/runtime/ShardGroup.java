@@ -1,0 +1,106 @@
+package io.ringkv.runtime;
+
+import io.ringkv.protocol.Request;
+import io.ringkv.runtime.stats.Activity;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * The event loops of one process that share its ports and its connection limit, by the index of their shard. The first
+ * one listens. Any thread may use this class.
+ */
+public final class ShardGroup {
+    private final int capacity;
+    private final Activity activity = new Activity();
+    private final ConnectionLimit connectionLimit = new ConnectionLimit();
+    private final NavigableMap<Integer, ServerLoop> running = new ConcurrentSkipListMap<>();
+    private final Set<Integer> servingClients = ConcurrentHashMap.newKeySet();
+    private final Map<Long, SiblingClients.Client> clients = new ConcurrentHashMap<>();
+    private volatile @Nullable NodeWideRequests nodeWide;
+
+    /** Only the first loop uses this. */
+    private int lastChosen;
+
+    /** @param capacity the number of loops among which memory is divided */
+    public ShardGroup(int capacity) {
+        this.capacity = capacity;
+    }
+
+    public int capacity() {
+        return capacity;
+    }
+
+    Activity activity() {
+        return activity;
+    }
+
+    ConnectionLimit connectionLimit() {
+        return connectionLimit;
+    }
+
+    /** Returns the accepted connections of all loops, by client id. */
+    Map<Long, SiblingClients.Client> clients() {
+        return clients;
+    }
+
+    void started(int shard, ServerLoop loop) {
+        running.put(shard, loop);
+    }
+
+    void stopped(int shard) {
+        servingClients.remove(shard);
+        running.remove(shard);
+    }
+
+    /** Returns null unless the shard is running. */
+    public @Nullable ServerLoop loop(int shard) {
+        return running.get(shard);
+    }
+
+    /** Returns the running loops, in the order of their shards. */
+    public List<ServerLoop> loops() {
+        return List.copyOf(running.values());
+    }
+
+    /** Returns the highest {@link ServerLoop#turnAgeNanos}. */
+    public long longestTurnAgeNanos() {
+        return running.values().stream()
+                .mapToLong(ServerLoop::turnAgeNanos)
+                .max()
+                .orElse(0);
+    }
+
+    /** Gives a shard its share of the new client connections. The first shard always gets some. */
+    public void serveClients(int shard) {
+        servingClients.add(shard);
+    }
+
+    /** Chooses the loop for a new connection, round-robin. Returns null for the first loop. */
+    @Nullable
+    ServerLoop nextForClient() {
+        Integer next = running.higherKey(lastChosen);
+        while (next != null && !servingClients.contains(next)) {
+            next = running.higherKey(next);
+        }
+        lastChosen = next == null ? 0 : next;
+        return next == null ? null : running.get(next);
+    }
+
+    public void answerWith(NodeWideRequests requests) {
+        nodeWide = requests;
+    }
+
+    /** Returns null for a request that one shard answers alone. */
+    @Nullable
+    NodeWideRequests handlerOf(Request request) {
+        NodeWideRequests requests = nodeWide;
+        return requests != null && requests.covers(request) ? requests : null;
+    }
+}

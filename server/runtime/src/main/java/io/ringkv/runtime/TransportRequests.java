@@ -1,0 +1,79 @@
+package io.ringkv.runtime;
+
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Login;
+
+/** Serves those requests of an inbound connection that do not go straight to the actor. */
+final class TransportRequests {
+    private final AcceptedConnection connection;
+    private final Connections owner;
+    private final Login login;
+    private final String clientAddress;
+    private final boolean loopback;
+
+    TransportRequests(
+            AcceptedConnection connection,
+            Connections owner,
+            Login login,
+            String clientAddress,
+            boolean loopback) {
+        this.connection = connection;
+        this.owner = owner;
+        this.login = login;
+        this.clientAddress = clientAddress;
+        this.loopback = loopback;
+    }
+
+    /** Returns false if the request is for the actor. */
+    boolean tryServe(long sequence, Request request, boolean isServer) {
+        if (request.verb().secret() && !isServer) {
+            servePasswordRequest(sequence, request);
+            return true;
+        }
+        if (request.verb() == Verb.RUN_AS && isServer) {
+            owner.inProcess().runAs(request, reply -> connection.sendReply(sequence, reply));
+            return true;
+        }
+        NodeWideRequests nodeWide = owner.shards().handlerOf(request);
+        if (nodeWide != null) {
+            var unused = nodeWide.execute(request)
+                    .thenAcceptAsync(
+                            reply -> owner.turns()
+                                    .input(any -> connection.sendReply(sequence, reply)),
+                            owner.loop());
+            return true;
+        }
+        Reply local = owner.localReplies().replyTo(request, loopback || isServer);
+        if (local != null) {
+            connection.sendReply(sequence, local);
+            if (request.verb() == Verb.QUIT) {
+                connection.closeAfterReplies();
+            }
+            return true;
+        }
+        return false;
+    }
+
+    /**
+     * Stops reading until the password request has finished, because its result determines the permissions of the next
+     * request.
+     */
+    private void servePasswordRequest(long sequence, Request request) {
+        connection.blockReading();
+        String host = clientAddress.substring(0, Math.max(0, clientAddress.lastIndexOf(':')));
+        owner.passwordRequests().handle(login, request, host, next -> {
+            connection.unblockReading();
+            if (next instanceof Request hashedRequest && !connection.closing()) {
+                owner.turns()
+                        .input(actor -> actor.request(
+                                System.nanoTime(), connection.id(), sequence, hashedRequest));
+            } else if (next instanceof Refusal refusal && refusal.reply() != null) {
+                connection.sendReply(sequence, refusal.reply());
+            }
+            connection.checkResume();
+        });
+    }
+}

@@ -1,0 +1,233 @@
+package io.ringkv.runtime.auth;
+
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Refusal;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.PasswordRule;
+import io.ringkv.protocol.access.StoredPassword;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.access.Users;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Handles the requests that carry passwords, so that no password is passed on: {@code AUTH} gets its reply here, and
+ * {@code SET_USER} continues with password hashes instead. For the event loop thread only.
+ */
+public final class PasswordRequests {
+    /** Checked for users that do not exist, so that timing does not reveal which user names exist. */
+    private static final StoredPassword DECOY =
+            new StoredPassword(100_000, "0".repeat(32), "0".repeat(64));
+
+    private final PasswordWorker worker;
+    private final VerifiedPasswordCache verified = new VerifiedPasswordCache();
+    /**
+     * The callbacks that wait for each pending password check. After a restart, many clients log in with the same
+     * credentials at once.
+     */
+    private final Map<String, List<Consumer<@Nullable StoredPassword>>> pendingChecks =
+            new HashMap<>();
+
+    private final Map<String, Long> failures =
+            new TreeMap<>(Map.of("password", 0L, "user", 0L, "busy", 0L));
+
+    public PasswordRequests(PasswordWorker worker) {
+        this.worker = worker;
+    }
+
+    /** Returns the number of failed logins since startup, by reason. */
+    public Map<String, Long> failures() {
+        return Map.copyOf(failures);
+    }
+
+    /**
+     * Handles a request.
+     *
+     * @param login the connection's login state
+     * @param address the client's address, without the port
+     * @param callback receives the reply, wrapped in a {@code Refusal}, or the request to pass on; it may be called before
+     *     this method returns
+     */
+    public void handle(Login login, Request request, String address, Consumer<Inbound> callback) {
+        if (request.verb() == Verb.AUTH) {
+            int last = request.arguments().size() - 1;
+            String name = last == 0 ? User.DEFAULT : request.argument(0);
+            logIn(login, name, request.arguments().get(last), address, callback);
+        } else {
+            setUser(login.users(), request, address, callback);
+        }
+    }
+
+    private static void respond(Consumer<Inbound> callback, Reply reply) {
+        callback.accept(Refusal.of(reply, false));
+    }
+
+    // ---- AUTH
+
+    private void logIn(
+            Login login, String name, byte[] password, String address, Consumer<Inbound> callback) {
+        if (!login.users().areKnown()) {
+            // Released clients retry a login only if the server reports that it is busy.
+            respond(
+                    callback,
+                    Reply.error(ErrorCode.OVERLOADED, Login.USERS_UNKNOWN)
+                            .with("retry-after", "1s"));
+            return;
+        }
+        User user = enabledUser(login, name);
+        if (user != null && user.nopass()) {
+            respond(callback, loggedIn(login, user));
+            return;
+        }
+        byte[] digest = PasswordRule.digestOf(password);
+        String attempt = verified.keyOf(name, digest);
+        StoredPassword known = verified.find(attempt);
+        if (user != null && known != null && user.passwords().contains(known)) {
+            respond(callback, loggedIn(login, user));
+            return;
+        }
+        List<StoredPassword> stored = user == null ? List.of(DECOY) : user.passwords();
+        String reason = user == null ? "user" : "password";
+        boolean accepted = check(attempt, stored, digest, address, matching -> {
+            // The user may have changed meanwhile.
+            User currentUser = enabledUser(login, name);
+            respond(
+                    callback,
+                    currentUser != null
+                                    && matching != null
+                                    && currentUser.passwords().contains(matching)
+                            ? loggedIn(login, currentUser)
+                            : refused(reason));
+        });
+        if (!accepted) {
+            failures.merge("busy", 1L, Long::sum);
+            respond(callback, busy());
+        }
+    }
+
+    private static @Nullable User enabledUser(Login login, String name) {
+        User user = login.users().find(name);
+        return user != null && user.on() ? user : null;
+    }
+
+    private boolean check(
+            String attempt,
+            List<StoredPassword> stored,
+            byte[] digest,
+            String address,
+            Consumer<@Nullable StoredPassword> callback) {
+        List<Consumer<@Nullable StoredPassword>> others = pendingChecks.get(attempt);
+        if (others != null) {
+            others.add(callback);
+            return true;
+        }
+        boolean submitted = worker.submit(address, () -> matching(stored, digest), matching -> {
+            if (!matching.isEmpty()) {
+                verified.add(attempt, matching.get(0));
+            }
+            List<Consumer<@Nullable StoredPassword>> all = pendingChecks.remove(attempt);
+            if (all != null) {
+                all.forEach(one -> one.accept(matching.isEmpty() ? null : matching.get(0)));
+            }
+        });
+        if (submitted) {
+            pendingChecks.put(attempt, new ArrayList<>(List.of(callback)));
+        }
+        return submitted;
+    }
+
+    /** Returns the stored password that matches the digest, or an empty list. */
+    private static List<StoredPassword> matching(List<StoredPassword> stored, byte[] digest) {
+        return stored.stream()
+                .filter(one -> PasswordHash.matches(one, digest))
+                .limit(1)
+                .toList();
+    }
+
+    private static Reply loggedIn(Login login, User user) {
+        login.logInAs(user);
+        return Reply.ok().with("user", user.name());
+    }
+
+    private Reply refused(String reason) {
+        failures.merge(reason, 1L, Long::sum);
+        return Reply.error(
+                ErrorCode.NOT_LOGGED_IN,
+                "wrong user name or password, or the user is disabled; the connection's login is unchanged");
+    }
+
+    private static Reply busy() {
+        return Reply.error(
+                        ErrorCode.OVERLOADED,
+                        "too many password checks are pending; nothing was done. Try again soon")
+                .with("retry-after", "1s");
+    }
+
+    // ---- SET_USER
+
+    private void setUser(Users users, Request request, String address, Consumer<Inbound> callback) {
+        String name = request.argument(0);
+        List<String> rules = new ArrayList<>();
+        for (int i = 1; i < request.arguments().size(); i++) {
+            rules.add(request.argument(i));
+        }
+        try {
+            List<String> others = PasswordRule.withoutPasswordRules(rules);
+            Users unused = users.with(name, others);
+            if (others.size() == rules.size()) {
+                callback.accept(request);
+                return;
+            }
+        } catch (BadRuleException e) {
+            respond(callback, refused(e));
+            return;
+        }
+        User before = users.find(name);
+        List<StoredPassword> stored = before == null ? List.of() : before.passwords();
+        if (!worker.submit(address, () -> withHashes(name, rules, stored), callback)) {
+            respond(callback, busy());
+        }
+    }
+
+    private static Reply refused(BadRuleException error) {
+        return Reply.error(
+                ErrorCode.BAD_ARGUMENT, error.getMessage() + "; the user was not changed");
+    }
+
+    /** Returns the request with password hashes in place of its passwords. */
+    private static Inbound withHashes(
+            String name, List<String> rules, List<StoredPassword> stored) {
+        // With one salt for all passwords of a user, one hash shows whether a password is among
+        // them.
+        String salt = stored.isEmpty() ? PasswordHash.newSalt() : stored.get(0).salt();
+        Request.Builder next = Request.builder(Verb.SET_USER).argument(name);
+        try {
+            for (String rule : rules) {
+                PasswordRule password = PasswordRule.of(rule);
+                next.argument(
+                        password == null ? rule : password.with(storedAs(password, stored, salt)));
+            }
+            return next.build();
+        } catch (BadRuleException e) {
+            return Refusal.of(refused(e), false);
+        }
+    }
+
+    private static StoredPassword storedAs(
+            PasswordRule password, List<StoredPassword> stored, String salt) {
+        List<StoredPassword> matching = matching(stored, password.digest());
+        return matching.isEmpty() ? PasswordHash.of(password.digest(), salt) : matching.get(0);
+    }
+}

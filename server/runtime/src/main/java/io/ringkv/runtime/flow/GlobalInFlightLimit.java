@@ -1,0 +1,25 @@
+package io.ringkv.runtime.flow;
+
+/**
+ * Limits the in-flight requests of all connections together. Beyond a few thousand, further requests add no throughput:
+ * they only wait, and the garbage collector copies them meanwhile. So each client is then limited to a short pipeline,
+ * and the rest of its requests stay in its socket. No client waits for another client's replies. For the event loop
+ * thread only.
+ */
+public final class GlobalInFlightLimit {
+    public static final int IN_FLIGHT_MAX = 4_096;
+    public static final int SHORT_PIPELINE = 16;
+
+    private int inFlight;
+
+    public void add(int requests) {
+        inFlight += requests;
+    }
+
+    /**
+     * Whether a client with this many in-flight requests must wait for replies before more of its requests are read.
+     */
+    public boolean throttles(int clientInFlight) {
+        return inFlight >= IN_FLIGHT_MAX && clientInFlight >= SHORT_PIPELINE;
+    }
+}

@@ -1,0 +1,111 @@
+package io.ringkv.runtime.flow;
+
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.ReplyOrder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
+
+/**
+ * Tracks the requests of one connection from their arrival until their replies are sent, and decides whether more may
+ * be read.
+ */
+public final class Pipeline {
+    private final ReplyOrder order = new ReplyOrder();
+    private final ReplyOrder.OrderedReplySink sender = this::send;
+    private final PipelineBudget budget;
+    private final GlobalInFlightLimit inFlightLimit;
+    private final Consumer<Reply> out;
+    private long parkedBytes;
+    private int waiting;
+    private boolean released;
+
+    /** @param out receives each reply when it is next in order */
+    public Pipeline(Limits limits, GlobalInFlightLimit inFlightLimit, Consumer<Reply> out) {
+        this.budget = new PipelineBudget(limits.pipelineRequestsMax(), limits.pipelineBytesMax());
+        this.inFlightLimit = inFlightLimit;
+        this.out = out;
+    }
+
+    /** Returns the sequence number for the request's reply. */
+    public long arrived(Request request) {
+        long sequence = next(request.tag());
+        budget.arrived(sequence, request);
+        return sequence;
+    }
+
+    /** Returns the sequence number for the error reply to input that is not a valid request. */
+    public long refused(@Nullable String tag) {
+        long sequence = next(tag);
+        budget.arrived(sequence, 0);
+        return sequence;
+    }
+
+    private long next(@Nullable String tag) {
+        inFlightLimit.add(released ? 0 : 1);
+        return order.register(tag);
+    }
+
+    /** Takes a request out of the global limit while it waits for data, or counts it again. */
+    public void waitsForData(boolean waits) {
+        int change = waits ? 1 : -1;
+        waiting += change;
+        inFlightLimit.add(released ? 0 : -change);
+    }
+
+    public void complete(long sequence, Reply reply) {
+        parkedBytes += reply.blockBytes();
+        budget.replied(sequence, reply);
+        order.complete(sequence, reply, sender);
+    }
+
+    private void send(long sequence, Reply reply) {
+        budget.sent(sequence);
+        inFlightLimit.add(released ? 0 : -1);
+        parkedBytes -= reply.blockBytes();
+        out.accept(reply);
+    }
+
+    /** Returns the bytes of the values in replies that wait for earlier ones. */
+    public long parkedBytes() {
+        return parkedBytes;
+    }
+
+    public long expectedReplyBytes() {
+        return budget.expectedReplyBytes();
+    }
+
+    public void allowOutOfOrderReplies() {
+        order.allowOutOfOrder();
+    }
+
+    public boolean isEmpty() {
+        return order.pending() == 0;
+    }
+
+    /** Whether requests are in flight that the client expects to be executed before its next one. */
+    public boolean keepsOrder() {
+        return !isEmpty() && !order.allowsOutOfOrder();
+    }
+
+    /**
+     * Whether reading must pause. A pipeline with out-of-order replies is exempt from the global limit, because a few
+     * requests for a slot without a majority must not block those for other slots.
+     *
+     * @param wasFull if so, the pipeline stays full until it is half empty
+     */
+    public boolean isFull(boolean wasFull) {
+        return (wasFull ? !budget.halfEmpty() : budget.full())
+                || !order.allowsOutOfOrder()
+                        && inFlightLimit.throttles(wasFull ? 2 * order.pending() : order.pending());
+    }
+
+    /** Removes this pipeline's requests from the global count, because the connection is closed. */
+    public void release() {
+        inFlightLimit.add(released ? 0 : waiting - order.pending());
+        released = true;
+    }
+}

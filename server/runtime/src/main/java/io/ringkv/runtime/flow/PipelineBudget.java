@@ -1,0 +1,102 @@
+package io.ringkv.runtime.flow;
+
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
+import java.util.Arrays;
+
+/**
+ * Estimates the memory of one connection's in-flight requests. It counts their own bytes, and the replies that wait for
+ * earlier ones. For each request without a reply it adds the size of recent replies on this connection. So a pipeline
+ * of small requests for large values stays within the limit too.
+ */
+final class PipelineBudget {
+    /** The first replies are assumed to take 1/16 of the limit each, so 16 requests can be in flight at first. */
+    private static final int FIRST_REPLIES = 16;
+
+    private static final int SENT = 1 << 31;
+
+    private final int countMax;
+    private final int bytesMax;
+    private int[] costs = new int[16];
+    private long first;
+    private long next;
+    private int awaitingReply;
+    private int count;
+    private long bytes;
+    private long expectedReplyBytes;
+
+    PipelineBudget(int countMax, int bytesMax) {
+        this.countMax = countMax;
+        this.bytesMax = bytesMax;
+        this.expectedReplyBytes = bytesMax / FIRST_REPLIES;
+    }
+
+    boolean full() {
+        return count >= countMax || estimatedBytes() >= bytesMax;
+    }
+
+    boolean halfEmpty() {
+        return count <= countMax / 2 && estimatedBytes() <= bytesMax / 2;
+    }
+
+    long expectedReplyBytes() {
+        return expectedReplyBytes;
+    }
+
+    private long estimatedBytes() {
+        return bytes + awaitingReply * expectedReplyBytes;
+    }
+
+    void arrived(long sequence, Request request) {
+        long size = request.valueBytes();
+        for (int i = 0; i < request.argumentCount(); i++) {
+            size += request.argumentBytes(i);
+        }
+        arrived(sequence, (int) Math.min(size, Integer.MAX_VALUE));
+    }
+
+    void arrived(long sequence, int cost) {
+        next = sequence + 1;
+        if (next - first > costs.length) {
+            grow();
+        }
+        costs[indexOf(sequence)] = cost;
+        bytes += cost;
+        awaitingReply++;
+        count++;
+    }
+
+    /** Records the request's reply, which has been sent or waits for the replies to earlier requests. */
+    void replied(long sequence, Reply reply) {
+        int size = (int) Math.min(reply.blockBytes(), Integer.MAX_VALUE);
+        // The estimate rises at once and falls slowly, because an underestimate would exceed the
+        // memory limit.
+        expectedReplyBytes = Math.max(size, expectedReplyBytes + (size - expectedReplyBytes) / 4);
+        awaitingReply--;
+        bytes += size - costs[indexOf(sequence)];
+        costs[indexOf(sequence)] = size;
+    }
+
+    /** Records that the reply has been sent, and no longer counts toward the limit. */
+    void sent(long sequence) {
+        bytes -= costs[indexOf(sequence)];
+        count--;
+        costs[indexOf(sequence)] = SENT;
+        while (first < next && costs[indexOf(first)] == SENT) {
+            first++;
+        }
+    }
+
+    private int indexOf(long sequence) {
+        return (int) sequence & costs.length - 1;
+    }
+
+    private void grow() {
+        int[] old = costs;
+        costs = Arrays.copyOf(old, 2 * old.length);
+        for (long sequence = first; sequence < next - 1; sequence++) {
+            costs[indexOf(sequence)] = old[(int) sequence & old.length - 1];
+        }
+    }
+}

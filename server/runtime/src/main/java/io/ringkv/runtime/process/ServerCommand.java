@@ -1,0 +1,25 @@
+package io.ringkv.runtime.process;
+
+import java.util.function.Consumer;
+
+/** A command that starts a process, which runs until it is stopped. */
+public interface ServerCommand {
+    /** Checks the options, and keeps what {@link #start} needs. */
+    void check(Problems problems);
+
+    /**
+     * Starts everything, and returns once the process is serving.
+     *
+     * @param onFailure receives a fatal failure, from any thread
+     */
+    Running start(Consumer<Throwable> onFailure) throws Exception;
+
+    /** A started process. */
+    interface Running {
+        /** Returns the line to print when the server is ready. */
+        String ready();
+
+        /** Shuts down gracefully. Everything is on disk when this returns. */
+        void stop();
+    }
+}

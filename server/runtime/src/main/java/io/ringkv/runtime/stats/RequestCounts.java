@@ -1,0 +1,141 @@
+package io.ringkv.runtime.stats;
+
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.Invocation;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
+import io.ringkv.protocol.Verb;
+import io.ringkv.redis.wire.RespValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/**
+ * Counts the outcomes and latencies of data requests since the process started. Must be used only on the event loop
+ * thread.
+ */
+public final class RequestCounts {
+    /** The section of {@code INFO} with the counts. */
+    public static final String SECTION = "commands";
+
+    private static final long[] BUCKET_BOUNDS_MICROS =
+            LoopStats.BOUNDS_MICROS.stream().mapToLong(Long::longValue).toArray();
+
+    private final @Nullable CommandCounters[] byVerb =
+            new @Nullable CommandCounters[Verb.values().length];
+
+    /**
+     * The counters of all Redis commands and verbs, by name. A command and a verb with the same name share their
+     * counters.
+     */
+    private final Map<String, CommandCounters> byName = new LinkedHashMap<>();
+
+    /**
+     * @param preregistered verbs whose counters are reported from the start, at zero, so that their first request shows as an
+     *     increase
+     */
+    public RequestCounts(Verb... preregistered) {
+        for (Verb verb : preregistered) {
+            of(verb);
+        }
+    }
+
+    private static final class CommandCounters {
+        final long[] statuses = new long[Status.values().length];
+        final long[] errors = new long[ErrorClass.values().length];
+        final long[] buckets = new long[BUCKET_BOUNDS_MICROS.length + 1];
+        long nanos;
+    }
+
+    private CommandCounters of(Verb verb) {
+        CommandCounters counts = byVerb[verb.ordinal()];
+        if (counts == null) {
+            counts = named(lower(verb));
+            byVerb[verb.ordinal()] = counts;
+        }
+        return counts;
+    }
+
+    private CommandCounters named(String name) {
+        return byName.computeIfAbsent(name, any -> new CommandCounters());
+    }
+
+    void record(Request request, Reply reply, long tookNanos) {
+        Invocation command = request.invocation();
+        CommandCounters counts = command == null ? of(request.verb()) : named(command.name());
+        Status status = reply.status();
+        ErrorClass error = status == Status.ERR ? reply.errorClass() : null;
+        if (error == null && command != null && RespValue.errorIn(reply.block()) != null) {
+            error = ErrorClass.FATAL;
+        }
+        if (error == null) {
+            counts.statuses[status.ordinal()]++;
+        } else {
+            counts.errors[error.ordinal()]++;
+        }
+        long micros = tookNanos / 1_000;
+        int bucket = 0;
+        while (bucket < BUCKET_BOUNDS_MICROS.length && micros > BUCKET_BOUNDS_MICROS[bucket]) {
+            bucket++;
+        }
+        counts.buckets[bucket]++;
+        counts.nanos += tookNanos;
+    }
+
+    /** Returns an item for each command that was used. {@code PUT} counts as {@code SET}, whose short path it is. */
+    public Reply reply() {
+        Map<String, long[]> sums = new TreeMap<>();
+        byName.forEach((name, counts) -> {
+            long[] sum =
+                    sums.computeIfAbsent(name.equals("put") ? "set" : name, any -> new long[3]);
+            sum[0] += LongStream.of(counts.buckets).sum();
+            sum[1] += counts.nanos / 1_000;
+            sum[2] += LongStream.of(counts.errors).sum();
+        });
+        List<Item> items = sums.entrySet().stream()
+                .filter(sum -> sum.getValue()[0] > 0)
+                .map(sum -> Item.of(sum.getKey())
+                        .with("calls", sum.getValue()[0])
+                        .with("took-us", sum.getValue()[1])
+                        .with("failed", sum.getValue()[2]))
+                .toList();
+        return Reply.ok().withItems(items).with("section", SECTION);
+    }
+
+    public List<LoopStats.CommandStats> read() {
+        List<LoopStats.CommandStats> read = new ArrayList<>();
+        byName.forEach((name, counts) -> read.add(new LoopStats.CommandStats(
+                name, outcomes(counts), counts.buckets.clone(), counts.nanos)));
+        return read;
+    }
+
+    /** Returns the counts of successes and of every error class, and of the other statuses that have occurred. */
+    private static Map<String, Long> outcomes(CommandCounters counts) {
+        Map<String, Long> outcomes = new LinkedHashMap<>();
+        outcomes.put("ok", 0L);
+        for (Status status : Status.values()) {
+            boolean isSuccess = status == Status.OK || status == Status.VALUE;
+            long count = counts.statuses[status.ordinal()];
+            if (count > 0) {
+                outcomes.merge(isSuccess ? "ok" : lower(status), count, Long::sum);
+            }
+        }
+        for (ErrorClass error : ErrorClass.values()) {
+            outcomes.put(lower(error), counts.errors[error.ordinal()]);
+        }
+        return outcomes;
+    }
+
+    private static String lower(Enum<?> name) {
+        return name.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,128 @@
+package io.ringkv.runtime.stats;
+
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records, in a ring buffer, when each pending request of one connection reached the actor. It feeds the latency
+ * statistics and the {@link SlowLog}. A fast request allocates nothing here, and the actor holds the pending requests
+ * anyway.
+ */
+public final class RequestTimes {
+    /** The slow log status of a request whose client disconnected before the reply. */
+    private static final String CLIENT_LEFT_STATUS = "LEFT";
+
+    /** Must be a power of two. Most connections have one request in flight at a time. */
+    private static final int INITIAL_CAPACITY = 4;
+
+    private final SlowLog log;
+    private final Latencies latencies;
+    private final RequestCounts counts;
+    private final HotKeys hotKeys;
+    private final String from;
+    private @Nullable Request[] requests = new @Nullable Request[INITIAL_CAPACITY];
+    private long[] started = new long[INITIAL_CAPACITY];
+    private long first;
+    private long next;
+    private int inFlight;
+    private boolean fromServer;
+
+    /** @param from the client's address */
+    public RequestTimes(
+            SlowLog log, Latencies latencies, RequestCounts counts, HotKeys hotKeys, String from) {
+        this.hotKeys = hotKeys;
+        this.log = log;
+        this.latencies = latencies;
+        this.counts = counts;
+        this.from = from;
+    }
+
+    /** Marks the connection as coming from another server, which has already counted the requests that it forwards. */
+    public void fromServer() {
+        fromServer = true;
+    }
+
+    /** Records the start of a request. Sequences only increase, with gaps for requests that are not timed. */
+    public void started(long sequence, long now, Request request) {
+        if (inFlight == 0) {
+            first = sequence;
+        }
+        next = sequence + 1;
+        while (next - first > requests.length) {
+            grow();
+        }
+        requests[indexOf(sequence)] = request;
+        started[indexOf(sequence)] = now;
+        inFlight++;
+    }
+
+    /** Returns the request with this sequence while it is in flight; otherwise null. */
+    public @Nullable Request inFlight(long sequence) {
+        return sequence >= first && sequence < next ? requests[indexOf(sequence)] : null;
+    }
+
+    /** Records that the actor has replied. The time that the reply then waits for earlier replies does not count. */
+    public void finished(long sequence, long now, Reply reply) {
+        Request request = inFlight(sequence);
+        if (request == null) {
+            return;
+        }
+        requests[indexOf(sequence)] = null;
+        inFlight--;
+        long took = now - started[indexOf(sequence)];
+        if (request.verb().isData()) {
+            latencies.add(now, took);
+            if (!fromServer) {
+                counts.record(request, reply, took);
+                hotKeys.sample(now, request);
+            }
+        }
+        if (log.isSlow(took)) {
+            String code = reply.errorCode();
+            String status = code == null ? reply.line().words().get(0) : code;
+            log.add(SlowRequest.of(request, took, status, from));
+        }
+        while (first < next && requests[indexOf(first)] == null) {
+            first++;
+        }
+    }
+
+    /** Returns how long the oldest pending request has waited; 0 if there is none. */
+    public long longestWaitNanos() {
+        return inFlight == 0 ? 0 : System.nanoTime() - started[indexOf(first)];
+    }
+
+    /** Logs the slow requests that were pending when the client disconnected, because operators look for those. */
+    public void clientDisconnected() {
+        long now = System.nanoTime();
+        for (long sequence = first; inFlight > 0 && sequence < next; sequence++) {
+            Request request = requests[indexOf(sequence)];
+            if (request != null) {
+                inFlight--;
+                requests[indexOf(sequence)] = null;
+                long took = now - started[indexOf(sequence)];
+                if (log.isSlow(took)) {
+                    log.add(SlowRequest.of(request, took, CLIENT_LEFT_STATUS, from));
+                }
+            }
+        }
+    }
+
+    private int indexOf(long sequence) {
+        return (int) sequence & requests.length - 1;
+    }
+
+    private void grow() {
+        @Nullable Request[] oldRequests = requests;
+        long[] oldStarted = started;
+        int mask = oldRequests.length - 1;
+        requests = new @Nullable Request[2 * oldRequests.length];
+        started = new long[2 * oldStarted.length];
+        for (long sequence = first; sequence < first + oldRequests.length; sequence++) {
+            requests[indexOf(sequence)] = oldRequests[(int) sequence & mask];
+            started[indexOf(sequence)] = oldStarted[(int) sequence & mask];
+        }
+    }
+}

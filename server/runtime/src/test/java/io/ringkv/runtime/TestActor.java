@@ -1,0 +1,169 @@
+package io.ringkv.runtime;
+
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.Network;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Replies to every GET with its key, delays the replies for keys that start with "later", and counts its events. */
+final class TestActor implements Actor {
+    final AtomicLong requests = new AtomicLong();
+    final AtomicLong turns = new AtomicLong();
+    final AtomicLong ticks = new AtomicLong();
+    final AtomicLong cancelledWaits = new AtomicLong();
+    final AtomicLong disconnects = new AtomicLong();
+    final AtomicLong abandonments = new AtomicLong();
+    final AtomicLong replies = new AtomicLong();
+    final AtomicLong connects = new AtomicLong();
+    final AtomicLong peakDelayed = new AtomicLong();
+    /** Whether the actor reports work for another event loop turn. */
+    volatile boolean isBusy;
+
+    /** Why a connection could not be opened; empty if all could. */
+    volatile String connectFailure = "";
+    /** The request that a new outbound connection sends at once; null for none. */
+    volatile @Nullable Request firstRequest;
+    /** The text of the last error reply that was received; empty if there was none. */
+    volatile String error = "";
+
+    private final List<Runnable> delayedReplies = new ArrayList<>();
+
+    /** The replies for the key {@code held}, which are sent once a client has abandoned its requests. */
+    private final List<Runnable> heldReplies = new ArrayList<>();
+
+    private volatile Runnable onTurnEnd = () -> {};
+    private final Network network;
+    private final int valueBytes;
+
+    /** @param valueBytes the size of the value that a GET returns; 0 to return the key */
+    TestActor(Network network, int valueBytes) {
+        this.network = network;
+        this.valueBytes = valueBytes;
+    }
+
+    /** Runs this at the end of each turn from now on. */
+    void eachTurn(Runnable what) {
+        onTurnEnd = what;
+    }
+
+    /** Waits until the loop has read what was sent to it so far: it polls its sockets between two ticks. */
+    void awaitReads() {
+        for (int i = 0; i < 2; i++) {
+            long before = ticks.get();
+            Wait.until(() -> ticks.get() > before);
+        }
+    }
+
+    @Override
+    public void start(long now) {}
+
+    @Override
+    public void accepted(long now, long connection, boolean fromLoopback) {}
+
+    @Override
+    public void request(long now, long connection, long sequence, Request request) {
+        requests.incrementAndGet();
+        if (request.name().equals("BLPOP")) {
+            return;
+        }
+        switch (request.has(Option.GET) ? Verb.GET : request.verb()) {
+            case GET -> get(connection, sequence, request);
+            case HELLO -> {
+                if (request.has(Option.OOO)) {
+                    network.allowOutOfOrderReplies(connection);
+                }
+                network.sendReply(connection, sequence, Reply.ok());
+            }
+            case CONFIRM -> throw new IllegalArgumentException("a malformed message");
+            case DELETE -> throw new IllegalStateException("a bug");
+            default -> network.sendReply(connection, sequence, Reply.pong());
+        }
+    }
+
+    @Override
+    public void cancelWait(long connection) {
+        cancelledWaits.incrementAndGet();
+    }
+
+    private void get(long connection, long sequence, Request request) {
+        String key = request.argument(0);
+        byte[] value = valueBytes == 0 ? request.key() : new byte[valueBytes];
+        Runnable respond = () -> network.sendReply(connection, sequence, Reply.value(value));
+        if (key.equals("never")) {
+            return;
+        }
+        if (key.equals("held")) {
+            heldReplies.add(respond);
+        } else if (key.startsWith("later")) {
+            delayedReplies.add(respond);
+            peakDelayed.accumulateAndGet(delayedReplies.size(), Math::max);
+        } else {
+            respond.run();
+        }
+    }
+
+    @Override
+    public void connected(long now, long connection) {
+        connects.incrementAndGet();
+        Request initial = firstRequest;
+        if (initial != null) {
+            network.request(connection, initial);
+        }
+    }
+
+    @Override
+    public void notConnected(long now, long connection, String why) {
+        connectFailure = why;
+        disconnected(now, connection);
+    }
+
+    @Override
+    public void reply(long now, long connection, Reply reply) {
+        replies.incrementAndGet();
+        error = reply.isError() ? reply.text() : error;
+    }
+
+    @Override
+    public void push(long now, long connection, Push push) {}
+
+    @Override
+    public void disconnected(long now, long connection) {
+        disconnects.incrementAndGet();
+    }
+
+    @Override
+    public boolean hasPendingWork() {
+        return isBusy;
+    }
+
+    @Override
+    public void abandoned(long connection) {
+        abandonments.incrementAndGet();
+        delayedReplies.addAll(heldReplies);
+        heldReplies.clear();
+    }
+
+    /** Sends the delayed replies on every second tick. */
+    @Override
+    public void tick(long now) {
+        if (ticks.incrementAndGet() % 2 == 0) {
+            delayedReplies.forEach(Runnable::run);
+            delayedReplies.clear();
+        }
+    }
+
+    @Override
+    public void endTurn(long now) {
+        turns.incrementAndGet();
+        onTurnEnd.run();
+    }
+}

@@ -1,0 +1,5 @@
+/** A server's loop over real loopback sockets. */
+@NullMarked
+package io.ringkv.runtime;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.runtime.process;
+
+import org.jspecify.annotations.NullMarked;

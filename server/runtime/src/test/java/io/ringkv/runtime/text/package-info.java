@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.runtime.text;
+
+import org.jspecify.annotations.NullMarked;

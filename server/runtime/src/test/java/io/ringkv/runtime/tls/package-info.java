@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.runtime.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks and hashes passwords outside the event loop. */
-@NullMarked
-package io.ringkv.transport.auth;
-
-import org.jspecify.annotations.NullMarked;

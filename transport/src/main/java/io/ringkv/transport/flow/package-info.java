@@ -1,5 +1,0 @@
-/** Flow control for one connection: pipeline limits, reply order and time slices. */
-@NullMarked
-package io.ringkv.transport.flow;
-
-import org.jspecify.annotations.NullMarked;

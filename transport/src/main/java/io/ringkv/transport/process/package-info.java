@@ -1,5 +1,0 @@
-/** What all server processes share: options and their validation, logging, startup, failure handling and shutdown. */
-@NullMarked
-package io.ringkv.transport.process;
-
-import org.jspecify.annotations.NullMarked;

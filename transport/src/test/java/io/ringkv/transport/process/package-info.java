@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.transport.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.transport.text;
-
-import org.jspecify.annotations.NullMarked;
