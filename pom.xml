@@ -25,6 +25,7 @@
     <module>distribution/bom</module>
     <module>hashing</module>
     <module>protocol</module>
+    <module>redis/resp</module>
     <module>redis/commands</module>
     <module>transport</module>
     <module>server/runtime</module>
@@ -193,6 +194,11 @@
       <dependency>
         <groupId>io.ringkv</groupId>
         <artifactId>ringkv-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-resp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

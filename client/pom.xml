@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-redis</artifactId>
+      <artifactId>ringkv-resp</artifactId>
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>

@@ -41,7 +41,7 @@
       </dependency>
       <dependency>
         <groupId>io.ringkv</groupId>
-        <artifactId>ringkv-redis</artifactId>
+        <artifactId>ringkv-resp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,6 +36,7 @@
               <rules>
                 <bannedDependencies>
                   <excludes>
+                    <exclude>io.ringkv:ringkv-redis</exclude>
                     <exclude>io.ringkv:ringkv-runtime</exclude>
                     <exclude>ch.qos.logback</exclude>
                     <exclude>info.picocli</exclude>

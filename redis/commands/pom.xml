@@ -10,10 +10,18 @@
   <artifactId>ringkv-redis</artifactId>
   <name>RingKV Redis support</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ringkv</groupId>
       <artifactId>ringkv-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-resp</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -4,7 +4,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.TextReplies;
+import io.ringkv.redis.call.CallReplies;
 
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +66,7 @@ final class Replies {
     }
 
     static CommandReply command(Reply reply) {
-        return CommandReply.parse(successful(TextReplies.withStatus(reply)).block());
+        return CommandReply.parse(successful(CallReplies.withStatus(reply)).block());
     }
 
     static long number(Reply reply, String name) {

@@ -11,7 +11,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.call.ClientCall;
 import io.ringkv.transport.tls.Outgoing;
 
 import org.jspecify.annotations.Nullable;
@@ -303,7 +303,7 @@ public final class RingKvClient implements AutoCloseable {
      *     connections; use {@link #apply}, a script, {@link #database} or {@link #subscribe} instead
      */
     public CompletableFuture<CommandReply> call(List<byte[]> command, Duration timeout) {
-        Request request = CallRequests.forSharedConnection(List.copyOf(command));
+        Request request = ClientCall.request(List.copyOf(command));
         return BlockingCalls.blocks(request)
                 ? loop.submitBlocking(request.in(database), timeout, Replies::command)
                 : request(request, timeout).thenApply(Replies::command);

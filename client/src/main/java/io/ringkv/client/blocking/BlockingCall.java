@@ -3,15 +3,17 @@ package io.ringkv.client.blocking;
 import io.ringkv.client.core.ClientCallback;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.command.Args;
+import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** One blocking command: its deadlines, its connection, and what is known of its effect. {@link BlockingCalls} drives it. */
@@ -54,6 +56,7 @@ public final class BlockingCall {
 
     String problem = "no node is up";
 
+    private final Invocation command;
     private final long timeoutNanos;
     private final long blockNanos;
     private long deadline;
@@ -65,14 +68,15 @@ public final class BlockingCall {
         this.request = request;
         this.callback = callback;
         this.timeoutNanos = Math.min(timeoutNanos, NANOS_MAX);
-        blockNanos = blockNanos(Args.of(request));
+        command = Objects.requireNonNull(request.invocation());
+        blockNanos = blockNanos(command);
         sendDeadline = now + this.timeoutNanos;
         deadline = sendDeadline + blockNanos;
     }
 
-    private static long blockNanos(Args command) {
+    private static long blockNanos(Invocation command) {
         try {
-            long millis = command.blockMillis();
+            long millis = ClientCall.blockMillis(command);
             return millis == 0
                     ? NANOS_MAX
                     : Math.min(TimeUnit.MILLISECONDS.toNanos(millis), NANOS_MAX);
@@ -96,8 +100,7 @@ public final class BlockingCall {
     /** Whether the command may be sent again if its reply is lost. A second {@code $} would skip entries unnoticed. */
     boolean isRepeatable() {
         return !request.writes()
-                && Args.of(request).words().stream()
-                        .noneMatch(word -> word.length == 1 && word[0] == '$');
+                && command.words().stream().noneMatch(word -> word.length == 1 && word[0] == '$');
     }
 
     /** Allows the time to find another node, after one was lost in the middle of the wait. */

@@ -9,6 +9,7 @@ import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.core.Route;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -18,7 +19,7 @@ import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.redis.command.Args;
+import io.ringkv.redis.call.ClientCall;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,8 @@ public final class BlockingCalls implements ClientActor {
 
     /** Whether the request is a Redis command that may wait. */
     public static boolean blocks(Request request) {
-        return request.invocation() instanceof Args command && command.blocks();
+        Invocation command = request.invocation();
+        return command != null && ClientCall.blocks(command);
     }
 
     /**

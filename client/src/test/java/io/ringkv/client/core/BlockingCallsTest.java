@@ -11,7 +11,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.call.ClientCall;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class BlockingCallsTest extends ClientCoreTestBase {
     }
 
     private static Request command(String line) {
-        return CallRequests.forSharedConnection(
+        return ClientCall.request(
                 Stream.of(line.split(" ")).map(word -> word.getBytes(UTF_8)).toList());
     }
 

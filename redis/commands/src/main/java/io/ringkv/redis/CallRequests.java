@@ -4,10 +4,7 @@ import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.wire.CommandReader;
 import io.ringkv.redis.wire.RespException;
 
@@ -91,27 +88,5 @@ public final class CallRequests {
                 throw RespException.valueTooLong();
             }
         }
-    }
-
-    /**
-     * Returns the request with which a client sends a command, and gets the reply in RESP. A command that this build does not
-     * know is sent too, because the server may be newer.
-     *
-     * @throws IllegalArgumentException if there is no command, or it would change a connection that other requests share
-     */
-    public static Request forSharedConnection(List<byte[]> words) {
-        if (words.isEmpty()) {
-            throw new IllegalArgumentException("a command needs a name, such as GET");
-        }
-        Command command = RedisCommands.TABLE.find(words);
-        if (command != null && command.has(Flag.STATEFUL)) {
-            throw new IllegalArgumentException(
-                    command
-                            + " needs a dedicated connection, so nothing was sent; use a Redis client, or netcat");
-        }
-        if (command != null && command.accepts(words.size())) {
-            return Request.call(new Args(command, words));
-        }
-        return Request.builder(Verb.CALL).value(RespArray.encode(words)).build();
     }
 }

@@ -18,6 +18,7 @@ import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.call.CallReplies;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.session.ClientState;
@@ -166,7 +167,7 @@ public final class TextCodec implements ClientCodec {
             transactions.checkVerb(request, inTransaction);
             return authorized(CallRequests.resolve(request, limits));
         } catch (RespException e) {
-            return refusal(request, TextReplies.error(e.error()));
+            return refusal(request, CallReplies.error(e.error()));
         }
     }
 

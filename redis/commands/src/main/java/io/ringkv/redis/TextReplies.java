@@ -1,8 +1,8 @@
 package io.ringkv.redis;
 
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.call.CallReplies;
 import io.ringkv.redis.wire.RespValue;
 
 import java.nio.charset.StandardCharsets;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Translates the reply of a Redis command into a reply of the text protocol. */
-public final class TextReplies {
+final class TextReplies {
     /** Longer strings become blocks. */
     private static final int WORD_BYTES_MAX = 200;
 
@@ -28,7 +28,7 @@ public final class TextReplies {
     static Reply of(byte[] resp, boolean raw) {
         String error = RespValue.errorIn(resp);
         if (error != null) {
-            return error(error);
+            return CallReplies.error(error);
         }
         try {
             return raw || countLines(resp) > 2 * ELEMENTS_MAX && resp[0] != '$'
@@ -41,34 +41,6 @@ public final class TextReplies {
 
     private static long countLines(byte[] resp) {
         return IntStream.range(0, resp.length).filter(i -> resp[i] == '\n').count();
-    }
-
-    /**
-     * Derives the status of a {@code CALL} reply from its RESP block: a Redis error becomes {@code ERR}, and nil
-     * becomes {@code NOT_FOUND}.
-     */
-    public static Reply withStatus(Reply reply) {
-        byte[] resp = reply.block();
-        String error = RespValue.errorIn(resp);
-        if (error != null) {
-            return error(error);
-        }
-        return RespValue.isNil(resp) ? Reply.notFound() : reply;
-    }
-
-    /** Maps a Redis error, by its first word, to the equivalent text protocol error. */
-    public static Reply error(String error) {
-        ErrorCode code = switch (error.split(" ", 2)[0]) {
-            case "CLUSTERDOWN" -> ErrorCode.UNAVAILABLE;
-            case "TRYAGAIN" -> ErrorCode.OVERLOADED;
-            case "LOADING" -> ErrorCode.STARTING;
-            case "OOM" -> ErrorCode.DISK_FULL;
-            case "UNKNOWN" -> ErrorCode.TIMEOUT;
-            case "NOAUTH", "WRONGPASS" -> ErrorCode.NOT_LOGGED_IN;
-            case "NOPERM" -> ErrorCode.NOT_AUTHORIZED;
-            default -> ErrorCode.COMMAND_FAILED;
-        };
-        return Reply.error(code, error);
     }
 
     private static Reply readable(RespValue value) {

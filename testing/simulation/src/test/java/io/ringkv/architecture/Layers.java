@@ -26,6 +26,10 @@ final class Layers {
     private static final DescribedPredicate<JavaClass> NETTY_REDIS =
             resideInAPackage("io.netty.handler.codec.redis..").as("Netty's codec for Redis");
 
+    /** The Java library. The other packages below {@code io.ringkv.client} are the command line. */
+    private static final DescribedPredicate<JavaClass> LIBRARY = resideInAnyPackage(
+            "io.ringkv.client", "io.ringkv.client.core..", "io.ringkv.client.blocking..");
+
     static final List<ArchRule> RULES = List.of(
             mayDependOn("hashing"),
             mayDependOn("protocol", "hashing"),
@@ -55,6 +59,7 @@ final class Layers {
                     "coordinator",
                     "node",
                     "client"),
+            libraryNeedsNoServerCode(),
             coresUseNoIo(),
             onlyIn("io.ringkv.node.store..", resideInAPackage("org.rocksdb..")),
             onlyIn("io.ringkv.coordinator.log..", resideInAPackage("org.apache.ratis..")),
@@ -87,6 +92,21 @@ final class Layers {
                         resideInAPackage("io.ringkv..").and(not(resideInAnyPackage(allowed))))
                 .as(module + " may depend on these RingKV modules: "
                         + (others.length == 0 ? "nothing" : List.of(others)));
+    }
+
+    private static ArchRule libraryNeedsNoServerCode() {
+        return noClasses()
+                .that(LIBRARY)
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.ringkv..")
+                        .and(not(LIBRARY))
+                        .and(not(resideInAnyPackage(
+                                packagesOf("hashing"),
+                                packagesOf("protocol"),
+                                packagesOf("redis.wire"),
+                                packagesOf("redis.call"),
+                                packagesOf("transport")))))
+                .as("the Java library needs neither the commands nor the runtime of a server");
     }
 
     private static ArchRule coresUseNoIo() {

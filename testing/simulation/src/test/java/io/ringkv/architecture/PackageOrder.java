@@ -96,6 +96,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     "io.ringkv.redis",
                     List.of(
                             "wire",
+                            "call",
                             "tree",
                             "collection",
                             "command",
@@ -108,7 +109,15 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "session",
                             "server",
                             "upgrade"),
-                    List.of("wire", "tree", "collection", "command", "rdb", "session", "upgrade")),
+                    List.of(
+                            "wire",
+                            "call",
+                            "tree",
+                            "collection",
+                            "command",
+                            "rdb",
+                            "session",
+                            "upgrade")),
             new PackageOrder(
                     "io.ringkv.simulation",
                     List.of(

@@ -9,6 +9,7 @@ import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.wire.Doubles;
 import io.ringkv.redis.wire.RespException;
 
@@ -146,7 +147,7 @@ public final class Args implements Invocation {
     /** Checks what the arity cannot express: that every key has its value, and a length that can be stored. */
     public void validateKeys(Limits limits) throws RespException {
         for (int i = 0; i < command.keySpecs().size(); i++) {
-            KeySpec spec = command.keySpecs().get(i);
+            KeyPositions spec = command.keySpecs().get(i).positions();
             if (spec.step() > 1 && (count() - spec.first()) % spec.step() != 0) {
                 throw RespException.wrongArity(name());
             }
@@ -228,7 +229,7 @@ public final class Args implements Invocation {
         boolean alsoReads = hasReadOption();
         for (KeySpec spec : command.keySpecs()) {
             List<byte[]> specKeys = new ArrayList<>();
-            spec.addKeys(words, specKeys);
+            spec.positions().addKeys(words, specKeys);
             for (byte[] key : specKeys) {
                 if (!user.mayUse(
                         key, alsoReads || spec.access().reads(), spec.access().writes())) {

@@ -2,6 +2,7 @@ package io.ringkv.redis.command;
 
 import io.ringkv.protocol.access.AclCommand;
 import io.ringkv.protocol.access.AclNames;
+import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
@@ -137,13 +138,14 @@ public final class Command {
     }
 
     List<byte[]> keysIn(List<byte[]> words) {
-        if (keySpecs.size() == 1
-                && keySpecs.get(0).last() == keySpecs.get(0).first()
-                && !keySpecs.get(0).isMovable()) {
-            return List.of(words.get(keySpecs.get(0).first()));
+        if (keySpecs.size() == 1) {
+            KeyPositions only = keySpecs.get(0).positions();
+            if (only.last() == only.first() && !only.isMovable()) {
+                return List.of(words.get(only.first()));
+            }
         }
         List<byte[]> keys = new ArrayList<>();
-        keySpecs.forEach(spec -> spec.addKeys(words, keys));
+        keySpecs.forEach(spec -> spec.positions().addKeys(words, keys));
         return keys;
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -106,31 +107,32 @@ public final class Declaration {
 
     /** Declares that one argument is a key. */
     public Declaration key(int index, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(index, index, 1, access, null));
+        keySpecs.add(new KeySpec(new KeyPositions(index, index, 1, null), access));
         return this;
     }
 
     /** Declares that every argument, or every second one with a step of 2, is a key. */
     public Declaration keys(int step, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(1, KeySpec.TO_END, step, access, null));
+        keySpecs.add(new KeySpec(new KeyPositions(1, KeyPositions.TO_END, step, null), access));
         return this;
     }
 
     /** Declares that all arguments from this one on are keys. */
     public Declaration keysFrom(int index, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(index, KeySpec.TO_END, 1, access, null));
+        keySpecs.add(new KeySpec(new KeyPositions(index, KeyPositions.TO_END, 1, null), access));
         return this;
     }
 
     /** Declares that a key follows an option, in lower case, which comes at this index or later. */
     public Declaration keyAfter(String option, int index, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(index, index, 1, access, option));
+        keySpecs.add(new KeySpec(new KeyPositions(index, index, 1, option), access));
         return this;
     }
 
     /** Declares that {@code STREAMS} comes at this index or later, followed by keys and as many ids. */
     public Declaration streamKeys(int index, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(index, KeySpec.FIRST_HALF, 1, access, "streams"));
+        keySpecs.add(new KeySpec(
+                new KeyPositions(index, KeyPositions.FIRST_HALF, 1, "streams"), access));
         return this;
     }
 
@@ -160,7 +162,8 @@ public final class Declaration {
 
     /** Declares that an argument is the number of keys that follow it. */
     public Declaration countedKeys(int countIndex, KeySpec.Access access) {
-        keySpecs.add(new KeySpec(countIndex + 1, KeySpec.COUNTED, 1, access, null));
+        keySpecs.add(new KeySpec(
+                new KeyPositions(countIndex + 1, KeyPositions.COUNTED, 1, null), access));
         return this;
     }
 
@@ -195,7 +198,7 @@ public final class Declaration {
 
     /** Declares that all arguments but the last are keys. */
     public Declaration keysBeforeLast(KeySpec.Access access) {
-        keySpecs.add(new KeySpec(1, KeySpec.BEFORE_LAST, 1, access, null));
+        keySpecs.add(new KeySpec(new KeyPositions(1, KeyPositions.BEFORE_LAST, 1, null), access));
         return this;
     }
 

@@ -9,6 +9,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -85,7 +86,8 @@ public final class IntrospectionCommands {
 
     private static void writeInfo(Command command, RespWriter out) {
         List<KeySpec> specs = command.keySpecs();
-        boolean movableKeys = specs.stream().anyMatch(KeySpec::isMovable);
+        List<KeyPositions> positions = specs.stream().map(KeySpec::positions).toList();
+        boolean movableKeys = positions.stream().anyMatch(KeyPositions::isMovable);
         List<String> flags = Stream.of(Flag.values())
                 .filter(flag -> flag.isReported() && command.has(flag))
                 .map(flag -> flag.name().toLowerCase(Locale.ROOT))
@@ -98,11 +100,12 @@ public final class IntrospectionCommands {
         out.integer(command.arity());
         writeSet(flags, out);
         // Older clients know only this range of keys.
-        List<KeySpec> fixed = specs.stream().filter(spec -> !spec.isMovable()).toList();
+        List<KeyPositions> fixed =
+                positions.stream().filter(keys -> !keys.isMovable()).toList();
         boolean hasRange = !fixed.isEmpty();
-        out.integer(hasRange ? specs.get(0).first() : 0);
+        out.integer(hasRange ? positions.get(0).first() : 0);
         out.integer(hasRange ? fixed.get(fixed.size() - 1).last() : 0);
-        out.integer(hasRange ? specs.get(0).step() : 0);
+        out.integer(hasRange ? positions.get(0).step() : 0);
         writeSet(
                 command.acl().categories().stream()
                         .map(category -> "@" + category)
@@ -135,7 +138,8 @@ public final class IntrospectionCommands {
     }
 
     private static void writeKeySpec(KeySpec spec, boolean dependsOnOptions, RespWriter out) {
-        boolean counted = spec.last() == KeySpec.COUNTED;
+        KeyPositions keys = spec.positions();
+        boolean counted = keys.last() == KeyPositions.COUNTED;
         out.map(3);
         out.bulk("flags");
         writeSet(
@@ -144,27 +148,27 @@ public final class IntrospectionCommands {
                         : keyFlags(spec.access()),
                 out);
         out.bulk("begin_search");
-        String keyword = spec.keyword();
+        String keyword = keys.keyword();
         if (keyword == null) {
-            writeTyped("index", List.of("index"), out, counted ? spec.first() - 1 : spec.first());
+            writeTyped("index", List.of("index"), out, counted ? keys.first() - 1 : keys.first());
         } else {
-            writeKeywordSearch(keyword, spec.first(), out);
+            writeKeywordSearch(keyword, keys.first(), out);
         }
         out.bulk("find_keys");
         if (counted) {
             writeTyped(
-                    "keynum", List.of("keynumidx", "firstkey", "keystep"), out, 0, 1, spec.step());
+                    "keynum", List.of("keynumidx", "firstkey", "keystep"), out, 0, 1, keys.step());
         } else {
-            int lastKey = spec.last() < 0
-                    ? spec.last() == KeySpec.BEFORE_LAST ? -2 : -1
-                    : spec.last() - spec.first();
-            int limit = spec.last() == KeySpec.FIRST_HALF ? 2 : 0;
+            int lastKey = keys.last() < 0
+                    ? keys.last() == KeyPositions.BEFORE_LAST ? -2 : -1
+                    : keys.last() - keys.first();
+            int limit = keys.last() == KeyPositions.FIRST_HALF ? 2 : 0;
             writeTyped(
                     "range",
                     List.of("lastkey", "keystep", "limit"),
                     out,
                     lastKey,
-                    spec.step(),
+                    keys.step(),
                     limit);
         }
     }

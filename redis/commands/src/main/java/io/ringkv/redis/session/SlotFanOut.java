@@ -35,7 +35,7 @@ final class SlotFanOut {
         this.requestOfKey = new int[args.keys().size()];
         int[] nextInSlot = linkBySlot(args.keys());
         Arrays.fill(requestOfKey, NONE);
-        int step = args.command().keySpecs().get(0).step();
+        int step = args.command().keySpecs().get(0).positions().step();
         for (int first = 0; first < requestOfKey.length; first++) {
             if (requestOfKey[first] != NONE) {
                 continue;

@@ -1,5 +1,6 @@
 package io.ringkv.redis.stream;
 
+import io.ringkv.redis.call.BlockTimeout;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
@@ -43,11 +44,7 @@ final class BlockingRead implements Blocking {
 
     @Override
     public boolean waits(Args args) {
-        int at = 1;
-        while (at < args.count() && !args.is(at, "block", 1) && !args.is(at, "streams", 0)) {
-            at += args.is(at, "group", 0) ? 3 : args.is(at, "count", 0) ? 2 : 1;
-        }
-        return args.is(at, "block", 1);
+        return BlockTimeout.OPTION.waits(args.words());
     }
 
     @Override

@@ -2,10 +2,10 @@ package io.ringkv.redis.types;
 
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.call.BlockTimeout;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Blocking;
 import io.ringkv.redis.command.Keyspace;
-import io.ringkv.redis.wire.Doubles;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
 
@@ -33,25 +33,10 @@ public record BlockingPop(ValueType type, Form form) implements Blocking {
         }
     }
 
-    /** Parses seconds, and returns milliseconds. */
-    public static long parseTimeout(Args args, int i) throws RespException {
-        double millis = Math.ceil(1000 * Doubles.parse(args.bytes(i)));
-        if (Double.isNaN(millis)) {
-            throw new RespException("ERR timeout is not a float or out of range");
-        }
-        if (millis >= (double) Long.MAX_VALUE) {
-            throw new RespException("ERR timeout is out of range");
-        }
-        if (millis < 0) {
-            throw new RespException("ERR timeout is negative");
-        }
-        return (long) millis;
-    }
-
     @Override
     public long timeoutMillis(Args args) throws RespException {
         args.command().parser().parse(args);
-        return parseTimeout(args, form == Form.MULTIPLE ? 1 : args.count() - 1);
+        return BlockTimeout.parseSeconds(args.bytes(form == Form.MULTIPLE ? 1 : args.count() - 1));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ringkv.redis.types;
 
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.call.BlockTimeout;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 
@@ -31,7 +32,7 @@ public record MultiPop(boolean fromStart, long count) {
             throw RespException.syntax();
         }
         if (args.blocks()) {
-            BlockingPop.parseTimeout(args, 1);
+            BlockTimeout.parseSeconds(args.bytes(1));
         }
         return new MultiPop(args.is(at, start, 0), count);
     }

@@ -5,7 +5,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.check.AppendHistory;
@@ -142,7 +142,7 @@ public final class SimTransactionClient implements RequestSender.Outcome {
     }
 
     private static Request call(String command) {
-        return CallRequests.forSharedConnection(
+        return ClientCall.request(
                 Stream.of(command.split(" ")).map(SimTransactionClient::bytes).toList());
     }
 

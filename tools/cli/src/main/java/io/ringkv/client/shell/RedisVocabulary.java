@@ -2,6 +2,7 @@ package io.ringkv.client.shell;
 
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.KeySpec;
@@ -72,9 +73,10 @@ final class RedisVocabulary {
         }
         int index = words.size() - 1;
         boolean isKey = command.keySpecs().stream()
+                .map(KeySpec::positions)
                 .anyMatch(spec -> index == spec.first()
                         || index > spec.first()
-                                && spec.last() == KeySpec.TO_END
+                                && spec.last() == KeyPositions.TO_END
                                 && (index - spec.first()) % spec.step() == 0);
         if (isKey) {
             return List.copyOf(keys);

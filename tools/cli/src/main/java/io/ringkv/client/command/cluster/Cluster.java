@@ -27,7 +27,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.redis.TextReplies;
+import io.ringkv.redis.call.CallReplies;
 
 import org.jspecify.annotations.Nullable;
 
@@ -317,7 +317,7 @@ public final class Cluster implements AutoCloseable {
         } catch (InterruptedException again) {
             throw interrupted(unconfirmed);
         }
-        if (outcome.hasReply() && TextReplies.withStatus(outcome.get()).isOk()) {
+        if (outcome.hasReply() && CallReplies.withStatus(outcome.get()).isOk()) {
             return outcome.get();
         }
         throw interrupted(outcome.known() ? "interrupted" : unconfirmed);

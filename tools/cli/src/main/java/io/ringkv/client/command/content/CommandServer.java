@@ -6,7 +6,7 @@ import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.wire.RespValue;
 
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ public interface CommandServer {
         return new CommandServer() {
             @Override
             public CompletableFuture<RespValue> send(List<byte[]> command) {
-                return client.request(CallRequests.forSharedConnection(command), timeout)
+                return client.request(ClientCall.request(command), timeout)
                         .thenApply(CommandServer::parse);
             }
 

@@ -6,7 +6,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.call.ClientCall;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +38,7 @@ public final class PartRequests {
         if (part.isFirst()) {
             requests.add(Request.of(Verb.DELETE, part.key(), null));
         }
-        part.commandsWithKey()
-                .forEach(words -> requests.add(CallRequests.forSharedConnection(words)));
+        part.commandsWithKey().forEach(words -> requests.add(ClientCall.request(words)));
         if (expire != null) {
             requests.add(expire);
         }

@@ -8,8 +8,8 @@ import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.ReplyWriter;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.CallRequests;
-import io.ringkv.redis.TextReplies;
+import io.ringkv.redis.call.CallReplies;
+import io.ringkv.redis.call.ClientCall;
 
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +76,7 @@ public final class CallCommand implements Callable<Integer> {
     /** Sends a command, prints the reply, and returns the exit code. */
     static int run(CommonOptions options, Request request) {
         try (Cluster cluster = Cluster.of(options)) {
-            Reply reply = Cluster.throwIfError(TextReplies.withStatus(cluster.send(request)));
+            Reply reply = Cluster.throwIfError(CallReplies.withStatus(cluster.send(request)));
             new ReplyWriter(options.streams().out(), options.context().stdoutIsTerminal())
                     .write(request, reply, options.output(OutputFormat.table));
             return ExitCode.of(reply);
@@ -86,7 +86,7 @@ public final class CallCommand implements Callable<Integer> {
     /** Returns the request for a command. Throws a {@link CommandException} if the command needs a connection of its own. */
     public static Request request(List<byte[]> words) {
         try {
-            return CallRequests.forSharedConnection(words);
+            return ClientCall.request(words);
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }

@@ -16,8 +16,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.CallRequests;
 import io.ringkv.redis.RedisCommands;
-import io.ringkv.redis.TextReplies;
 import io.ringkv.redis.TextTransactionGuard;
+import io.ringkv.redis.call.CallReplies;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.ClientState;
@@ -91,7 +91,7 @@ final class RedisLines {
                     && command.group() != CommandGroup.TRANSACTIONS) {
                 throw rejected(command + " names no key, so kv cannot queue it in a transaction");
             }
-            return TextReplies.withStatus(
+            return CallReplies.withStatus(
                     isLocal
                             ? runInSession(line, words)
                             : cluster.send(CallCommand.request(words).withOptionsOf(line)));

@@ -14,7 +14,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
-import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.rdb.RdbException;
 import io.ringkv.redis.rdb.RdbReader;
 import io.ringkv.redis.rdb.ValueSink;
@@ -150,8 +150,7 @@ public final class SnapshotLoader implements RdbReader.Handler, RequestPipeline.
         send(
                 0,
                 "a function library",
-                CallRequests.forSharedConnection(
-                        KeyCalls.words("FUNCTION", "LOAD", "REPLACE", source)));
+                ClientCall.request(KeyCalls.words("FUNCTION", "LOAD", "REPLACE", source)));
     }
 
     @Override

@@ -26,7 +26,7 @@ final class SuspectKeys {
         List<byte[]> written = new ArrayList<>();
         command.command().keySpecs().stream()
                 .filter(spec -> spec.access().writes())
-                .forEach(spec -> spec.addKeys(command.words(), written));
+                .forEach(spec -> spec.positions().addKeys(command.words(), written));
         for (byte[] key : written) {
             if (!isFull() && keys.add(new Key(database, ByteBuffer.wrap(key)))) {
                 bytes += key.length + ENTRY_OVERHEAD_BYTES;
