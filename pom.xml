@@ -35,6 +35,7 @@
     <module>storage-node</module>
     <module>server/combined</module>
     <module>client</module>
+    <module>tools/options</module>
     <module>tools/cli</module>
     <module>server/grpc</module>
     <module>testing/simulation</module>
@@ -249,6 +250,11 @@
       <dependency>
         <groupId>io.ringkv</groupId>
         <artifactId>ringkv-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-options</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

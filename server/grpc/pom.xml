@@ -29,7 +29,11 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-cli</artifactId>
+      <artifactId>ringkv-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-options</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -93,4 +97,41 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- A quick build does not download the enforcer. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>no-command-line</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>io.ringkv:ringkv-cli</exclude>
+                      </excludes>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

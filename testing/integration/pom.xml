@@ -36,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-transport</artifactId>
+      <artifactId>ringkv-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
@@ -80,7 +80,7 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
-      <artifactId>ringkv-transport</artifactId>
+      <artifactId>ringkv-runtime</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

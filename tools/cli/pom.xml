@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-options</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-hashing</artifactId>
     </dependency>
     <dependency>

@@ -48,8 +48,10 @@ final class Layers {
                     "transport",
                     "runtime",
                     "http"),
-            mayDependOn("client", "hashing", "protocol", "redis", "transport", "runtime"),
-            mayDependOn("grpc", "protocol", "transport", "runtime", "client"),
+            mayDependOn(
+                    "client", "hashing", "protocol", "redis", "transport", "runtime", "options"),
+            mayDependOn("options", "protocol", "runtime", "client"),
+            mayDependOn("grpc", "protocol", "transport", "runtime", "client", "options"),
             mayDependOn(
                     "simulation",
                     "hashing",
@@ -60,6 +62,7 @@ final class Layers {
                     "node",
                     "client"),
             libraryNeedsNoServerCode(),
+            gatewayNeedsNoCommandLine(),
             coresUseNoIo(),
             onlyIn("io.ringkv.node.store..", resideInAPackage("org.rocksdb..")),
             onlyIn("io.ringkv.coordinator.log..", resideInAPackage("org.apache.ratis..")),
@@ -107,6 +110,15 @@ final class Layers {
                                 packagesOf("redis.call"),
                                 packagesOf("transport")))))
                 .as("the Java library needs neither the commands nor the runtime of a server");
+    }
+
+    private static ArchRule gatewayNeedsNoCommandLine() {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(packagesOf("grpc"), packagesOf("options"))
+                .should()
+                .dependOnClassesThat(resideInAPackage(packagesOf("client")).and(not(LIBRARY)))
+                .as("the gRPC gateway and its options use the Java library, not the command line");
     }
 
     private static ArchRule coresUseNoIo() {

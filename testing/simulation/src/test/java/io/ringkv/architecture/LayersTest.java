@@ -30,6 +30,7 @@ class LayersTest {
                     io.ringkv.coordinator.Trespasser.class,
                     Trespasser.class,
                     io.ringkv.client.Trespasser.class,
+                    io.ringkv.options.Trespasser.class,
                     io.ringkv.grpc.Trespasser.class,
                     io.ringkv.simulation.Trespasser.class,
                     io.ringkv.node.port.Trespasser.class,

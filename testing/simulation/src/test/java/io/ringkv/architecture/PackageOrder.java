@@ -87,7 +87,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "check",
                             "help",
                             "line"),
-                    List.of("invocation")),
+                    List.of()),
             new PackageOrder(
                     "io.ringkv.node",
                     List.of("port", "store", "directory", "core", "server"),

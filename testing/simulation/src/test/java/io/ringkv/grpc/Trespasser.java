@@ -4,4 +4,6 @@ package io.ringkv.grpc;
 public interface Trespasser {
 
     void sees(io.ringkv.node.core.Trespasser node);
+
+    void sees(io.ringkv.client.command.Kv commandLine);
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.coordinator.server.CoordinatorCommand;
 import io.ringkv.grpc.GrpcCommand;
 import io.ringkv.node.server.NodeCommand;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.server.BothRolesCommand;
-import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.process.ServerMain;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -15,8 +15,8 @@ import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.process.ServerMain;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerMain;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

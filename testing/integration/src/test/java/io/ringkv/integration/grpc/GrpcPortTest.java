@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.transport.tls.TestCertificate;
+import io.ringkv.runtime.tls.TestCertificate;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -8,9 +8,9 @@ import ch.qos.logback.core.spi.FilterReply;
 
 import io.ringkv.coordinator.server.CoordinatorCommand;
 import io.ringkv.node.server.NodeCommand;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.server.BothRolesCommand;
-import io.ringkv.transport.process.ServerCommand;
-import io.ringkv.transport.process.ServerMain;
 
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;

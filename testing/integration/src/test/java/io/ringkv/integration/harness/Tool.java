@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.ringkv.client.command.Kv;
 import io.ringkv.client.command.invocation.Streams;
-import io.ringkv.transport.TestPorts;
+import io.ringkv.runtime.TestPorts;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -11,7 +11,7 @@ import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Writers;
-import io.ringkv.transport.tls.TestCertificate;
+import io.ringkv.runtime.tls.TestCertificate;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

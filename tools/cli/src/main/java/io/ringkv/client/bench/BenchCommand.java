@@ -9,11 +9,11 @@ import io.ringkv.client.Tls;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.Servers;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.redis.Window;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.view.View;
 

@@ -1,9 +1,9 @@
 package io.ringkv.client.bench;
 
 import io.ringkv.client.command.invocation.Bounds;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.core.Durations;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Limits;
 
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,7 @@
 package io.ringkv.client.command;
 
 import io.ringkv.client.command.help.ServerPrograms;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
@@ -12,6 +10,8 @@ import io.ringkv.client.command.line.Commands;
 import io.ringkv.client.command.line.LineOptions;
 import io.ringkv.client.command.output.Output;
 import io.ringkv.client.command.redis.RedisOptions;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.runtime.process.UsageProblem;
 

@@ -2,16 +2,16 @@ package io.ringkv.client.command;
 
 import io.ringkv.client.command.cluster.ServerCache;
 import io.ringkv.client.command.invocation.Bounds;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.Confirmation;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.quickstart.LocalStatus;
 import io.ringkv.client.quickstart.Quickstart;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.process.OptionValue;

@@ -7,11 +7,11 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.client.ScriptedServer;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.NoInput;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.keys.ValueOptions;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -2,7 +2,7 @@ package io.ringkv.client.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;

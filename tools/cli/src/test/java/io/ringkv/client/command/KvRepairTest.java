@@ -3,7 +3,7 @@ package io.ringkv.client.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.client.ScriptedServer;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;

@@ -8,7 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.client.ScriptedServer;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.core.Durations;
+import io.ringkv.options.ExitCode;
 
 import org.junit.jupiter.api.Test;
 

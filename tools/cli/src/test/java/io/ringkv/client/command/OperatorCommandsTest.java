@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.client.ScriptedServer;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.Streams;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

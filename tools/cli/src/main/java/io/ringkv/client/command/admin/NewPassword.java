@@ -1,10 +1,10 @@
 package io.ringkv.client.command.admin;
 
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.PasswordSource;
 import io.ringkv.client.command.invocation.Streams;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
+import io.ringkv.options.PasswordSource;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.NamedNode;
 import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.cluster.ProgressWaiter;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.command.output.Sizes;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 

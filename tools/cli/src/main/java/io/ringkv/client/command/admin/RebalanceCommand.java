@@ -6,9 +6,9 @@ import io.ringkv.client.command.cluster.IfEpoch;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.invocation.Bounds;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Sizes;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;

@@ -5,9 +5,9 @@ import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.cluster.ProgressWaiter;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 

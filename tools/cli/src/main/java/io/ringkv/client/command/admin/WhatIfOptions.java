@@ -1,8 +1,8 @@
 package io.ringkv.client.command.admin;
 
 import io.ringkv.client.command.invocation.Bounds;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;

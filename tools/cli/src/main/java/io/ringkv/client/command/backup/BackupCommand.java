@@ -2,12 +2,12 @@ package io.ringkv.client.command.backup;
 
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.runtime.process.FileProblem;
 
 import picocli.CommandLine.Command;

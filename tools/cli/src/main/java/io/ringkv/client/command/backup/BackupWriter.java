@@ -2,8 +2,8 @@ package io.ringkv.client.command.backup;
 
 import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.content.Sha256;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.CollectionPart;

@@ -2,10 +2,10 @@ package io.ringkv.client.command.backup;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;

@@ -2,9 +2,9 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 

@@ -3,8 +3,8 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.Confirmation;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 

@@ -1,11 +1,11 @@
 package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.command.content.KeyWriter;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.TerminalEscaper;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;

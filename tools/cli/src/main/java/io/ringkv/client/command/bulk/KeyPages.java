@@ -2,9 +2,9 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -3,12 +3,12 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.invocation.Bounds;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.rdb.RdbLoad;
 import io.ringkv.client.command.redis.RedisOptions;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.runtime.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.ringkv.client.command.bulk;
 
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.TransferProgress;
+import io.ringkv.options.CommandException;
 
 import java.util.HashSet;
 import java.util.Set;

@@ -2,10 +2,10 @@ package io.ringkv.client.command.check;
 
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.options.ExitCode;
 
 import picocli.CommandLine.Command;
 

@@ -3,8 +3,8 @@ package io.ringkv.client.command.check;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.ProgressWaiter;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -4,8 +4,8 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.ProgressWaiter;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.options.ExitCode;
 
 import picocli.CommandLine.Command;
 

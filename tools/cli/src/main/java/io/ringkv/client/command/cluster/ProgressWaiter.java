@@ -1,12 +1,12 @@
 package io.ringkv.client.command.cluster;
 
 import io.ringkv.client.KvException;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.output.ProgressLine;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import java.util.function.Predicate;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package io.ringkv.client.command.cluster;
 
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;

@@ -2,8 +2,8 @@ package io.ringkv.client.command.content;
 
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.call.ClientCall;

@@ -1,7 +1,7 @@
 package io.ringkv.client.command.help;
 
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.ringkv.client.command.help;
 
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.runtime.process.UsageProblem;

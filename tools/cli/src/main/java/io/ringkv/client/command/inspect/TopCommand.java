@@ -5,12 +5,12 @@ import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.Bounds;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.Output;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.Durations;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 

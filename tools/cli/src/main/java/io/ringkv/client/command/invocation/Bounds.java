@@ -1,5 +1,8 @@
 package io.ringkv.client.command.invocation;
 
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
+
 import org.jspecify.annotations.Nullable;
 
 /** Validates the values of options and arguments, with uniform error messages. */

@@ -8,6 +8,9 @@ import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.core.Durations;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ConnectionOptions;
+import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 

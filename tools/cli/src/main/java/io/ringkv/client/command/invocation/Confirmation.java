@@ -1,5 +1,8 @@
 package io.ringkv.client.command.invocation;
 
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
+
 import org.jspecify.annotations.Nullable;
 
 /** Asks the user before a command destroys data. A script confirms with an option instead. */

@@ -1,11 +1,11 @@
 package io.ringkv.client.command.keys;
 
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.ReplyWriter;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.call.CallReplies;

@@ -3,7 +3,7 @@ package io.ringkv.client.command.keys;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.Bounds;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.ringkv.client.command.keys;
 
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 

@@ -1,8 +1,8 @@
 package io.ringkv.client.command.line;
 
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.shell.QuotedWords;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.codec.TypedWords.TypedWord;
 
 import picocli.CommandLine.Model.CommandSpec;

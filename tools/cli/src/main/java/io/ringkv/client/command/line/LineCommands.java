@@ -2,12 +2,12 @@ package io.ringkv.client.command.line;
 
 import io.ringkv.client.command.help.Help;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.keys.DataCommand;
 import io.ringkv.client.command.keys.PublishCommand;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.TypedWords;
 import io.ringkv.protocol.codec.TypedWords.TypedWord;

@@ -1,7 +1,7 @@
 package io.ringkv.client.command.line;
 
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.text.TextInput;
 

@@ -6,9 +6,7 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.help.CompletionTable;
 import io.ringkv.client.command.help.Help;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
@@ -21,6 +19,8 @@ import io.ringkv.client.shell.PipedLine;
 import io.ringkv.client.shell.Screen;
 import io.ringkv.client.shell.Shell;
 import io.ringkv.client.shell.Vocabulary;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 

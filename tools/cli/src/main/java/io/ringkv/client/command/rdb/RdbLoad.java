@@ -3,11 +3,11 @@ package io.ringkv.client.command.rdb;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.LargeValues;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 

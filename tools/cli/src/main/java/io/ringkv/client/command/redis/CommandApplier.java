@@ -2,10 +2,10 @@ package io.ringkv.client.command.redis;
 
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.hashing.Slots;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

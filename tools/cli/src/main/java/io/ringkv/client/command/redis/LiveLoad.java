@@ -4,15 +4,15 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.output.ProgressLine;
 import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.client.command.rdb.SnapshotLoader;
 import io.ringkv.hashing.Slots;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 

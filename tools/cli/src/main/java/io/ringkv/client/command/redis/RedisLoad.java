@@ -4,14 +4,14 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.LargeValues;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.rdb.LeftOut;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import java.util.List;
 import java.util.Objects;

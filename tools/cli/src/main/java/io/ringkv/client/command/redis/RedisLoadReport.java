@@ -1,10 +1,10 @@
 package io.ringkv.client.command.redis;
 
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.command.output.ReportWriter;
+import io.ringkv.options.ExitCode;
 
 import java.util.List;
 

@@ -2,11 +2,11 @@ package io.ringkv.client.command.redis;
 
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.invocation.Bounds;
-import io.ringkv.client.command.invocation.CommandException;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.ExitCode;
-import io.ringkv.client.command.invocation.PasswordSource;
-import io.ringkv.client.command.invocation.TlsFiles;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
+import io.ringkv.options.PasswordSource;
+import io.ringkv.options.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.ringkv.client.command.redis;
 
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.content.KeyCalls;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.redis.RedisReply.ReplyType;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.ringkv.client.command.redis;
 
 import io.ringkv.client.command.content.KeyCalls;
-import io.ringkv.client.command.invocation.CommandException;
-import io.ringkv.client.command.invocation.ExitCode;
 import io.ringkv.client.command.rdb.SnapshotLoader;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.client.command.InProcessKv;
-import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.options.CommandException;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.client.ScriptedServer;
 import io.ringkv.client.command.InProcessKv;
-import io.ringkv.client.command.invocation.ExitCode;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

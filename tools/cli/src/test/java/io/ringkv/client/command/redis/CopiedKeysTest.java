@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ringkv.client.command.invocation.CommandException;
+import io.ringkv.options.CommandException;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

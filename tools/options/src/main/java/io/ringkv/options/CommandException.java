@@ -1,4 +1,4 @@
-package io.ringkv.client.command.invocation;
+package io.ringkv.options;
 
 /** Aborts a command with a message for stderr and an exit code. */
 public final class CommandException extends RuntimeException {

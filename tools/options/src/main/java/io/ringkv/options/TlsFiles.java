@@ -1,4 +1,4 @@
-package io.ringkv.client.command.invocation;
+package io.ringkv.options;
 
 import io.ringkv.client.Tls;
 import io.ringkv.runtime.process.FileProblem;

@@ -1,4 +1,4 @@
-package io.ringkv.client.command.invocation;
+package io.ringkv.options;
 
 import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
@@ -54,7 +54,7 @@ public final class ConnectionOptions {
     private final TlsOptions tls = new TlsOptions();
 
     /** Returns these options as arguments for another command line. */
-    List<String> toArguments() {
+    public List<String> toArguments() {
         List<String> all = new ArrayList<>();
         if (server != null) {
             all.add("--server=" + server);
@@ -79,8 +79,7 @@ public final class ConnectionOptions {
     }
 
     /** Returns the user and the password; null if neither is given. */
-    @Nullable
-    Credentials credentials(Map<String, String> environment) {
+    public @Nullable Credentials credentials(Map<String, String> environment) {
         String password =
                 PasswordSource.read(PASSWORD_FILE, passwordFile, PASSWORD_VARIABLE, environment);
         if ("".equals(user)) {
@@ -94,8 +93,7 @@ public final class ConnectionOptions {
     }
 
     /** Returns the TLS configuration; null for plaintext. */
-    @Nullable
-    Tls tls(Map<String, String> environment) {
+    public @Nullable Tls tls(Map<String, String> environment) {
         return tls.read(environment);
     }
 

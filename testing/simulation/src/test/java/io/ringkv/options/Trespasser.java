@@ -1,0 +1,7 @@
+package io.ringkv.options;
+
+/** A fixture with dependencies that its module must not have, to prove that the architecture test detects them. */
+public interface Trespasser {
+
+    void sees(io.ringkv.node.core.Trespasser node);
+}
