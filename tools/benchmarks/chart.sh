@@ -1,5 +1,5 @@
 #!/bin/sh
-# Draws the README's chart from the rows of table.sh: tools/benchmarks/chart.sh <docs/PERFORMANCE.md >docs/images/speed.svg
+# Draws the README's chart from the rows of table.sh: tools/benchmarks/chart.sh <docs/reference/performance.md >docs/images/speed.svg
 awk -F ' *[|] *' '
     $2 ~ /^(one server|three nodes)/ && $2 !~ /Kvrocks/ {
         gsub("`", "", $3)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the main table of docs/PERFORMANCE.md: valkey-benchmark with 50 connections against RingKV with default
+# Prints the main table of docs/reference/performance.md: valkey-benchmark with 50 connections against RingKV with default
 # options and a peer (Valkey with its append-only file), as medians of interleaved pairs. It takes about 15 minutes.
 # Usage: tools/benchmarks/table.sh [pairs] [seconds a run] [pattern]. The pattern selects rows, as in 'one server.*GET'.
 # Needs a built checkout, and valkey-server, valkey-cli, valkey-benchmark 9 and kvrocks (conda-forge has them).
@@ -94,7 +94,7 @@ prepare() {
     running=$1
 }
 
-# Prints a row from the commands in the arrays "ours" and "theirs". Arguments: setup, title, depth, target.
+# Prints a row from the commands in the arrays "ours" and "theirs". Arguments: setup, title, depth.
 compare() {
     # Each new command makes the JVMs compile again.
     for _ in $(seq $((3 + 2 * $(wc -w <<<"$ringkv_pids")))); do "${ours[@]}" >/dev/null; done
@@ -104,25 +104,25 @@ compare() {
         "${ours[@]}" >>"$work/ours"
         "${theirs[@]}" >>"$work/theirs"
     done
-    printf '| %s | %s | %s | %s | %s | %.2f | %s | %s / %s |\n' "$1" "$2" "$3" "$(median ours 1)" "$(median theirs 1)" \
-        "$(awk "BEGIN {print $(median ours 1) / $(median theirs 1)}")" "$4" "$(median ours 2)" "$(median theirs 2)"
+    printf '| %s | %s | %s | %s | %s | %.2f | %s / %s |\n' "$1" "$2" "$3" "$(median ours 1)" "$(median theirs 1)" \
+        "$(awk "BEGIN {print $(median ours 1) / $(median theirs 1)}")" "$(median ours 2)" "$(median theirs 2)"
 }
 
-# Arguments: setup, title, depth, target, command, number of keys or elements, bytes of a value.
+# Arguments: setup, title, depth, command, number of keys or elements, bytes of a value.
 row() {
     prepare "$1" "$2" "$3" || return 0
-    local port options=(-r "${6:-100000}" -d "${7:-3}")
+    local port options=(-r "${5:-100000}" -d "${6:-3}")
     for port in $ringkv_port $peer_port; do
-        [ "$5" != get ] || valkey-benchmark -p "$port" -t set "${options[@]}" -n "${6:-100000}" --sequential -P "$3" &>/dev/null
+        [ "$4" != get ] || valkey-benchmark -p "$port" -t set "${options[@]}" -n "${5:-100000}" --sequential -P "$3" &>/dev/null
     done
-    ours=(run "$ringkv_pids" 1 -p "$ringkv_port" -t "$5" -P "$3" "${options[@]}")
-    theirs=(run "$peer_pids" 1 -p "$peer_port" -t "$5" -P "$3" "${options[@]}")
+    ours=(run "$ringkv_pids" 1 -p "$ringkv_port" -t "$4" -P "$3" "${options[@]}")
+    theirs=(run "$peer_pids" 1 -p "$peer_port" -t "$4" -P "$3" "${options[@]}")
     compare "$@"
     # Later rows would pay for it in each rewrite of Valkey's log.
     for port in $ringkv_port $peer_port; do valkey-cli -p "$port" del mylist >/dev/null; done
 }
 
-# A cluster client beside a client of Valkey that ends each pipeline with WAIT 1. Arguments: depth, target.
+# A cluster client beside a client of Valkey that ends each pipeline with WAIT 1. Argument: depth.
 row_of_cluster_client() {
     local title='`SET`, cluster client, beside `WAIT 1`' set=(SET 'key:{tag}:__rand_int__' __data__)
     prepare 'three nodes' "$title" "$1" || return 0
@@ -133,21 +133,21 @@ row_of_cluster_client() {
 
 # ---- the table
 
-echo '| setup | work | depth | RingKV, ops/s | peer, ops/s | ratio | target | CPU, µs |'
-echo '|---|---|---|---|---|---|---|---|'
+echo '| setup | work | depth | RingKV, ops/s | peer, ops/s | ratio | CPU, µs |'
+echo '|---|---|---|---|---|---|---|'
 for depth in 1 16; do
-    for command in set get; do row 'one server' "\`${command^^}\`" $depth 0.9 $command; done
+    for command in set get; do row 'one server' "\`${command^^}\`" $depth $command; done
 done
-for command in incr hset lpush sadd zadd; do row 'one server' "\`${command^^}\`" 16 0.7 $command; done
-row 'one server' '`MSET` of ten keys' 16 0.55 mset
+for command in incr hset lpush sadd zadd; do row 'one server' "\`${command^^}\`" 16 $command; done
+row 'one server' '`MSET` of ten keys' 16 mset
 for depth in 16 1; do
-    for command in set get; do row 'one server' "\`${command^^}\`, a million keys" $depth 0.9 $command 1000000; done
+    for command in set get; do row 'one server' "\`${command^^}\`, a million keys" $depth $command 1000000; done
 done
-for command in set get; do row 'one server' "\`${command^^}\`, 10 kB" 1 0.8 $command 10000 10000; done
-for command in set get; do row 'one server' "\`${command^^}\`, 1 MB" 1 0.8 $command 100 1000000; done
-row 'one server, fsync' '`SET`' 1 1.2 set
-for command in set get; do row 'one server, beside Kvrocks' "\`${command^^}\`" 16 2.0 $command; done
+for command in set get; do row 'one server' "\`${command^^}\`, 10 kB" 1 $command 10000 10000; done
+for command in set get; do row 'one server' "\`${command^^}\`, 1 MB" 1 $command 100 1000000; done
+row 'one server, fsync' '`SET`' 1 set
+for command in set get; do row 'one server, beside Kvrocks' "\`${command^^}\`" 16 $command; done
 for depth in 1 16; do
-    for command in set get; do row 'three nodes' "\`${command^^}\`" $depth 0.7 $command; done
+    for command in set get; do row 'three nodes' "\`${command^^}\`" $depth $command; done
 done
-for depth in 1 16; do row_of_cluster_client $depth 1.5; done
+for depth in 1 16; do row_of_cluster_client $depth; done

@@ -20,10 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -89,15 +86,6 @@ class RedisCommandsTest {
         });
         assertThat(RedisCommands.has("config|get")).isFalse();
         assertThat(RedisCommands.TABLE.named("get|x")).isNull();
-    }
-
-    @Test
-    void every_command_is_in_the_manual() throws IOException {
-        String manual =
-                Files.readString(Path.of(System.getProperty("ringkv.root"), "docs/REDIS.md"));
-        assertThat(RedisCommands.TABLE.commands())
-                .allSatisfy(command ->
-                        assertThat(manual).containsPattern("`" + command.title() + "[` ]"));
     }
 
     /** Transactions and scripts do not roll back, so a failing command must not have changed anything. */

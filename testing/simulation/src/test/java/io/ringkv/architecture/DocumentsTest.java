@@ -46,7 +46,7 @@ class DocumentsTest {
     @Test
     void every_rule_that_code_cites_is_in_the_list_of_rules() throws IOException {
         Set<String> defined =
-                found(DEFINED, Files.readString(PROJECT.resolve("docs").resolve("RULES.md")));
+                found(DEFINED, Files.readString(PROJECT.resolve("docs/internals/rules.md")));
         Set<String> cited = new TreeSet<>();
         for (Path source : files(PROJECT, ".java")) {
             for (String citation :

@@ -103,7 +103,8 @@ class PackageTest {
             }
         }
         assertThat(linked)
-                .contains(home.resolve("ARCHITECTURE.md"), home.resolve("docs/GRPC.md"))
+                .contains(
+                        home.resolve("ARCHITECTURE.md"), home.resolve("docs/applications/grpc.md"))
                 .allSatisfy(file -> assertThat(file).exists());
     }
 

@@ -267,7 +267,7 @@ class PermissionsTest {
     @Test
     void without_a_login_no_route_shows_the_cluster_or_its_keys() throws IOException {
         List<String> routes = Pattern.compile("/v1/[a-z]+")
-                .matcher(Files.readString(Tool.ROOT.resolve("docs/HTTP.md")))
+                .matcher(Files.readString(Tool.ROOT.resolve("docs/reference/http.md")))
                 .results()
                 .map(MatchResult::group)
                 .distinct()
