@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Writes the test resources of a release: its programs, the data directories of a cluster, and a backup.
-# Usage: capture.sh RELEASE DIR, where RELEASE has the bin/ and lib/ of the release's archive. Needs redis-cli and zip.
-# Format2DataTest has what the data must contain.
+# Writes the test resources of a release: its programs, the data directories of a cluster and of an embedded server, and
+# a backup. The earlier releases have only the part of this data that they support.
+# Usage: capture.sh CHECKOUT DIR, where CHECKOUT is the release after ./mvnw -DskipTests package, and DIR has its
+# EmbeddedProgram.java. Needs redis-cli, nc and zip. ReleasedData has what the data must contain.
 set -euo pipefail
 release=$(cd "$1" && pwd)
 out=$(mkdir -p "$2" && cd "$2" && pwd)
@@ -9,20 +10,41 @@ kv=$release/bin/kv
 work=$(mktemp -d)
 pids=()
 trap 'kill -9 "${pids[@]}" 2>/dev/null || true; rm -rf "$work"' EXIT
-rm -f "$out"/{programs.zip,data.zip.gz,backup.zip}
-
-(cd "$release" && zip -qX "$out/programs.zip" bin/* lib/ringkv-*.jar -x '*.bat' '*-grpc-*' '*-simulation-*')
+rm -f "$out"/{programs.zip,data.zip.gz,embedded.zip.gz,backup.zip}
 
 cd "$work"
+mkdir bin lib
+cp "$release"/bin/{kv,jvm.options} bin
+find "$release" -path '*/target/ringkv-*.jar' ! -path '*/lib/*' -exec cp {} lib ';'
+rm -f lib/ringkv-{benchmarks,distribution,examples,grpc,integration,simulation}-* lib/*-tests.jar
+zip -qX "$out/programs.zip" bin/* lib/*
+
+pack() {
+    local archive=$1
+    shift
+    zip -qrX0 packed.zip "$@" -x '*/lock' '*/LOCK' '*/LOG' '*.lock' '*ballast*' '*/native/*'
+    gzip -n <packed.zip >"$out/$archive"
+    rm packed.zip
+}
+
+java -cp "lib/*:$release/distribution/target/lib/*" "$out/EmbeddedProgram.java" embedded
+pack embedded.zip.gz embedded
+
 export KV_SERVER=127.0.0.1:8800 KV_HTTP_PORT=0
 "$kv" coordinator --port 8800 --data-dir coordinator --form-after 60s >coordinator.log 2>&1 &
 pids+=($!)
 stores=(log log rocksdb)
+shards=(2 1 2)
 for i in 1 2 3; do
-    "$kv" node --id n$i --port 880$i --data-dir n$i --store "${stores[i - 1]}" --coordinator $KV_SERVER >n$i.log 2>&1 &
+    "$kv" node --id n$i --port 880$i --data-dir n$i --store "${stores[i - 1]}" --shards "${shards[i - 1]}" \
+        --coordinator $KV_SERVER >n$i.log 2>&1 &
     pids+=($!)
 done
 until "$kv" status >/dev/null 2>&1; do sleep 1; done
+# The second shards join once the cluster has enabled its newest format.
+until [ -d n1/shards/1 ] && [ -d n3/shards/1 ]; do sleep 1; done
+sleep 10
+until printf 'REBALANCE STATUS\n' | nc -N 127.0.0.1 8800 | grep -q ' copies=0 '; do sleep 1; done
 
 {
     for db in 0 1 15; do
@@ -47,6 +69,47 @@ EXEC
 EVAL "redis.call('set', KEYS[1], 'by a script')" 1 scripted
 ACL SETUSER app on >secret ~key-* +@read
 COMMANDS
+    # Each large collection has a tree of several levels, with deleted elements.
+    echo "SELECT 2"
+    for first in $(seq 0 250 1999); do
+        echo MULTI
+        for i in $(seq "$first" $((first + 249))); do
+            echo "HSET hash field-$i value-$i"
+            echo "SADD set member-$i"
+            echo "ZADD zset $i.5 member-$i"
+            echo "RPUSH list element-$i"
+            echo "XADD stream $((i + 1))-0 number $i"
+        done
+        echo EXEC
+    done
+    echo MULTI
+    for i in $(seq 0 10 1999); do
+        echo "HDEL hash field-$i"
+        echo "SREM set member-$i"
+        echo "ZREM zset member-$i"
+        echo "LREM list 1 element-$i"
+        echo "XDEL stream $((i + 1))-0"
+    done
+    echo EXEC
+    cat <<'COMMANDS'
+XGROUP CREATE stream workers 0
+XREADGROUP GROUP workers ann COUNT 3 STREAMS stream >
+XACK stream workers 2-0
+EXPIREAT zset 7258118400
+SELECT 0
+HSET cart apples 3 pears 2
+SADD tags red
+ZADD scores -inf low 1.25 high
+PFADD visitors ann bob cy
+GEOADD places 8.5417 47.3769 zurich
+RPUSH waiting first second
+MULTI
+LMOVE waiting working LEFT LEFT
+HINCRBY cart apples 1
+EXEC
+FUNCTION LOAD "#!lua name=shop\nredis.register_function('apples', function(keys) return redis.call('hget', keys[1], 'apples') end)"
+ACL SETUSER worker on >secret ~* &jobs:* +hget +publish
+COMMANDS
 } | redis-cli -p 8801 >replies
 if grep -E '^(ERR|TRYAGAIN|UNKNOWN|CLUSTERDOWN)' replies; then exit 1; fi
 backup=$("$kv" backup create backups)
@@ -58,5 +121,4 @@ kill "${pids[1]}" && wait "${pids[1]}"
 sleep 1
 kill -9 "${pids[0]}" "${pids[2]}" "${pids[3]}"
 wait 2>/dev/null
-zip -qrX0 data.zip coordinator n1 n2 n3 -x '*/lock' '*/LOCK' '*/LOG' '*.lock' '*ballast*' '*/native/*'
-gzip -9n <data.zip >"$out/data.zip.gz"
+pack data.zip.gz coordinator n1 n2 n3

@@ -1,5 +1,8 @@
 package io.ringkv.integration.releases;
 
+import io.ringkv.embedded.EmbeddedRingKv;
+import io.ringkv.integration.harness.Tool;
+
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -7,11 +10,15 @@ import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.platform.commons.JUnitException;
+
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -25,21 +32,53 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The Java API of one installation: the package {@code io.ringkv.client}, and the types reachable from its signatures.
+ * The Java API of one version: the packages {@code io.ringkv.client} and {@code io.ringkv.embedded}, and the types
+ * reachable from their signatures.
  *
- * @param lib the directory with the installation's jars
+ * @param jars those of RingKV and of its libraries
  */
-record JavaApi(Path lib) {
-    private static final Pattern ROOT = Pattern.compile("io/ringkv/client/[^/-]+\\.class");
+record JavaApi(List<Path> jars) {
+    private static final Pattern ROOT =
+            Pattern.compile("io/ringkv/(client|embedded)/[^/-]+\\.class");
+    /** Comparing these jars would only take time. A type that moves into one of them counts as removed. */
+    private static final String NOT_API =
+            "(?!ringkv-).*|ringkv-(cli|coordinator|storage-node|simulation)-.*";
+
     private static final Pattern OWN_TYPE =
             Pattern.compile("io\\.ringkv(\\.[a-z]+)+\\.[A-Z][\\w$]*");
-    private static final Pattern LIBRARY_JAR =
-            Pattern.compile("ringkv-(client|transport|protocol|hashing)-.*\\.jar");
+
+    static JavaApi installedIn(Path home) throws IOException {
+        return of(home.resolve("lib"), Stream.of());
+    }
+
+    static JavaApi ofThisBuild() throws IOException {
+        return of(Tool.LIB, Stream.of(EmbeddedRingKv.class));
+    }
+
+    /** The extension of the embedded server implements interfaces of JUnit, which a test provides. */
+    private static JavaApi of(Path lib, Stream<Class<?>> fromClassPath) throws IOException {
+        Stream<Path> others = Stream.concat(
+                        fromClassPath, Stream.of(Extension.class, JUnitException.class))
+                .map(type -> Path.of(URI.create(
+                        type.getProtectionDomain().getCodeSource().getLocation().toString())));
+        try (Stream<Path> files = Files.list(lib)) {
+            return new JavaApi(Stream.concat(
+                            files.filter(file -> file.toString().endsWith(".jar"))
+                                    .sorted(),
+                            others)
+                    .toList());
+        }
+    }
+
+    String classPath() {
+        return jars.stream().map(Path::toString).collect(Collectors.joining(":"));
+    }
 
     /** Returns the changes in a later installation that break the source or the bytecode of a program. */
     List<String> brokenIn(JavaApi later) throws IOException, ClassNotFoundException {
@@ -132,18 +171,10 @@ record JavaApi(Path lib) {
         return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
     }
 
-    private List<JApiCmpArchive> archives() throws IOException {
+    private List<JApiCmpArchive> archives() {
         return jars().stream()
-                .filter(jar -> LIBRARY_JAR.matcher(jar.getFileName().toString()).matches())
+                .filter(jar -> !jar.getFileName().toString().matches(NOT_API))
                 .map(jar -> new JApiCmpArchive(jar.toFile(), ""))
                 .toList();
-    }
-
-    private List<Path> jars() throws IOException {
-        try (Stream<Path> files = Files.list(lib)) {
-            return files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted()
-                    .toList();
-        }
     }
 }

@@ -33,12 +33,14 @@ final class RedisCounter implements AutoCloseable {
 
     private void run() {
         for (int round = 0; !stopped; round++) {
+            long connectedAt = System.nanoTime();
             try (RespWire wire = new RespWire(nodes.get(round % nodes.size()).port())) {
                 for (int key = 0; key < KEYS; key++) {
                     increment(wire, key);
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
-            } catch (IOException nodeIsRestarting) {
+            } catch (IOException e) {
+                nodes.get(0).faults().clientError(connectedAt, "INCR: " + e);
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
@@ -46,6 +48,7 @@ final class RedisCounter implements AutoCloseable {
 
     private void increment(RespWire wire, int key) throws IOException {
         attemptsSinceLastAck[key]++;
+        long sentAt = System.nanoTime();
         String reply = wire.call("INCR", "counter:" + key);
         if (reply.startsWith(":")) {
             long sum = Long.parseLong(reply.substring(1).strip());
@@ -55,8 +58,9 @@ final class RedisCounter implements AutoCloseable {
             lastSum[key] = sum;
             attemptsSinceLastAck[key] = 0;
             acknowledged.incrementAndGet();
-        } else if (!reply.startsWith("-UNKNOWN")) {
-            assertThat(reply).matches("(?s)-(TRYAGAIN|CLUSTERDOWN|LOADING) .*");
+        } else {
+            assertThat(reply).matches("(?s)-(TRYAGAIN|CLUSTERDOWN|LOADING|UNKNOWN) .*");
+            nodes.get(0).faults().clientError(sentAt, "INCR: " + reply);
         }
     }
 

@@ -2,97 +2,75 @@ package io.ringkv.integration.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.Release;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
 
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The Java library and {@code kv} of the latest release work with the servers of this build. */
-@Tag("process")
+/** The Java library and {@code kv} of each release work with the servers of this build. */
+@ParameterizedClass
+@EnumSource(names = {"V0_2_0", "V0_3_0"})
 class ReleasedClientsTest extends SharedClusterTestBase {
-    private static final Release RELEASE = Release.V0_2_0;
     private static final Pattern JSON_FIELD = Pattern.compile("\"([^\"]+)\":");
 
-    @TempDir
-    private static Path home;
+    private final Release release;
+    private final Path home;
+    private final String releasedKv;
 
-    private static String releasedKv;
-
-    @BeforeAll
-    static void install() throws IOException {
-        releasedKv = RELEASE.install(home).toString();
+    ReleasedClientsTest(Release release) throws IOException {
+        this.release = release;
+        home = Files.createTempDirectory(cluster.dir(), release.version());
+        releasedKv = release.install(home).toString();
     }
 
     private static String coordinator() {
         return "127.0.0.1:" + cluster.coordinator().port();
     }
 
-    private static Tool.Result run(String input, String words) {
-        List<String> command =
-                new ArrayList<>(List.of(releasedKv, "--server=" + coordinator(), "--timeout=60s"));
+    private Tool.Result run(String input, String words) {
+        List<String> command = new ArrayList<>(List.of(releasedKv, "--server=" + coordinator()));
         command.addAll(words.isEmpty() ? List.of() : List.of(words.split(" ")));
         return Tool.run(home, input, Tool.TIMEOUT, command);
     }
 
-    private static String released(String words) {
+    private String released(String words) {
         Tool.Result result = run("", words);
         assertThat(result.exitCode()).as("%s: %s", words, result.err()).isZero();
         return result.out();
     }
 
     @Test
-    void the_library_makes_every_kind_of_call() throws IOException {
-        Path program = home.resolve("Program.java");
-        try (InputStream source = RELEASE.open("Program.java")) {
-            Files.copy(source, program);
+    void its_program_runs_with_its_library_and_with_that_of_this_build() throws IOException {
+        JavaApi library = JavaApi.installedIn(home);
+        ReleasedProgram program = ReleasedProgram.compile(release, "Program", library, home);
+        try (InputStream in = release.open("Program.out")) {
+            String expected = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            for (JavaApi each : List.of(library, JavaApi.ofThisBuild())) {
+                Tool.kv(home, coordinator(), "", "FLUSHALL").assertSucceeded();
+                assertThat(program.run(each, coordinator())).isEqualTo(expected);
+            }
         }
-        Tool.Result ran = Tool.run(
-                home,
-                "",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                home.resolve("lib") + "/*",
-                program.toString(),
-                coordinator());
-        assertThat(ran.exitCode()).as(ran.err()).isZero();
-        assertThat(ran.out()).isEqualTo("""
-                get 1
-                compareAndSet true
-                ifAbsent ConflictException
-                increment 42
-                append 3
-                expire true
-                timeToLive true
-                persist true
-                delete true
-                exists false
-                batch 2
-                scan [lib:{c}items, lib:{c}owner]
-                count 1
-                follow lib:followed=v
-                deleteAll 3
-                """);
+        // The kv of 0.2.0 cannot back up a collection.
+        Tool.kv(home, coordinator(), "", "FLUSHALL").assertSucceeded();
     }
 
     @Test
     void kv_reads_writes_and_makes_a_backup_that_this_build_accepts() {
-        assertThat(released("--version")).contains(RELEASE.version());
+        assertThat(released("--version")).contains(release.version());
         Tool.Result lines = run("""
                 put kv:a 40 --ttl 1h
                 incr kv:a --by 2
@@ -120,8 +98,8 @@ class ReleasedClientsTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(strings = {"status", "nodes", "ring", "coordinators", "explain k", "users"})
     void kv_inspects_the_cluster_and_this_build_prints_the_same_json_fields(String command) {
-        List<String> fields = fields(
-                Await.exitCode(0, () -> run("", command + " --output=json")).out());
+        List<String> fields =
+                fields(run("", command + " --output=json").assertSucceeded().out());
         assertThat(fields).isNotEmpty();
         assertThat(fields(Tool.kv(home, coordinator(), "", (command + " --output=json").split(" "))
                         .out()))

@@ -3,6 +3,8 @@ package io.ringkv.integration.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.Bank;
+import io.ringkv.integration.harness.LargeCommandWriter;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Release;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** A rolling upgrade from a released version to this build, while clients write. */
 @Tag("process")
@@ -69,8 +72,37 @@ class UpgradeTest {
     }
 
     @Test
-    void servers_of_the_latest_release_are_upgraded_one_by_one_while_clients_write()
-            throws IOException {
+    void servers_of_0_3_0_with_shards_are_upgraded_one_by_one_under_transactions()
+            throws Exception {
+        Machines machines = new Machines(Release.V0_3_0);
+        RealCluster.Options twoShards =
+                new RealCluster.Options(Map.of(), List.of(), List.of("--shards=2"));
+        try (RealCluster cluster = RealCluster.start(3, twoShards, machines)) {
+            RealServer first = cluster.nodes().get(0);
+            Bank bank = new Bank(cluster.nodes());
+            LargeCommandWriter collection = new LargeCommandWriter(cluster.nodes());
+            try (collection) {
+                collection.awaitMore();
+            }
+            String backup;
+            try (bank) {
+                upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
+                bank.awaitMore();
+                // Old and new nodes forward commands to each other.
+                for (RealServer node : cluster.nodes().subList(0, 2)) {
+                    RespTable.check(node.port(), "commands|collections", 2);
+                }
+                backup = Bank.backUp(cluster.dir(), first);
+                upgradeUnderLoad(cluster, machines, cluster.nodes().subList(1, 3));
+                bank.awaitMore();
+            }
+            assertThat(ask(first, "ZCARD " + LargeCommandWriter.KEY).toString()).contains("3000");
+            bank.audit(cluster.dir(), first, List.of(backup));
+        }
+    }
+
+    @Test
+    void servers_of_0_2_0_are_upgraded_one_by_one_while_clients_write() throws IOException {
         Machines machines = new Machines(Release.V0_2_0);
         try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines)) {
             RealServer first = cluster.nodes().get(0);
@@ -102,10 +134,10 @@ class UpgradeTest {
                 RedisCounter counter = new RedisCounter(cluster.nodes())) {
             writers.awaitMore(500);
             for (RealServer server : servers) {
-                assertThat(version(server)).isEqualTo(Release.V0_2_0.version());
+                assertThat(version(server)).isEqualTo(machines.release.version());
                 machines.upgrade(server);
                 cluster.awaitHealthy();
-                assertThat(version(server)).isNotEqualTo(Release.V0_2_0.version());
+                assertThat(version(server)).isNotEqualTo(machines.release.version());
                 counter.awaitMore(100);
                 writers.awaitMore(300);
             }
@@ -116,7 +148,7 @@ class UpgradeTest {
     }
 
     @Test
-    void servers_of_the_first_release_get_new_features_once_all_are_upgraded() throws IOException {
+    void servers_of_0_1_0_get_new_features_once_all_are_upgraded() throws IOException {
         Machines machines = new Machines(Release.V0_1_0);
         try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines)) {
             RealServer first = cluster.nodes().get(0);

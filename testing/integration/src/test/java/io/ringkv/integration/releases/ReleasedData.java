@@ -1,0 +1,126 @@
+package io.ringkv.integration.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.integration.harness.RespWire;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What {@code released/capture.sh} has written to the data directories and the backup of a release. */
+final class ReleasedData {
+    /** The keys of database 0 that {@link #assertHasStrings} checks, apart from the numbered ones. */
+    static final int OTHER_STRINGS = 8;
+
+    /** The keys of database 0 that {@link #assertHasCollections} checks. */
+    static final int SMALL_COLLECTIONS = 7;
+
+    private static final int NUMBERED_KEYS = 300;
+    private static final int ELEMENTS = 2_000;
+    private static final String OK = "+OK\r\n";
+    private static final String NIL = "$-1\r\n";
+
+    private ReleasedData() {}
+
+    /** Checks what releases since 0.2.0 have. Afterwards the connection is logged in as a restricted user. */
+    static void assertHasStrings(RespWire wire, int otherKeys) throws IOException {
+        for (int database : List.of(15, 1, 0)) {
+            assertThat(wire.call("SELECT", "" + database)).isEqualTo(OK);
+            for (int i = 0; i < NUMBERED_KEYS; i++) {
+                String value = "value-" + database + "-" + i + (i % 10 == 1 ? "-more" : "");
+                assertThat(wire.call("GET", "key-" + i)).isEqualTo(i % 10 == 0 ? NIL : bulk(value));
+            }
+            int keys = NUMBERED_KEYS / 10 * 9 + (database == 0 ? otherKeys : 0);
+            assertThat(wire.call("DBSIZE")).isEqualTo(":" + keys + "\r\n");
+        }
+        assertThat(wire.call("GET", "\0\u00ff\n \r")).isEqualTo(bulk("\1\0\u00ff\n\u00fe\r"));
+        assertThat(wire.call("GET", "empty")).isEqualTo(bulk(""));
+        assertThat(wire.call("GET", "large")).isEqualTo(bulk("\0".repeat(999_999) + "x"));
+        assertThat(wire.call("INCR", "counter")).isEqualTo(":43\r\n");
+        assertThat(wire.call("EXPIRETIME", "expires-in-2200")).isEqualTo(":7258118400\r\n");
+        assertThat(wire.call("GET", "expired")).isEqualTo(NIL);
+        assertThat(wire.call("MGET", "{cart}owner", "{cart}items", "scripted"))
+                .isEqualTo("*3\r\n" + bulk("alice") + bulk("1") + bulk("by a script"));
+
+        assertThat(wire.call("AUTH", "app", "wrong")).startsWith("-WRONGPASS");
+        assertThat(wire.call("AUTH", "app", "secret")).isEqualTo(OK);
+        assertThat(wire.call("GET", "key-2")).isEqualTo(bulk("value-0-2"));
+        assertThat(wire.call("GET", "counter")).startsWith("-NOPERM");
+        assertThat(wire.call("DEL", "key-2")).startsWith("-NOPERM");
+    }
+
+    /** Checks what releases since 0.3.0 have. */
+    static void assertHasCollections(RespWire wire) throws IOException {
+        assertThat(wire.call("SELECT", "2")).isEqualTo(OK);
+        assertThat(wire.call("DBSIZE")).isEqualTo(":5\r\n");
+        assertThat(wire.call("LRANGE", "list", "0", "-1"))
+                .isEqualTo(RespWire.command(elements(i -> Stream.of("element-" + i))));
+        assertThat(wire.call("ZRANGE", "zset", "0", "-1", "WITHSCORES"))
+                .isEqualTo(RespWire.command(elements(i -> Stream.of("member-" + i, i + ".5"))));
+        assertThat(wire.call("ZRANK", "zset", "member-1001")).isEqualTo(":900\r\n");
+        assertThat(wire.call("EXPIRETIME", "zset")).isEqualTo(":7258118400\r\n");
+        assertThat(strings(wire.call("SMEMBERS", "set")))
+                .hasSameElementsAs(elements(i -> Stream.of("member-" + i)));
+        assertThat(wire.call("HLEN", "hash")).isEqualTo(":1800\r\n");
+        assertThat(wire.call(Stream.concat(
+                                Stream.of("HMGET", "hash"),
+                                elements(i -> Stream.of("field-" + i)).stream())
+                        .toList()))
+                .isEqualTo(RespWire.command(elements(i -> Stream.of("value-" + i))));
+        assertThat(strings(wire.call("XRANGE", "stream", "-", "+")))
+                .isEqualTo(elements(i -> Stream.of((i + 1) + "-0", "number", "" + i)));
+        assertThat(strings(wire.call("XPENDING", "stream", "workers")))
+                .containsExactly("3-0", "4-0", "ann", "2");
+        assertThat(strings(wire.call(
+                        "XREADGROUP",
+                        "GROUP",
+                        "workers",
+                        "bob",
+                        "COUNT",
+                        "1",
+                        "STREAMS",
+                        "stream",
+                        ">")))
+                .containsExactly("stream", "5-0", "number", "4");
+
+        assertThat(wire.call("SELECT", "0")).isEqualTo(OK);
+        assertThat(strings(wire.call("HGETALL", "cart")))
+                .containsExactly("apples", "4", "pears", "2");
+        assertThat(strings(wire.call("SMEMBERS", "tags"))).containsExactly("red");
+        assertThat(strings(wire.call("ZRANGE", "scores", "0", "-1", "WITHSCORES")))
+                .containsExactly("low", "-inf", "high", "1.25");
+        assertThat(wire.call("PFCOUNT", "visitors")).isEqualTo(":3\r\n");
+        assertThat(wire.call("GEOHASH", "places", "zurich")).contains("u0qjd");
+        assertThat(strings(wire.call("LRANGE", "waiting", "0", "-1"))).containsExactly("second");
+        assertThat(strings(wire.call("LRANGE", "working", "0", "-1"))).containsExactly("first");
+        assertThat(wire.call("FCALL", "apples", "1", "cart")).isEqualTo(bulk("4"));
+
+        assertThat(wire.call("AUTH", "worker", "secret")).isEqualTo(OK);
+        assertThat(wire.call("HGET", "cart", "pears")).isEqualTo(bulk("2"));
+        assertThat(wire.call("HDEL", "cart", "pears")).startsWith("-NOPERM");
+        assertThat(wire.call("PUBLISH", "jobs:mail", "m")).isEqualTo(":0\r\n");
+        assertThat(wire.call("PUBLISH", "other", "m")).startsWith("-NOPERM");
+        assertThat(wire.call("RESET")).isEqualTo("+RESET\r\n");
+    }
+
+    /** Returns the strings of each element of a large collection. Every tenth element was deleted. */
+    private static List<String> elements(IntFunction<Stream<String>> strings) {
+        return IntStream.range(0, ELEMENTS)
+                .filter(i -> i % 10 != 0)
+                .boxed()
+                .flatMap(strings::apply)
+                .toList();
+    }
+
+    /** Returns the strings of a reply in order, at any depth. None of them looks like a header. */
+    private static List<String> strings(String reply) {
+        return reply.lines().filter(line -> !line.matches("[*$:].*")).toList();
+    }
+
+    static String bulk(String value) {
+        return "$" + value.length() + "\r\n" + value + "\r\n";
+    }
+}
