@@ -45,7 +45,8 @@ while not os.path.exists(stop):
         done.append(key)
         print(key, flush=True)
     except (redis.RedisError, redis.exceptions.RedisClusterException) as error:
-        if not isinstance(error, INTERRUPTED) and not str(error).startswith("UNKNOWN "):
+        is_interruption = isinstance(error, INTERRUPTED) or str(error).startswith("UNKNOWN ")
+        if not (is_interruption and os.path.exists(stop + ".fault")):
             raise
         time.sleep(0.05)
 

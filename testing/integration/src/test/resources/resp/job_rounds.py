@@ -14,7 +14,7 @@ import redis
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 JOBS_PER_ROUND = 3
-TRANSIENT = re.compile(r"\b(TRYAGAIN|CLUSTERDOWN|UNKNOWN) ")
+FAILOVER_ERROR = re.compile(r"\b(TRYAGAIN|CLUSTERDOWN|UNKNOWN) ")
 
 
 def url(port):
@@ -75,7 +75,7 @@ class Worker:
                     self.ran.add(line.split()[1])
                     continue
                 sys.stderr.write(line)
-                if TRANSIENT.search(line):
+                if FAILOVER_ERROR.search(line):
                     interrupted = True
                     self.errors += 1
             self.process.wait()
@@ -99,13 +99,15 @@ def run(enqueue, worker, stop):
                 enqueue(str(begun))
                 acknowledged.add(str(begun))
             except Exception as error:
-                if not TRANSIENT.search(str(error)):
+                if not (FAILOVER_ERROR.search(str(error)) and os.path.exists(stop + ".fault")):
                     raise
                 time.sleep(0.05)
         while not acknowledged <= worker.ran and worker.errors == errors:
             if not worker.supervisor.is_alive():
                 sys.exit("the worker exited")
             time.sleep(0.02)
+        if worker.errors and not os.path.exists(stop + ".fault"):
+            sys.exit("the worker got an error reply")
         print(*acknowledged, file=sys.stdout if acknowledged <= worker.ran else sys.stderr, flush=True)
 
 

@@ -59,7 +59,7 @@ def run(program, name, stop, ports):
             print(key, flush=True)
             time.sleep(0.1)  # Leaves CPU for the failover that the test waits for.
         except redis.RedisError as error:
-            if not is_interruption(error):
+            if not (is_interruption(error) and os.path.exists(stop + ".fault")):
                 raise
             time.sleep(0.05)
             order = order[1:] + order[:1]

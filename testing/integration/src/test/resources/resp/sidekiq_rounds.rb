@@ -33,7 +33,7 @@ begin
         Job.perform_async(begun += 1)
         waiting << begun
       rescue Redis::CommandError => error
-        raise unless error.message.match?(/^(TRYAGAIN|CLUSTERDOWN|UNKNOWN) /)
+        raise unless error.message.match?(/^(TRYAGAIN|CLUSTERDOWN|UNKNOWN) /) && File.exist?("#{stop}.fault")
 
         sleep 0.05
       end

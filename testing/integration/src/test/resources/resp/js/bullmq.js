@@ -8,6 +8,11 @@ const JOBS_PER_ROUND = 3;
 const [stop, producerPort, workerPort] = process.argv.slice(2);
 const at = (port) => ({ host: "127.0.0.1", port: Number(port) });
 
+function tolerateAfterFault(error) {
+  console.error(error);
+  if (!existsSync(`${stop}.fault`) || !/\b(TRYAGAIN|CLUSTERDOWN|UNKNOWN) |lock/i.test(error.message)) process.exit(1);
+}
+
 const ran = new Set();
 const queue = new Queue("mail", { connection: at(producerPort) });
 new Worker("mail", async (job) => ran.add(await pause(20, job.data)), {
@@ -17,7 +22,7 @@ new Worker("mail", async (job) => ran.add(await pause(20, job.data)), {
   lockDuration: 2000,
   stalledInterval: 1000,
   maxStalledCount: 1000,
-}).on("error", console.error);
+}).on("error", tolerateAfterFault);
 
 for (let begun = 0; !existsSync(stop); ) {
   const acknowledged = [];
@@ -26,7 +31,7 @@ for (let begun = 0; !existsSync(stop); ) {
       await queue.add("send", ++begun, { delay: acknowledged.length === 0 ? 50 : 0, removeOnComplete: 10 });
       acknowledged.push(begun);
     } catch (error) {
-      if (!/^(TRYAGAIN|CLUSTERDOWN|UNKNOWN) /.test(error.message)) throw error;
+      tolerateAfterFault(error);
       await pause(50);
     }
   }

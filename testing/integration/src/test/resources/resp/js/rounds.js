@@ -29,7 +29,7 @@ for (let begun = 0; !existsSync(stop); ) {
     console.log(id);
     begun++;
   } catch (error) {
-    if (!isInterruption(error)) throw error;
+    if (!isInterruption(error) || !existsSync(`${stop}.fault`)) throw error;
     if (name in clients) begun++; // Only programs go on with what was interrupted.
     if (!isCluster) {
       client?.close();

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 
 /** Runs every command of {@code kv} with missing, extra, contradictory and malformed arguments. */
 @Tag("process")
+@Tag("full")
 class KvBadInputTest {
     private static final String ROOT = "kv";
     /** The wildcard for a row of the table that applies to every command. */

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * file.
  */
 @Tag("process")
+@Tag("full")
 class ServerBadInputTest {
     private static final String COORDINATOR = "coordinator";
     private static final String NODE = "node";

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 
 /** Tests which port a node opens for Redis Cluster clients, and its replies there. */
 @Tag("process")
+@Tag("full")
 class ClusterPortTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final int CLUSTER_PORT_OFFSET = 10_000;

@@ -8,6 +8,7 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
+import io.ringkv.integration.harness.InjectedFaults;
 import io.ringkv.integration.harness.RespRounds;
 import io.ringkv.integration.harness.Tool;
 
@@ -37,6 +38,11 @@ final class ClusterRounds implements AutoCloseable {
 
     private final List<RespRounds> all = new ArrayList<>();
     private final List<AutoCloseable> clients = new ArrayList<>();
+    private final InjectedFaults faults;
+
+    ClusterRounds(InjectedFaults faults) {
+        this.faults = faults;
+    }
 
     /** Waits until every client has completed more rounds. */
     void awaitMore() {
@@ -62,7 +68,7 @@ final class ClusterRounds implements AutoCloseable {
     }
 
     private void add(String name, int seed, RespRounds.Client client) {
-        all.add(new RespRounds(name + seed, List.of(seed), port -> new PersistentClient() {
+        all.add(new RespRounds(name + seed, faults, List.of(seed), port -> new PersistentClient() {
             @Override
             public void round(String id) throws RespRounds.Interrupted {
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -97,7 +103,7 @@ final class ClusterRounds implements AutoCloseable {
                 } catch (JedisClusterException e) {
                     throw new RespRounds.Interrupted(e);
                 } catch (JedisDataException e) {
-                    throw RespRounds.Interrupted.ifTransient(e);
+                    throw RespRounds.Interrupted.ofErrorReply(e);
                 } catch (JedisException e) {
                     throw new RespRounds.Interrupted(e);
                 }
@@ -125,7 +131,7 @@ final class ClusterRounds implements AutoCloseable {
                     assertThat(redis.set(id, id, SetArgs.Builder.ex(5_000))).isEqualTo("OK");
                     assertThat(redis.get(id)).isEqualTo(id);
                 } catch (RedisCommandExecutionException e) {
-                    throw RespRounds.Interrupted.ifTransient(e);
+                    throw RespRounds.Interrupted.ofErrorReply(e);
                 } catch (RedisException e) {
                     throw new RespRounds.Interrupted(e);
                 }

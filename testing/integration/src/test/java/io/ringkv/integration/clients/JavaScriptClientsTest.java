@@ -3,13 +3,13 @@ package io.ringkv.integration.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.NodeScripts;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,12 +37,6 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
         NodeScripts.install();
     }
 
-    @BeforeEach
-    void restoreCluster() {
-        cluster.startAll();
-        cluster.awaitHealthy();
-    }
-
     @Test
     void allClientsContinueAfterAKill() throws Exception {
         int port = Tool.freePort();
@@ -56,6 +50,7 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
                 List.of(Tool.KV, "grpc", "--port=" + port, "--server=" + servers));
         service.start();
         try {
+            Await.until("it serves", TIMEOUT, () -> service.logText().contains("ready grpc"));
             List<ScriptRounds> all = new ArrayList<>(List.of(rounds("grpc", List.of(port))));
             for (String client : List.of(
                     "ioredis",

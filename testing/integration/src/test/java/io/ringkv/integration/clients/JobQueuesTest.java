@@ -1,12 +1,13 @@
 package io.ringkv.integration.clients;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.hashing.Slots;
-import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.NodeScripts;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespRounds;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
-import io.ringkv.integration.harness.Tool;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,14 +39,13 @@ class JobQueuesTest extends SharedClusterTestBase {
     }
 
     @AfterEach
-    void restoreCluster() {
+    void stopScriptsAndEvents() throws IOException {
         scripts.forEach(ScriptRounds::close);
-        cluster.startAll();
-        Await.until("keyspace events are disabled", Tool.TIMEOUT, () -> {
-            try (RespWire wire = new RespWire(node.port())) {
-                return wire.call("CONFIG", "SET", "notify-keyspace-events", "").equals("+OK\r\n");
-            }
-        });
+        cluster.restore();
+        try (RespWire wire = new RespWire(node.port())) {
+            assertThat(wire.call("CONFIG", "SET", "notify-keyspace-events", ""))
+                    .isEqualTo("+OK\r\n");
+        }
     }
 
     @Test
@@ -65,15 +65,20 @@ class JobQueuesTest extends SharedClusterTestBase {
             events.awaitEventsOfSessionsAt(producers);
             // The scripts start slowly, and the rounds in this JVM would take their CPU.
             awaitMore(List.of());
-            try (RespRounds orders = new RespRounds("order", survivors, maps);
-                    RespRounds first = new RespRounds("first owner", survivors, one);
-                    RespRounds second = new RespRounds("second owner", survivors, two);
-                    RespRounds sessions =
-                            new RespRounds("user", survivors, new SessionRounds(DATABASE));
-                    RespRounds queue =
-                            new RespRounds("job", survivors, new QueueRounds(DATABASE))) {
+            try (RespRounds orders = new RespRounds("order", cluster.faults(), survivors, maps);
+                    RespRounds first =
+                            new RespRounds("first owner", cluster.faults(), survivors, one);
+                    RespRounds second =
+                            new RespRounds("second owner", cluster.faults(), survivors, two);
+                    RespRounds sessions = new RespRounds(
+                            "user", cluster.faults(), survivors, new SessionRounds(DATABASE));
+                    RespRounds queue = new RespRounds(
+                            "job", cluster.faults(), survivors, new QueueRounds(DATABASE))) {
                 List<RespRounds> all = List.of(orders, first, second, sessions, queue);
                 all.forEach(rounds -> rounds.awaitMore(ROUNDS));
+                for (ScriptRounds script : scripts) {
+                    script.expectErrors();
+                }
                 primary.kill9();
                 awaitMore(all);
                 for (RespRounds rounds : all) {

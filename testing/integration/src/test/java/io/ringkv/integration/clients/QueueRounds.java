@@ -76,7 +76,7 @@ final class QueueRounds implements RespRounds.Program {
                 } catch (JedisConnectionException e) {
                     throw new RespRounds.Interrupted(e);
                 } catch (JedisDataException e) {
-                    throw RespRounds.Interrupted.ifTransient(e);
+                    throw RespRounds.Interrupted.ofErrorReply(e);
                 }
             }
 

@@ -9,13 +9,10 @@ import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.api.sync.RedisCommands;
-import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespRounds;
-import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,11 +36,10 @@ import java.util.Map;
 @Tag("process")
 @Tag("machine")
 class RedisClientsTest extends SharedClusterTestBase {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void allClientsContinueAfterAKill() throws Exception {
-        Transient.repeat(() -> benchmark(node));
+        benchmark(node);
         List<ScriptRounds> scripts = new ArrayList<>();
         scripts.add(new ScriptRounds(cluster.dir(), ScriptRounds.python("rounds.py"), ports()));
         for (String program : List.of("Lock", "Counters", "Django", "Laravel")) {
@@ -51,9 +47,12 @@ class RedisClientsTest extends SharedClusterTestBase {
                     cluster.dir(), ScriptRounds.python("programs.py", program), ports()));
         }
         RealServer survivor = cluster.others(node).get(1);
-        try (RespRounds jedis = new RespRounds("jedis", ports(), JedisRounds::new);
-                RespRounds lettuce = new RespRounds("lettuce", ports(), LettuceRounds::new);
-                RespRounds cli = new RespRounds("cli", ports(), CommandLineRounds::new)) {
+        try (RespRounds jedis =
+                        new RespRounds("jedis", cluster.faults(), ports(), JedisRounds::new);
+                RespRounds lettuce =
+                        new RespRounds("lettuce", cluster.faults(), ports(), LettuceRounds::new);
+                RespRounds cli =
+                        new RespRounds("cli", cluster.faults(), ports(), CommandLineRounds::new)) {
             List<RespRounds> clients = List.of(jedis, lettuce, cli);
             ScriptRounds.surviveAKill(node, scripts, clients);
             for (RespRounds client : clients) {
@@ -62,13 +61,7 @@ class RedisClientsTest extends SharedClusterTestBase {
             }
         }
 
-        Await.until("the keys of the benchmark have a primary", TIMEOUT, () -> {
-            try (RespWire wire = new RespWire(survivor.port())) {
-                return wire.call("SET", "key:__rand_int__", "x").equals("+OK\r\n")
-                        && wire.call("INCR", "counter:__rand_int__").startsWith(":");
-            }
-        });
-        Transient.repeat(() -> benchmark(survivor));
+        benchmark(survivor);
     }
 
     private static void benchmark(RealServer server) throws IOException {
@@ -87,7 +80,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 "5",
                 "-t",
                 "ping,set,get,incr");
-        Transient.check(result.out() + result.err());
+
         assertThat(result.exitCode()).as("%s", result).isZero();
         for (String test : List.of("PING_INLINE", "PING_MBULK", "SET", "GET", "INCR")) {
             assertThat(result.out()).contains(test + ": ");
@@ -120,7 +113,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 assertThat(jedis.set(id, id, SetParams.setParams().ex(5_000))).isEqualTo("OK");
                 assertThat(jedis.get(id)).isEqualTo(id);
             } catch (JedisDataException e) {
-                throw RespRounds.Interrupted.ifTransient(e);
+                throw RespRounds.Interrupted.ofErrorReply(e);
             } catch (JedisException e) {
                 throw new RespRounds.Interrupted(e);
             }
@@ -170,7 +163,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 assertThat(redis.set(id, id, SetArgs.Builder.ex(5_000))).isEqualTo("OK");
                 assertThat(redis.get(id)).isEqualTo(id);
             } catch (RedisCommandExecutionException e) {
-                throw RespRounds.Interrupted.ifTransient(e);
+                throw RespRounds.Interrupted.ofErrorReply(e);
             } catch (RedisException e) {
                 throw new RespRounds.Interrupted(e);
             }
@@ -207,7 +200,7 @@ class RedisClientsTest extends SharedClusterTestBase {
                 String output = (result.out() + result.err()).strip();
                 RuntimeException error = new IllegalStateException(output);
                 throw output.startsWith("ERR")
-                        ? RespRounds.Interrupted.ifTransient(error)
+                        ? RespRounds.Interrupted.ofErrorReply(error)
                         : new RespRounds.Interrupted(error);
             }
             return result.out().strip();

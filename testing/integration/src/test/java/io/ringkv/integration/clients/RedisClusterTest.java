@@ -7,13 +7,15 @@ import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Wire;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -25,6 +27,8 @@ import java.util.List;
  */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RedisClusterTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -37,6 +41,7 @@ class RedisClusterTest {
         cluster = RealCluster.embedded(4, "n1");
         first = cluster.nodes().get(0);
         second = cluster.nodes().get(1);
+        cluster.restore();
         Await.until("every node lists all nodes in CLUSTER NODES", TIMEOUT, () -> {
             for (RealServer node : cluster.nodes()) {
                 if (topology(node).lines().count() != 4) {
@@ -69,10 +74,12 @@ class RedisClusterTest {
         return Integer.parseInt(own.substring(own.indexOf(':') + 1, own.indexOf('@')));
     }
 
+    /** Runs last, because it leaves a node stopped. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void clientsContinueWhileOneNodeIsKilledAndAnotherIsDrained() throws Exception {
         int port = clusterPort(first);
-        try (ClusterRounds clients = new ClusterRounds();
+        try (ClusterRounds clients = new ClusterRounds(cluster.faults());
                 ScriptRounds python = new ScriptRounds(
                         cluster.dir(), ScriptRounds.python("cluster_rounds.py"), List.of(port))) {
             clients.jedis(port);
@@ -82,6 +89,7 @@ class RedisClusterTest {
             clients.commandLine(cluster.dir(), clusterPort(second));
             clients.commandLine(cluster.dir(), second.port());
             awaitMore(clients, python);
+            python.expectErrors();
             first.kill9();
             awaitMore(clients, python);
             first.embedded(true).start();
@@ -109,18 +117,12 @@ class RedisClusterTest {
         String key = cluster.keysOf(second, 1).get(0);
         RealServer replica = replicaOf(key);
         try (RespWire wire = new RespWire(clusterPort(second))) {
-            Await.until(
-                    "the key is written",
-                    TIMEOUT,
-                    () -> wire.call("SET", key, "1").equals("+OK\r\n"));
+            assertThat(wire.call("SET", key, "1")).isEqualTo("+OK\r\n");
         }
         try (RespWire wire = new RespWire(clusterPort(replica))) {
             String slot = wire.call("CLUSTER", "KEYSLOT", key).strip().substring(1);
             String moved = "-MOVED " + slot + " 127.0.0.1:" + clusterPort(second) + "\r\n";
-            Await.until(
-                    "the replica replies MOVED",
-                    TIMEOUT,
-                    () -> wire.call("GET", key).equals(moved));
+            assertThat(wire.call("GET", key)).isEqualTo(moved);
             assertThat(wire.call("READONLY")).isEqualTo("+OK\r\n");
             Await.until(
                     "the replica has the value",
@@ -145,7 +147,7 @@ class RedisClusterTest {
     @Test
     void redisBenchmarkMeasuresEveryNode() throws IOException {
         for (int port : List.of(clusterPort(second), second.port())) {
-            Transient.repeat(() -> benchmark(port));
+            benchmark(port);
         }
     }
 
@@ -166,7 +168,7 @@ class RedisClusterTest {
                 "6",
                 "-t",
                 "set,get,incr,mset");
-        Transient.check(result.out() + result.err());
+
         assertThat(result.exitCode()).as("%s", result).isZero();
         assertThat(result.out())
                 .contains(" master nodes", "SET: ", "GET: ", "INCR: ")

@@ -16,7 +16,6 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 import net.javacrumbs.shedlock.support.LockException;
 
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,14 +42,9 @@ import java.util.stream.IntStream;
 /** Java libraries built on Redis, such as caches and locks, keep working while a node is killed. */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
 class RedisProgramsTest extends SharedClusterTestBase {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    @BeforeEach
-    void restoreCluster() {
-        cluster.startAll();
-        cluster.awaitHealthy();
-    }
 
     static LettuceConnectionFactory connect(RedisConfiguration where) {
         LettuceConnectionFactory factory = new LettuceConnectionFactory(
@@ -90,10 +84,10 @@ class RedisProgramsTest extends SharedClusterTestBase {
             Await.until("every put has arrived", TIMEOUT, () -> allCached(books, authors));
             node.kill9();
             assertThat(allCached(books, authors)).isTrue();
-            Await.result("one entry is evicted", TIMEOUT, () -> books.evictIfPresent("book7"));
+            books.evictIfPresent("book7");
             assertThat(cached(books, "book7")).isNull();
             assertThat(cached(books, "book8")).isEqualTo("text8");
-            Await.result("the cache is cleared", TIMEOUT, books::invalidate);
+            books.invalidate();
             for (int i = 0; i < 50; i++) {
                 assertThat(cached(books, "book" + i)).isNull();
                 assertThat(cached(authors, "author" + i)).isEqualTo("name" + i);
@@ -133,7 +127,8 @@ class RedisProgramsTest extends SharedClusterTestBase {
     }
 
     private static RespRounds owner(String name, RealServer node, AtomicLong heldUntil) {
-        return new RespRounds(name, List.of(node.port()), port -> new Owner(port, heldUntil));
+        return new RespRounds(
+                name, cluster.faults(), List.of(node.port()), port -> new Owner(port, heldUntil));
     }
 
     /** Waits for the lock, does its job, and releases the lock. */
@@ -179,7 +174,7 @@ class RedisProgramsTest extends SharedClusterTestBase {
             } catch (DataAccessException | LockException e) {
                 Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
                 throw cause instanceof RedisCommandExecutionException errorReply
-                        ? RespRounds.Interrupted.ifTransient(errorReply)
+                        ? RespRounds.Interrupted.ofErrorReply(errorReply)
                         : new RespRounds.Interrupted(e);
             }
         }

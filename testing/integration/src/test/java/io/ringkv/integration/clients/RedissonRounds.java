@@ -54,7 +54,7 @@ final class RedissonRounds implements RespRounds.Program, AutoCloseable {
     static RespRounds.Interrupted interrupted(RedisException e) {
         // Its subclasses are for broken connections and for the errors that Redisson knows.
         return e.getClass() == RedisException.class
-                ? RespRounds.Interrupted.ifTransient(e)
+                ? RespRounds.Interrupted.ofErrorReply(e)
                 : new RespRounds.Interrupted(e);
     }
 

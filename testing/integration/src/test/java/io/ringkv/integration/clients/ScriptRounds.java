@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a client written in another language as a process. The client prints a line for each round, until a stop file
- * appears.
+ * appears. It exits on any error, unless the stop file's name with the suffix {@code .fault} exists.
  */
 final class ScriptRounds implements AutoCloseable {
     static final Path SCRIPTS = Tool.ROOT.resolve("testing/integration/src/test/resources/resp");
@@ -58,6 +58,9 @@ final class ScriptRounds implements AutoCloseable {
                 rounds.awaitMore(10);
             }
             inThisJvm.forEach(rounds -> rounds.awaitMore(10));
+            for (ScriptRounds rounds : all) {
+                rounds.expectErrors();
+            }
             node.kill9();
             inThisJvm.forEach(rounds -> rounds.awaitMore(10));
             for (ScriptRounds rounds : all) {
@@ -69,6 +72,11 @@ final class ScriptRounds implements AutoCloseable {
         } finally {
             all.forEach(ScriptRounds::close);
         }
+    }
+
+    /** Lets the client continue after the errors that a failover can cause. */
+    void expectErrors() throws IOException {
+        Files.createFile(Path.of(stop + ".fault"));
     }
 
     void awaitMore(int rounds) throws IOException {

@@ -20,11 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 
 /** An application that listens to the events of Spring Session, wired as {@code @EnableRedisIndexedHttpSession} does. */
 final class SessionEvents implements AutoCloseable {
-    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(45);
 
     private record Event(Class<?> type, String session) {}
 
@@ -62,39 +60,34 @@ final class SessionEvents implements AutoCloseable {
     }
 
     /**
-     * Creates two sessions through that port, deletes one, lets the other expire, and waits for all four events. It
-     * tries again, because an overloaded machine can cause a failover, which may lose events.
+     * Creates two sessions through that port, deletes one, lets the other expire, and waits for all four events.
      */
     void awaitEventsOfSessionsAt(int port) {
         LettuceConnectionFactory other = SessionRounds.factory(port, database);
         try {
             RedisIndexedSessionRepository sessions = SessionRounds.repository(other);
-            Await.until("the events of two sessions", Tool.TIMEOUT, () -> {
-                String deleted = create(sessions).getId();
-                RedisSession expired = create(sessions);
-                sessions.deleteById(deleted);
-                expired.setMaxInactiveInterval(Duration.ofSeconds(1));
-                sessions.save(expired);
-                await(new Event(SessionDeletedEvent.class, deleted));
-                await(new Event(SessionExpiredEvent.class, expired.getId()));
-                return true;
-            });
+
+            String deleted = create(sessions).getId();
+            RedisSession expired = create(sessions);
+            sessions.deleteById(deleted);
+            expired.setMaxInactiveInterval(Duration.ofSeconds(1));
+            sessions.save(expired);
+            await(new Event(SessionDeletedEvent.class, deleted));
+            await(new Event(SessionExpiredEvent.class, expired.getId()));
         } finally {
             other.destroy();
         }
     }
 
-    private RedisSession create(RedisIndexedSessionRepository sessions) throws TimeoutException {
+    private RedisSession create(RedisIndexedSessionRepository sessions) {
         RedisSession session = sessions.createSession();
         sessions.save(session);
         await(new Event(SessionCreatedEvent.class, session.getId()));
         return session;
     }
 
-    private void await(Event event) throws TimeoutException {
-        if (!Await.holdsWithin(ATTEMPT_TIMEOUT, () -> heard.contains(event))) {
-            throw new TimeoutException("no " + event);
-        }
+    private void await(Event event) {
+        Await.until(event.toString(), Tool.TIMEOUT, () -> heard.contains(event));
     }
 
     @Override

@@ -59,7 +59,7 @@ final class SessionRounds implements RespRounds.Program {
                 } catch (DataAccessException e) {
                     throw NestedExceptionUtils.getMostSpecificCause(e)
                                     instanceof RedisCommandExecutionException reply
-                            ? RespRounds.Interrupted.ifTransient(reply)
+                            ? RespRounds.Interrupted.ofErrorReply(reply)
                             : new RespRounds.Interrupted(e);
                 }
             }

@@ -35,6 +35,7 @@ import java.util.List;
  */
 @Tag("process")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class AnyEntryPointTest {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
 
@@ -80,7 +81,7 @@ class AnyEntryPointTest {
                         "--port=" + port,
                         "--data-dir=" + owner.dir().resolve(id),
                         "--coordinator=" + addressOf(seed)));
-        started.add(node);
+        started.add(owner.observe(node));
         node.start();
         return node;
     }

@@ -6,7 +6,6 @@ import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Wire;
 
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +27,7 @@ import java.util.List;
  */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
 class BothRolesTest {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);
@@ -93,12 +93,10 @@ class BothRolesTest {
                 && !status.contains(RealCluster.UPGRADE_PENDING);
     }
 
-    private static String servedReply(RealServer server, String line) {
-        return Await.result(line, TIMEOUT, () -> {
-            try (Wire wire = server.wire()) {
-                return Transient.call(wire, line).toString();
-            }
-        });
+    private static String servedReply(RealServer server, String line) throws IOException {
+        try (Wire wire = server.wire()) {
+            return wire.call(line).toString();
+        }
     }
 
     private static String replyText(RealServer server, String line) {
@@ -161,7 +159,7 @@ class BothRolesTest {
             return found.contains("kv coordinators add " + added)
                     && found.contains("only one replica");
         });
-        runUntilSuccess("coordinators", "add", added);
+        run("coordinators", "add", added);
         assertThat(Tool.kv(dir, first.address(), "", "status").out())
                 .doesNotContain("kv coordinators add");
 
@@ -195,7 +193,7 @@ class BothRolesTest {
     }
 
     @Test
-    void aGracefulStopHandsOffBothRoles() {
+    void aGracefulStopHandsOffBothRoles() throws IOException {
         startThree("s2", "s3");
         RealServer stopped = servers.get(0);
         assertThat(stopped.stop(STOP_TIMEOUT)).isZero();
@@ -205,33 +203,30 @@ class BothRolesTest {
         assertThat(servedReply(servers.get(1), "PUT k v")).contains("OK", "acks=2/3");
     }
 
-    private void runUntilSuccess(String... words) {
+    private void run(String... words) {
         String server = "127.0.0.1:" + servers.get(0).port();
-        Await.until(
-                String.join(" ", words),
-                TIMEOUT,
-                () -> Tool.kv(dir, server, "", words).exitCode() == 0);
+        Tool.kv(dir, server, "", words).assertSucceeded();
     }
 
     @Test
     void aServerExitsWhenItsCoordinatorIsRemovedAndCannotRestartAfterItsNodeIsRemoved() {
         startThree("s1", "s3");
         RealServer removed = servers.get(2);
-        runUntilSuccess("set-replicas", "2");
-        runUntilSuccess("remove", "s3");
+        run("set-replicas", "2");
+        run("remove", "s3");
         assertThat(removed.isRunning()).isTrue();
         assertThat(removed.stop(STOP_TIMEOUT)).isZero();
         removed.embedded(false).start();
         removed.awaitExit(TIMEOUT);
         assertThat(removed.logText()).contains("kv server: ", "s3 was removed from the cluster");
-        runUntilSuccess("coordinators", "remove", "s3");
+        run("coordinators", "remove", "s3");
         Tool.Result refused = Tool.kv(
                 dir, "127.0.0.1:" + servers.get(0).port(), "", "coordinators", "remove", "s2");
         assertThat(refused.err()).contains("s2 also runs a node with data", "kv drain s2");
         assertThat(refused.exitCode()).isNotZero();
-        runUntilSuccess("set-replicas", "1");
-        runUntilSuccess("drain", "s2");
-        runUntilSuccess("coordinators", "remove", "s2");
+        run("set-replicas", "1");
+        run("drain", "s2");
+        run("coordinators", "remove", "s2");
         servers.get(1).awaitExit(TIMEOUT);
         assertThat(servers.get(1).logText()).contains("kv server: ", "have removed this one");
         assertThat(servers.get(0).isRunning()).isTrue();

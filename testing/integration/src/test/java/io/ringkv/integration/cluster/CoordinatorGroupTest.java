@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /** Three coordinators and three nodes: any one coordinator can fail. */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
+@Tag("full")
 class CoordinatorGroupTest {
     private static final int KEYS = 400;
     private static final Duration TIMEOUT = Tool.TIMEOUT;
@@ -72,10 +73,9 @@ class CoordinatorGroupTest {
         return Await.result("a leader", TIMEOUT, () -> Objects.requireNonNull(findLeader()));
     }
 
-    /** Any stall of a coordinator can start an election, during which requests fail. */
-    private static void awaitReply(
-            RealServer coordinator, String line, Predicate<Reply> isExpected) {
-        Await.until(line, TIMEOUT, () -> isExpected.test(request(coordinator, line)));
+    private static void assertReply(
+            RealServer coordinator, String line, Predicate<Reply> isExpected) throws IOException {
+        assertThat(request(coordinator, line)).as(line).matches(isExpected);
     }
 
     private RealServer findLeader() {
@@ -99,7 +99,7 @@ class CoordinatorGroupTest {
                 .orElseThrow();
     }
 
-    /** Only prints the election time, because a busy machine takes longer than the intended two seconds. */
+    /** Only prints the election time, because tests do not assert on time. */
     private void awaitNewLeader(String what) {
         long began = System.nanoTime();
         Await.until(what, TIMEOUT, () -> findLeader() != null);
@@ -185,8 +185,8 @@ class CoordinatorGroupTest {
         start();
         RealServer follower = follower();
         assertThat(request(follower, "LIST_NODES").items()).hasSize(3);
-        awaitReply(follower, "STATUS", reply -> "HEALTHY".equals(reply.field("health")));
-        awaitReply(follower, "SET_REPLICAS 2", Reply::isOk);
+        assertReply(follower, "STATUS", reply -> "HEALTHY".equals(reply.field("health")));
+        assertReply(follower, "SET_REPLICAS 2", Reply::isOk);
         Await.until(
                 "all coordinators report the new replica count",
                 TIMEOUT,
@@ -202,7 +202,7 @@ class CoordinatorGroupTest {
                 "--timeout=60s",
                 "--server=127.0.0.1:" + follower.port());
         awaitNodeState(leader(), cluster.nodes().get(0), "DRAINING");
-        awaitReply(follower, "LIST_COORDINATORS", reply -> reply.items().size() == 3);
+        assertReply(follower, "LIST_COORDINATORS", reply -> reply.items().size() == 3);
     }
 
     private static String statusField(RealServer coordinatorToQuery, String field) {
@@ -270,7 +270,7 @@ class CoordinatorGroupTest {
         start();
         RealServer lost = stoppedFollower().embedded(true);
         RealServer leader = leader();
-        awaitReply(leader, "REMOVE_COORDINATOR " + lost.name(), Reply::isOk);
+        assertReply(leader, "REMOVE_COORDINATOR " + lost.name(), Reply::isOk);
         String known = request(leader, "INFO").field("cluster");
         Path directory = cluster.dir().resolve(lost.name());
         Tool.delete(directory);
@@ -284,7 +284,7 @@ class CoordinatorGroupTest {
                 "the coordinator has rejoined",
                 TIMEOUT,
                 () -> lost.logText().contains(lost.name() + " is one of the coordinators again"));
-        awaitReply(leader(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
+        assertReply(leader(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
     }
 
     /**
@@ -348,23 +348,24 @@ class CoordinatorGroupTest {
                 .contains(
                         "was removed from the coordinators",
                         "remove " + cluster.dir().resolve(removed.name()) + ", start it");
-        awaitReply(leader(), "STATUS", reply -> "HEALTHY".equals(reply.field("health")));
+        assertReply(leader(), "STATUS", reply -> "HEALTHY".equals(reply.field("health")));
     }
 
     @Test
     void anUnreachableCoordinatorIsNotAdded() throws IOException {
         start();
-        awaitReply(
+        assertReply(
                 follower(),
                 "ADD_COORDINATOR c4 127.0.0.1 1",
                 reply -> reply.text().contains("no coordinator answers at 127.0.0.1:1"));
-        awaitReply(follower(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
+        assertReply(follower(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
     }
 
     @Test
     void aServerExitsWhenItsDirectoryVanishes() throws IOException {
         start("c1", "n1");
         for (RealServer server : List.of(cluster.coordinator(), cluster.nodes().get(0))) {
+            server.expectFailure();
             // Move the directory atomically, because the server would create new files while it is
             // deleted file by file.
             Path dir = cluster.dir().resolve(server.name());
@@ -377,17 +378,9 @@ class CoordinatorGroupTest {
     @Test
     void aLeaderTransfersLeadershipOnAGracefulStop() throws IOException {
         start();
-        // A leader keeps its role if a follower has just been silent.
-        Await.until("a leader transfers its leadership", TIMEOUT, () -> {
-            RealServer stopped = leader();
-            assertThat(stopped.stop(Duration.ofSeconds(9))).isZero();
-            boolean hasTransferred = stopped.logText().contains("leads from now on");
-            if (!hasTransferred) {
-                stopped.start();
-                cluster.awaitHealthy();
-            }
-            return hasTransferred;
-        });
+        RealServer stopped = leader();
+        assertThat(stopped.stop(Duration.ofSeconds(9))).isZero();
+        assertThat(stopped.logText()).contains("leads from now on");
         awaitNewLeader("the next leader");
     }
 
@@ -421,7 +414,7 @@ class CoordinatorGroupTest {
                                     + coordinator.port(),
                             "To move");
         }
-        awaitReply(leader(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
+        assertReply(leader(), "LIST_COORDINATORS", reply -> reply.items().size() == 3);
         assertThat(coordinator.isRunning()).isTrue();
     }
 }

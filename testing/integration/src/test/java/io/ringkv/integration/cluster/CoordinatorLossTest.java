@@ -22,7 +22,8 @@ import java.time.Duration;
  * rebuild it.
  */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
+@Tag("full")
 class CoordinatorLossTest {
     private static final int KEYS = 400;
     private static final Duration TIMEOUT = Duration.ofSeconds(40);

@@ -17,15 +17,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /** A cluster grows from one coordinator to three under write load, and shrinks again. */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
+@Tag("full")
 class CoordinatorsTest {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
-    private static final Duration REMOVED_WITHIN = Duration.ofSeconds(90);
 
     private RealCluster cluster;
     private final List<RealServer> added = new ArrayList<>();
@@ -72,14 +70,7 @@ class CoordinatorsTest {
                                 .split("waits to be added to the coordinators", -1)
                                 .length
                         == 3);
-        // A starved process can miss the time that it has to catch up, which changes nothing.
-        Await.until(id + " is added", TIMEOUT, () -> {
-            Tool.Result added = coordinators("add", id + "=127.0.0.1:" + port + "/" + logPort);
-            if (added.exitCode() != 0) {
-                assertThat(added.err()).contains("could not catch up");
-            }
-            return added.exitCode() == 0;
-        });
+        kv("add", id + "=127.0.0.1:" + port + "/" + logPort);
         return coordinator;
     }
 
@@ -96,13 +87,9 @@ class CoordinatorsTest {
         return result.out();
     }
 
-    /** Retries, because a leader change during the request leaves its outcome unknown. */
     private void remove(String id) {
-        Await.until(id + " is removed", REMOVED_WITHIN, () -> {
-            Tool.Result result = coordinators("remove", id);
-            System.out.println("remove " + id + ": " + result);
-            return !kv("list").contains(id);
-        });
+        kv("remove", id);
+        assertThat(kv("list")).doesNotContain(id);
     }
 
     private String throughANode(String... words) {
@@ -116,7 +103,7 @@ class CoordinatorsTest {
             writers.awaitMore(200);
             RealServer second = startAndAdd("c2");
             RealServer third = startAndAdd("c3");
-            awaitOutput(() -> coordinators("list").out(), "c1", "c2", "c3", "leader");
+            assertThat(kv("list")).contains("c1", "c2", "c3", "leader");
             cluster.awaitHealthy();
 
             cluster.coordinator().kill9();
@@ -126,11 +113,9 @@ class CoordinatorsTest {
                     () -> RealCluster.status(third).items().toString().contains("coordinator c1"));
             writers.awaitMore(200);
             // A node redirects to the coordinators that were added later.
-            awaitOutput(() -> throughANode("status"), "coordinator c1", "is unreachable");
-            awaitOutput(
-                    () -> throughANode("drain", "n1", "--plan"),
-                    "2 nodes for 3 replicas",
-                    "start another node first");
+            assertThat(throughANode("status")).contains("coordinator c1", "is unreachable");
+            assertThat(throughANode("drain", "n1", "--plan"))
+                    .contains("2 nodes for 3 replicas", "start another node first");
             cluster.coordinator().start();
             cluster.awaitHealthy();
 
@@ -144,13 +129,5 @@ class CoordinatorsTest {
             writers.close();
             assertThat(writers.check()).isEqualTo(400);
         }
-    }
-
-    /** Any stall of a coordinator can start an election, during which the output differs. */
-    private static void awaitOutput(Callable<String> command, String... parts) {
-        Await.until(
-                String.join(", ", parts),
-                TIMEOUT,
-                () -> Stream.of(parts).allMatch(command.call()::contains));
     }
 }

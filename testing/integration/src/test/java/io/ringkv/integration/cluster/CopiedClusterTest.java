@@ -18,6 +18,7 @@ import java.util.List;
 
 /** The directories of a running coordinator and node are copied, and the copies are started on other ports. */
 @Tag("process")
+@Tag("full")
 class CopiedClusterTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -34,20 +35,14 @@ class CopiedClusterTest {
 
     @Test
     void aCopiedNodeIsRefusedAndTheOriginalIsUnaffected() throws IOException {
-        try (RealCluster cluster = RealCluster.embedded(3)) {
+        try (RealCluster cluster = RealCluster.embedded(3, "coordinator", "n1")) {
             RealServer node = cluster.nodes().get(0);
             String before = nodeListing(cluster, node);
             for (RealServer copied : List.of(cluster.coordinator(), node)) {
-                // The copy fails if the server replaces a file meanwhile.
-                Await.exitCode(
-                        0,
-                        () -> Tool.run(
-                                cluster.dir(),
-                                "",
-                                "sh",
-                                "-c",
-                                "rm -rf $0-copy && cp -r $0 $0-copy",
-                                copied.name()));
+                // The copy would fail if the server replaced a file meanwhile.
+                copied.pause();
+                Tool.runOrFail(cluster.dir(), "cp", "-r", copied.name(), copied.name() + "-copy");
+                copied.resume();
             }
             int port = Tool.freePort();
             RealServer coordinator =

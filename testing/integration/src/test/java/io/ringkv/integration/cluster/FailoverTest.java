@@ -6,14 +6,10 @@ import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
-import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.integration.harness.Writers;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewCodec;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +25,7 @@ import java.util.List;
 
 /** Every role is killed or paused while clients write. The cluster recovers without an operator. */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
 class FailoverTest {
     private static final int KEYS = 1_000;
 
@@ -47,9 +43,7 @@ class FailoverTest {
 
     @BeforeEach
     void restoreCluster() {
-        cluster.all().stream().filter(RealServer::isRunning).forEach(RealServer::resume);
-        cluster.startAll();
-        cluster.awaitHealthy();
+        cluster.restore();
     }
 
     @Test
@@ -76,10 +70,7 @@ class FailoverTest {
         writers.awaitMore(1_000);
         try (RespWire wire = new RespWire(cluster.nodes().get(0).port())) {
             String library = "#!lua name=l\nredis.register_function('f', function() return 7 end)";
-            Await.until(
-                    "the library is loaded",
-                    Tool.TIMEOUT,
-                    () -> wire.call("FUNCTION", "LOAD", "REPLACE", library).equals("$1\r\nl\r\n"));
+            assertThat(wire.call("FUNCTION", "LOAD", library)).isEqualTo("$1\r\nl\r\n");
         }
         cluster.killAll();
         writers.close();
@@ -88,13 +79,7 @@ class FailoverTest {
         assertThat(writers.check()).isEqualTo(400);
         for (RealServer node : cluster.nodes()) {
             try (RespWire wire = new RespWire(node.port())) {
-                // A function counts as a write, and slots may still be returning to their
-                // primaries.
-                Transient.repeat(() -> {
-                    String reply = wire.call("FCALL", "f", "0");
-                    Transient.check(reply);
-                    assertThat(reply).isEqualTo(":7\r\n");
-                });
+                assertThat(wire.call("FCALL", "f", "0")).isEqualTo(":7\r\n");
             }
         }
     }
@@ -168,12 +153,7 @@ class FailoverTest {
 
     @Test
     void dataIsServedWithoutACoordinatorWhichReturnsWithTheSameState() throws IOException {
-        // Primaries that an earlier test displaced return to their preferred nodes in batches, each
-        // in a new term.
-        Await.until(
-                "every slot is led by its preferred primary",
-                Duration.ofSeconds(60),
-                this::allPrimariesArePreferred);
+
         Reply before = cluster.status();
         List<String> terms = terms();
         cluster.coordinator().kill9();
@@ -193,14 +173,6 @@ class FailoverTest {
         assertThat(after.longField("epoch", -1))
                 .isGreaterThanOrEqualTo(before.longField("epoch", 0));
         assertThat(terms()).isEqualTo(terms);
-    }
-
-    private boolean allPrimariesArePreferred() throws IOException {
-        try (Wire wire = cluster.coordinator().wire()) {
-            return ViewCodec.decode(wire.call("GET_VIEW").block()).assignedSlots().stream()
-                    .map(View.AssignedSlots::assignment)
-                    .allMatch(one -> one.primary().equals(one.voters().get(0).node()));
-        }
     }
 
     private static List<String> terms() throws IOException {

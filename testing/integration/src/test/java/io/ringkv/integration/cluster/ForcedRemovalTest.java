@@ -20,6 +20,7 @@ import java.util.List;
 
 /** Two of five nodes are lost permanently, with three replicas of each key. An operator removes them by force. */
 @Tag("process")
+@Tag("full")
 class ForcedRemovalTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int KEYS = 300;

@@ -11,7 +11,6 @@ import io.ringkv.integration.harness.Release;
 import io.ringkv.integration.harness.RespTable;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Writers;
 
 import org.junit.jupiter.api.AfterAll;
@@ -49,9 +48,8 @@ class ShardsTest {
 
     @BeforeEach
     void deleteAllKeys() {
-        cluster.startAll();
-        cluster.awaitHealthy();
-        Await.exitCode(0, () -> kv("delete-all", "--yes"));
+        cluster.restore();
+        kv("delete-all", "--yes").assertSucceeded();
     }
 
     private static Tool.Result kv(String... words) {
@@ -64,8 +62,7 @@ class ShardsTest {
         try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
             for (int i = 0; i < KEYS; i++) {
                 List<String> set = List.of("SET", "key" + i, value);
-                Transient.repeat(
-                        () -> assertThat(Transient.check(wire.call(set))).isEqualTo("+OK\r\n"));
+                assertThat(wire.call(set)).isEqualTo("+OK\r\n");
             }
         }
     }
@@ -151,25 +148,24 @@ class ShardsTest {
 
     @Test
     void invalidationsAreRedirectedToAClientOfAnyShard() throws IOException {
-        Transient.repeat(() -> {
-            List<RespWire> wires = connect(node.port());
-            RespWire receiver = wires.get(0);
-            String id = receiver.call("CLIENT", "ID").substring(1).strip();
-            Transient.check(receiver.call("SUBSCRIBE", "__redis__:invalidate"));
-            for (RespWire reader : wires.subList(1, wires.size())) {
-                String key = "cached" + wires.indexOf(reader);
-                assertThat(Transient.check(reader.call("CLIENT", "TRACKING", "ON", "REDIRECT", id)))
-                        .isEqualTo("+OK\r\n");
-                Transient.check(reader.call("GET", key));
-                Transient.check(reader.call("SET", key, "v"));
-                assertThat(receiver.readReply()).contains(key);
-            }
-            receiver.close();
-            for (RespWire reader : wires.subList(1, wires.size())) {
-                assertThat(reader.readToEnd()).isEmpty();
-            }
-            close(wires);
-        });
+
+        List<RespWire> wires = connect(node.port());
+        RespWire receiver = wires.get(0);
+        String id = receiver.call("CLIENT", "ID").substring(1).strip();
+        assertThat(receiver.call("SUBSCRIBE", "__redis__:invalidate")).startsWith("*3");
+        for (RespWire reader : wires.subList(1, wires.size())) {
+            String key = "cached" + wires.indexOf(reader);
+            assertThat(reader.call("CLIENT", "TRACKING", "ON", "REDIRECT", id))
+                    .isEqualTo("+OK\r\n");
+            assertThat(reader.call("GET", key)).isEqualTo("$-1\r\n");
+            assertThat(reader.call("SET", key, "v")).isEqualTo("+OK\r\n");
+            assertThat(receiver.readReply()).contains(key);
+        }
+        receiver.close();
+        for (RespWire reader : wires.subList(1, wires.size())) {
+            assertThat(reader.readToEnd()).isEmpty();
+        }
+        close(wires);
     }
 
     @Test
@@ -180,12 +176,10 @@ class ShardsTest {
                 Release.V0_2_0.install(cluster.dir().resolve("released")).toString();
         String server = "--server=" + node.address();
 
-        Tool.Result nodes = Await.exitCode(
-                0, () -> Tool.run(cluster.dir(), "", released, server, "nodes", "--output=raw"));
+        Tool.Result nodes = Tool.run(cluster.dir(), "", released, server, "nodes", "--output=raw")
+                .assertSucceeded();
         assertThat(nodes.out().lines()).hasSize(3);
-        Tool.Result backup = Await.exitCode(
-                0,
-                () -> Tool.run(
+        Tool.Result backup = Tool.run(
                         cluster.dir(),
                         "",
                         released,
@@ -193,7 +187,8 @@ class ShardsTest {
                         "--timeout=60s",
                         "backup",
                         "create",
-                        "backups"));
+                        "backups")
+                .assertSucceeded();
         assertThat(backup.err()).contains("saved " + KEYS + " keys");
     }
 }

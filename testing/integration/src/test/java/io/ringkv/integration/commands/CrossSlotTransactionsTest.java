@@ -9,10 +9,8 @@ import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Wire;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,14 +22,10 @@ import java.util.stream.Collectors;
 
 /** Transactions on keys of all nodes, with real connections, kills and backups. */
 class CrossSlotTransactionsTest extends SharedClusterTestBase {
-    @AfterEach
-    void restoreCluster() {
-        cluster.startAll();
-    }
 
     @Test
     void aPipelineKeepsItsOrderAroundCommandsThatReachUnnamedSlots() throws IOException {
-        cluster.awaitHealthy();
+
         List<String> commands = List.of(
                 "MSET name old other x",
                 "DEL names",
@@ -41,34 +35,31 @@ class CrossSlotTransactionsTest extends SharedClusterTestBase {
                 "COPY name name DB 1 REPLACE",
                 "SELECT 1",
                 "APPEND name er");
-        Transient.repeat(() -> {
-            List<String> replies = new ArrayList<>();
-            try (RespWire wire = new RespWire(node.port())) {
-                wire.send(commands.stream()
-                        .map(line -> RespWire.command(List.of(line.split(" ", -1))))
-                        .collect(Collectors.joining()));
-                while (replies.size() < commands.size()) {
-                    replies.add(Transient.check(wire.readReply()));
-                }
+
+        List<String> replies = new ArrayList<>();
+        try (RespWire wire = new RespWire(node.port())) {
+            wire.send(commands.stream()
+                    .map(line -> RespWire.command(List.of(line.split(" ", -1))))
+                    .collect(Collectors.joining()));
+            while (replies.size() < commands.size()) {
+                replies.add(wire.readReply());
             }
-            assertThat(replies).contains("*1\r\n$3\r\nold\r\n").endsWith(":5\r\n");
-        });
+        }
+        assertThat(replies).contains("*1\r\n$3\r\nold\r\n").endsWith(":5\r\n");
     }
 
     @Test
     void aReadOfSeveralSlotsIsRepeatedAfterTheEndOfInput() throws IOException {
-        cluster.awaitHealthy();
+
         for (String read :
                 List.of(RespWire.command(List.of("MGET", "left", "right")), "MGET left right\n")) {
-            Transient.repeat(() -> {
-                try (RespWire writer = new RespWire(node.port());
-                        Wire reader = node.wire()) {
-                    Transient.check(writer.call("SET", "left", "moved"));
-                    Transient.check(writer.call("RENAME", "left", "right"));
-                    assertThat(Transient.check(reader.send(read).finishSending().readToEnd()))
-                            .contains("moved");
-                }
-            });
+
+            try (RespWire writer = new RespWire(node.port());
+                    Wire reader = node.wire()) {
+                assertThat(writer.call("SET", "left", "moved")).isEqualTo("+OK\r\n");
+                assertThat(writer.call("RENAME", "left", "right")).isEqualTo("+OK\r\n");
+                assertThat(reader.send(read).finishSending().readToEnd()).contains("moved");
+            }
         }
     }
 

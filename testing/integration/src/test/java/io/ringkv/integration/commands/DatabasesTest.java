@@ -24,6 +24,7 @@ import java.util.List;
 
 /** Databases 1–15: each supports atomic operations on any of its keys, and keeps its keys when its primary dies. */
 @Tag("process")
+@Tag("full")
 class DatabasesTest extends SharedClusterTestBase {
     private static final int KEYS = 200;
 
@@ -81,9 +82,6 @@ class DatabasesTest extends SharedClusterTestBase {
             assertThat(three.call("FLUSHDB")).isEqualTo("+OK\r\n");
             assertThat(zero.call("GET", "key1")).isEqualTo("$4\r\nof 0\r\n");
             assertThat(zero.call("INFO", "keyspace")).doesNotContain("db3");
-        } finally {
-            cluster.startAll();
-            cluster.awaitHealthy();
         }
     }
 

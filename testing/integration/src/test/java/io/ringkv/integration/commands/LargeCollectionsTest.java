@@ -8,10 +8,8 @@ import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Wire;
 
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,14 +20,9 @@ import java.util.stream.Stream;
 
 /** Commands and replies that are too large for one message, on a cluster of processes. */
 @Tag("process")
+@Tag("full")
 class LargeCollectionsTest extends SharedClusterTestBase {
     private static final int ELEMENTS = 2_000;
-
-    @BeforeEach
-    void restoreCluster() {
-        cluster.startAll();
-        cluster.awaitHealthy();
-    }
 
     private static String element(int index) {
         return index + "-".repeat(10_000);
@@ -38,21 +31,17 @@ class LargeCollectionsTest extends SharedClusterTestBase {
     @Test
     void aReplyAbove16MiBArrivesWholeFromOneSnapshotAndKeepsItsPlaceInThePipeline()
             throws IOException {
-        Transient.repeat(LargeCollectionsTest::readLongReply);
-    }
 
-    private static void readLongReply() throws IOException {
         RealServer primary = cluster.primaryOf("long");
         try (RespWire wire = new RespWire(cluster.others(primary).get(0).port(), Tool.TIMEOUT)) {
-            Transient.check(wire.call("DEL", "long"));
+
             StringBuilder expected = new StringBuilder("*" + ELEMENTS + "\r\n");
             for (int first = 0; first < ELEMENTS; first += 20) {
                 List<String> elements = IntStream.range(first, first + 20)
                         .mapToObj(LargeCollectionsTest::element)
                         .toList();
-                assertThat(Transient.check(wire.call(
-                                Stream.concat(Stream.of("RPUSH", "long"), elements.stream())
-                                        .toList())))
+                assertThat(wire.call(Stream.concat(Stream.of("RPUSH", "long"), elements.stream())
+                                .toList()))
                         .startsWith(":");
                 expected.append(RespWire.command(elements).substring("*20\r\n".length()));
             }
@@ -73,7 +62,7 @@ class LargeCollectionsTest extends SharedClusterTestBase {
             wire.send(RespWire.command(List.of("LRANGE", "long", "0", "-1"))
                     + RespWire.command(List.of("DEL", "long"))
                     + RespWire.command(List.of("PING")));
-            assertThat(Transient.check(wire.readReply()).contentEquals(expected))
+            assertThat(wire.readReply().contentEquals(expected))
                     .as("the reply has all elements")
                     .isTrue();
             assertThat(wire.readReply() + wire.readReply()).isEqualTo(":1\r\n+PONG\r\n");

@@ -7,7 +7,6 @@ import io.ringkv.integration.harness.RealRedis;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.protocol.Status;
 
@@ -49,16 +48,7 @@ class MessagesTest extends SharedClusterTestBase {
                             .toList();
                     List<String> expected =
                             play(steps, Collections.nCopies(3, redis.port()), version);
-                    // A primary that changes meanwhile causes further invalidations, as it should.
-                    if (dialogue.contains("TRACKING ON\n")) {
-                        Await.until(
-                                "the same bytes as " + expected,
-                                Tool.TIMEOUT,
-                                () -> play(steps, ports(), version).equals(expected));
-                    } else {
-                        Transient.repeat(() ->
-                                assertThat(play(steps, ports(), version)).isEqualTo(expected));
-                    }
+                    assertThat(play(steps, ports(), version)).isEqualTo(expected);
                 }
             }
         }
@@ -71,7 +61,7 @@ class MessagesTest extends SharedClusterTestBase {
                 RespWire b = new RespWire(ports.get(1), Tool.TIMEOUT);
                 RespWire c = new RespWire(ports.get(2), Tool.TIMEOUT)) {
             List<RespWire> wires = List.of(a, b, c);
-            Transient.check(a.call("FLUSHALL"));
+            assertThat(a.call("FLUSHALL")).isEqualTo("+OK\r\n");
             for (RespWire wire : wires) {
                 wire.call("HELLO", version);
             }
@@ -84,8 +74,7 @@ class MessagesTest extends SharedClusterTestBase {
                             .toList()));
                 }
                 if (!step.startsWith(">>", 1)) {
-                    transcript.add(
-                            step + " " + Transient.check(wire.readReply()).replace("\r\n", " "));
+                    transcript.add(step + " " + wire.readReply().replace("\r\n", " "));
                 }
             }
         }

@@ -6,7 +6,6 @@ import io.ringkv.integration.harness.RealRedis;
 import io.ringkv.integration.harness.RespTable;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
-import io.ringkv.integration.harness.Transient;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +28,7 @@ import java.util.regex.Pattern;
  */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
 class RedisItselfTest extends SharedClusterTestBase {
     private static final int COMMANDS = 3_000;
     private static final Pattern NUMBER = Pattern.compile(":([1-9][0-9]*)\r\n");
@@ -129,19 +129,16 @@ class RedisItselfTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void randomCommandsGetTheSameAnswers(long seed) throws IOException {
-        Transient.repeat(() -> compareRandomCommands(seed));
-    }
 
-    private static void compareRandomCommands(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         List<String> mismatches = new ArrayList<>();
         try (RespWire ringKv = new RespWire(node.port());
                 RespWire reference = new RespWire(redis.port())) {
-            Transient.check(ringKv.call("DEL", "a", "b", "c"));
+            assertThat(ringKv.call("DEL", "a", "b", "c")).startsWith(":");
             reference.call("DEL", "a", "b", "c");
             for (int i = 0; i < COMMANDS; i++) {
                 List<String> command = command(random, i);
-                String answer = Transient.check(ringKv.call(command));
+                String answer = ringKv.call(command);
                 String expected = reference.call(command);
                 if (!answer.equals(expected) && !isNear(command.get(0), answer, expected)) {
                     mismatches.add(command + ": " + answer + " instead of " + expected);

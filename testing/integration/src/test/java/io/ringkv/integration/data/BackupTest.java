@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 
 /** Backs up a cluster under write load, and restores the backup into another cluster. */
 @Tag("process")
+@Tag("full")
 class BackupTest {
     private static final int KEYS = 2_000;
     private static final String LIBRARY =

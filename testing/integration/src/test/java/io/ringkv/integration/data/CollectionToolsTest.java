@@ -41,6 +41,7 @@ import java.util.stream.LongStream;
 
 /** Backups, exports, scans and the change feed with collections, also for the programs of the latest release. */
 @Tag("process")
+@Tag("full")
 class CollectionToolsTest extends SharedClusterTestBase {
     private static final int QUEUE_LENGTH = 10_000;
 

@@ -45,7 +45,8 @@ import java.util.stream.Collectors;
 
 /** {@code kv follow} prints every change of each key, whichever process is killed meanwhile. */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
+@Tag("full")
 class FollowTest {
     private static final int KEYS = 300;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code kv load --from-redis --live} while applications write. */
 @Tag("machine")
+@Tag("full")
 class LiveMoveTest extends SharedClusterTestBase {
     private static final List<String> NO_DELAY = List.of("--repl-diskless-sync-delay", "0");
 
@@ -188,11 +189,9 @@ class LiveMoveTest extends SharedClusterTestBase {
             node.kill9();
             write(redis, 0, 100, 200);
             finish(load);
-        } finally {
-            cluster.startAll();
-            cluster.awaitHealthy();
         }
         assertThat(output()).contains("reconnecting");
+        cluster.restore();
         assertEqual(0);
         assertEqual(4);
     }

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 
 /** Tests scans, exports and loads, through {@code kv} and the Java library. */
 @Tag("process")
+@Tag("full")
 class ManyKeysTest extends SharedClusterTestBase {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -53,8 +54,6 @@ class ManyKeysTest extends SharedClusterTestBase {
 
     @BeforeEach
     void deleteAllKeys() {
-        cluster.startAll();
-        cluster.awaitHealthy();
         assertThat(kv("delete-all", "--yes").exitCode()).isZero();
     }
 

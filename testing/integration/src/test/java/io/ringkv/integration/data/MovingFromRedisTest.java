@@ -30,6 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Migrates a redis-server into the cluster while applications write to it. Another client then compares both. */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
 class MovingFromRedisTest extends SharedClusterTestBase {
     private static final int KEYS = 5_000;
 

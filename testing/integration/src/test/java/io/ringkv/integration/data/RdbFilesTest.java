@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 
 /** Loads the snapshots of real servers, and lets real servers load RingKV's. CI installs them under these names. */
 @Tag("machine")
+@Tag("full")
 class RdbFilesTest extends SharedClusterTestBase {
     private static final String REDIS_6 = "redis-server-6.2";
     private static final String REDIS_8 = "redis-server-8.8";

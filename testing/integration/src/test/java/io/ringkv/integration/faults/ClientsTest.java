@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Wire;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -146,7 +145,6 @@ class ClientsTest extends FaultTestBase {
     }
 
     @Test
-    @Tag("faults-short")
     void malformedBytesReachEveryPort() throws Exception {
         run("malformed bytes on every port", () -> {
             List<Long> before = pids();

@@ -125,7 +125,6 @@ class CutTest extends FaultTestBase {
     }
 
     @Test
-    @Tag("faults-short")
     void theNewPrimariesArePartitionedDuringAFailover() throws Exception {
         run("a node killed, the new primaries partitioned from each other during failover", () -> {
             for (int i = 0; hasTimeLeft(); i++) {
@@ -144,7 +143,6 @@ class CutTest extends FaultTestBase {
     }
 
     @Test
-    @Tag("faults-short")
     void packetsAreLost() throws Exception {
         run(
                 "30 % of packets lost between all processes",

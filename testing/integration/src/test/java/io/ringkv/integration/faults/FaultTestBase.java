@@ -10,8 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -65,18 +63,10 @@ abstract class FaultTestBase {
         if (cluster == null) {
             start(Map.of());
         }
-        boolean passed = false;
-        try {
-            History history = runAndCheck(name, fault);
-            assertThat(cluster.all()).allMatch(RealServer::isRunning);
-            compareReplicas();
-            passed = true;
-            return history;
-        } finally {
-            if (!passed) {
-                saveLogs(name);
-            }
-        }
+        History history = runAndCheck(name, fault);
+        assertThat(cluster.all()).allMatch(RealServer::isRunning);
+        compareReplicas();
+        return history;
     }
 
     protected void compareReplicas() throws IOException {
@@ -96,24 +86,10 @@ abstract class FaultTestBase {
         History history = load.finish();
         history.printSummary(name);
         if (!history.linearizable()) {
-            history.write(artifactDir(name).resolve("history.jsonl"));
+            history.write(Tool.TARGET.resolve(name.replaceAll("\\W+", "-") + ".jsonl"));
         }
         history.assertLinearizableAndLive();
         return history;
-    }
-
-    private static Path artifactDir(String name) throws IOException {
-        return Files.createDirectories(Tool.ROOT
-                .resolve("testing/integration/target/faults")
-                .resolve(name.replaceAll("\\W+", "-")));
-    }
-
-    private void saveLogs(String name) throws IOException {
-        Path artifactDir = artifactDir(name);
-        for (RealServer server : cluster.all()) {
-            Files.writeString(artifactDir.resolve(server.name() + ".log"), server.logText());
-        }
-        System.out.println("logs saved in " + artifactDir);
     }
 
     /** Whether there is time for another round of the fault; always true for the first round. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Wire;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ class LostRepliesTest extends FaultTestBase {
     private static final int CUT_PERCENT = 20;
 
     @Test
-    @Tag("faults-short")
     void withRequestIdsEveryIncrementIsAppliedOnce() throws Exception {
         run("replies dropped, increments retried with request ids", () -> {
             List<Incrementer> done = runIncrementers(2 * COUNTERS, /* withRequestIds */ true);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.RealServer;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,7 +32,6 @@ class MoveTest extends FaultTestBase {
 
     /** The node is drained before it has all its slots, which is faster and also cancels moves in progress. */
     @Test
-    @Tag("faults-short")
     void oneParticipantIsKilledInEachPhaseWhileANodeReceivesSlots() throws Exception {
         run("kill -9 of coordinator, target or source at each step of moves", () -> {
             ExtraNode extra = ExtraNode.join(cluster);

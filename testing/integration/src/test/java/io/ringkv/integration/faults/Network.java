@@ -153,7 +153,7 @@ final class Network implements RealCluster.Machines {
 
     /** Drops all packets from one server to the other. */
     void cutOneWay(RealServer from, RealServer to) {
-        drop(to, "ip saddr " + from.host());
+        drop(from, to, "");
     }
 
     void cut(RealServer one, List<RealServer> others) {
@@ -168,31 +168,32 @@ final class Network implements RealCluster.Machines {
         for (RealServer to : servers) {
             for (RealServer from : servers) {
                 if (from != to) {
-                    drop(to, "ip saddr " + from.host() + " numgen random mod 100 < " + percent);
+                    drop(from, to, "numgen random mod 100 < " + percent);
                 }
             }
         }
     }
 
-    private void drop(RealServer at, String match) {
-        rule(at, match + " counter drop");
+    private void drop(RealServer from, RealServer to, String match) {
+        rule(from, to, match + " counter drop");
     }
 
-    private void rule(RealServer at, String rule) {
-        shell("ip netns exec " + namespace(at.name()) + " nft add rule inet rkv arriving '" + rule
-                + "'");
+    private void rule(RealServer from, RealServer to, String rule) {
+        from.expectFailure();
+        to.expectFailure();
+        shell("ip netns exec " + namespace(to.name()) + " nft add rule inet rkv arriving 'ip saddr "
+                + from.host() + " " + rule + "'");
     }
 
     /** Resets new connections that {@code from} opens to {@code to}. Existing connections are not affected. */
     void refuseConnections(RealServer from, RealServer to) {
-        rule(
-                to,
-                "ip saddr " + from.host()
-                        + " tcp flags & (syn | ack) == syn counter reject with tcp reset");
+        rule(from, to, "tcp flags & (syn | ack) == syn counter reject with tcp reset");
     }
 
     /** Breaks the existing connections between the two servers; new ones can be opened. */
     void breakConnections(RealServer one, RealServer other) {
+        one.expectFailure();
+        other.expectFailure();
         String broken = Tool.run(
                         dir,
                         "",

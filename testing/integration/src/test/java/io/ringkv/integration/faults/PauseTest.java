@@ -2,7 +2,6 @@ package io.ringkv.integration.faults;
 
 import io.ringkv.integration.harness.RealServer;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -29,7 +28,6 @@ class PauseTest extends FaultTestBase {
     }
 
     @Test
-    @Tag("faults-short")
     void aNodeIsPausedAndResumed() throws Exception {
         run("SIGSTOP of a node for 1 to 20 s", this::pauseNodesInTurn);
     }

@@ -3,6 +3,7 @@ package io.ringkv.integration.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.InjectedFaults;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.simulation.history.Operation;
@@ -106,11 +107,15 @@ final class RecordedLoad implements AutoCloseable {
             if (answer.status() == Status.OK) {
                 lastSeen.put(key, answer);
                 succeeded.incrementAndGet();
+            } else if (answer.status() != Status.CONFLICT) {
+                faults.clientError(
+                        called, kind + " " + key + " of client " + number + ": " + answer.status());
             }
             return answer;
         }
     }
 
+    private final InjectedFaults faults;
     private final List<Client> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
@@ -121,6 +126,7 @@ final class RecordedLoad implements AutoCloseable {
 
     /** @param servers any servers of the cluster, for the library; raw sockets connect to the nodes */
     RecordedLoad(List<RealServer> servers, List<RealServer> nodes) {
+        faults = nodes.get(0).faults();
         for (int i = 0; i < CLIENTS; i++) {
             Caller caller = i % 3 == 2
                     ? new WireCaller(nodes, i)

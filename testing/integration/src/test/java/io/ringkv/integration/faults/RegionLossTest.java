@@ -14,7 +14,6 @@ import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.protocol.Reply;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -51,7 +50,6 @@ class RegionLossTest extends FaultTestBase {
                         == Slots.ALL);
     }
 
-    @Tag("faults-short")
     @Test
     void theRegionOfThePrimariesIsCutOff() throws Exception {
         network = new Network(Map.of(
@@ -106,7 +104,7 @@ class RegionLossTest extends FaultTestBase {
                 .longField("calls", 0);
     }
 
-    private void readsAtLevelOneStayInTheirRegion() {
+    private void readsAtLevelOneStayInTheirRegion() throws IOException {
         try (RingKvClient client = RingKvClient.connect(node(1).address())) {
             byte[] key = {1};
             client.put(
@@ -114,16 +112,14 @@ class RegionLossTest extends FaultTestBase {
                             key,
                             WriteOptions.DEFAULT.withLevel(Level.ALL).withTimeout(Tool.TIMEOUT))
                     .join();
-            // A read that is retried, as on a busy machine, may go to any node.
-            Await.until("only the linearizable one of two reads reaches eu", Tool.TIMEOUT, () -> {
-                long before = readsInEurope();
-                for (Level level : List.of(Level.ONE, Level.QUORUM)) {
-                    assertThat(client.get(key, new ReadOptions(level, Tool.TIMEOUT))
-                                    .join())
-                            .isPresent();
-                }
-                return readsInEurope() == before + 1;
-            });
+            long before = readsInEurope();
+            for (Level level : List.of(Level.ONE, Level.QUORUM)) {
+                assertThat(client.get(key, new ReadOptions(level, Tool.TIMEOUT)).join())
+                        .isPresent();
+            }
+            assertThat(readsInEurope() - before)
+                    .as("only the linearizable read reaches eu")
+                    .isEqualTo(1);
         }
     }
 }

@@ -26,6 +26,7 @@ import javax.net.ssl.SSLSocket;
 
 /** Tests the port of {@code kv grpc}, without a cluster. */
 @Tag("process")
+@Tag("full")
 class GrpcPortTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 

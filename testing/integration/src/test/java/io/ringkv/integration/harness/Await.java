@@ -2,7 +2,6 @@ package io.ringkv.integration.harness;
 
 import static org.assertj.core.api.Assertions.fail;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,28 +35,6 @@ public final class Await {
         List<T> results = new ArrayList<>();
         until(what, timeout, () -> results.add(action.call()));
         return results.get(0);
-    }
-
-    /** Repeats a {@code kv users} command until every node has confirmed its change. */
-    public static void usersChanged(Callable<Tool.Result> change) {
-        result("every node enforces the change of users", Tool.TIMEOUT, () -> {
-            Tool.Result result = change.call();
-            if (result.exitCode() != 0 || result.err().contains("have not confirmed")) {
-                throw new IOException(result.toString());
-            }
-            return result;
-        });
-    }
-
-    /** Repeats a command until it has this exit code. */
-    public static Tool.Result exitCode(int exitCode, Callable<Tool.Result> command) {
-        return result("exit code " + exitCode, Tool.TIMEOUT, () -> {
-            Tool.Result result = command.call();
-            if (result.exitCode() != exitCode) {
-                throw new IOException(result.toString());
-            }
-            return result;
-        });
     }
 
     public static boolean holdsWithin(Duration timeout, Condition condition) {

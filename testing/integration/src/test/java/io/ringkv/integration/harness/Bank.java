@@ -8,7 +8,6 @@ import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +34,7 @@ public final class Bank implements AutoCloseable {
             int first = i;
             tellers.add(new RespRounds(
                     "teller" + i,
+                    nodes.get(i).faults(),
                     IntStream.range(0, nodes.size()).boxed().toList(),
                     next -> new Teller(nodes.get((first + next) % nodes.size()))));
         }
@@ -59,7 +59,7 @@ public final class Bank implements AutoCloseable {
     }
 
     /** Checks that no acknowledged transfer is lost, and then that each backup restores the right total. */
-    public void audit(Path dir, RealServer node, List<String> backups) throws IOException {
+    public void audit(Path dir, RealServer node, List<String> backups) {
         call(
                 node,
                 jedis -> assertThat(jedis.mget(receipts.toArray(String[]::new)))
@@ -75,15 +75,10 @@ public final class Bank implements AutoCloseable {
         }
     }
 
-    private static void call(RealServer node, Consumer<Jedis> commands) throws IOException {
-        Transient.repeat(() -> {
-            try (Jedis jedis = new Jedis(node.host(), node.port(), (int) Tool.TIMEOUT.toMillis())) {
-                commands.accept(jedis);
-            } catch (JedisDataException e) {
-                Transient.check("-" + e.getMessage());
-                throw e;
-            }
-        });
+    private static void call(RealServer node, Consumer<Jedis> commands) {
+        try (Jedis jedis = new Jedis(node.host(), node.port(), (int) Tool.TIMEOUT.toMillis())) {
+            commands.accept(jedis);
+        }
     }
 
     private static long totalOf(List<String> balances) {
@@ -131,7 +126,7 @@ public final class Bank implements AutoCloseable {
             } catch (JedisConnectionException e) {
                 throw new RespRounds.Interrupted(e);
             } catch (JedisDataException e) {
-                throw RespRounds.Interrupted.ifTransient(e);
+                throw RespRounds.Interrupted.ofErrorReply(e);
             }
         }
 

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -41,9 +40,17 @@ public final class LargeCommandWriter implements AutoCloseable {
             for (int i = 0; i < MEMBERS; i++) {
                 zadd.addAll(List.of(Integer.toString(round), i + "-".repeat(40)));
             }
-            if (Await.holdsWithin(Duration.ZERO, () -> call(round, zadd).startsWith(":"))) {
+            long sentAt = System.nanoTime();
+            String reply;
+            try {
+                reply = call(round, zadd);
+            } catch (IOException e) {
+                reply = e.toString();
+            }
+            if (reply.startsWith(":")) {
                 acknowledged = round;
             } else {
+                nodes.get(0).faults().clientError(sentAt, "a large ZADD: " + reply);
                 LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
             }
         }
@@ -61,26 +68,19 @@ public final class LargeCommandWriter implements AutoCloseable {
     }
 
     /** Checks that one command has been applied as a whole, and that deleting the key frees every page. */
-    public void check(RealServer node) {
+    public void check(RealServer node) throws IOException {
         String scores = "local first = redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES')[2]"
                 + " return {tonumber(first), redis.call('ZCOUNT', KEYS[1], first, first), redis.call('ZCARD', KEYS[1]),"
                 + " redis.call('ZINTERCARD', 2, KEYS[1], KEYS[1])}";
-        List<RespValue> found = Await.result("the scores", TIMEOUT, () -> {
-            RespValue reply =
-                    RespValue.parse(call(nodes.indexOf(node), List.of("EVAL", scores, "1", KEY))
-                            .getBytes(StandardCharsets.ISO_8859_1));
-            return Optional.of(reply.elements())
-                    .filter(elements -> !elements.isEmpty())
-                    .orElseThrow(() -> new IOException(reply.text()));
-        });
+        String reply = call(nodes.indexOf(node), List.of("EVAL", scores, "1", KEY));
+        assertThat(reply).startsWith("*4");
+        List<RespValue> found =
+                RespValue.parse(reply.getBytes(StandardCharsets.ISO_8859_1)).elements();
         assertThat(Integer.parseInt(found.get(0).text())).isBetween(acknowledged, sent);
         assertThat(found.subList(1, 4))
                 .extracting(RespValue::text)
                 .containsOnly(Integer.toString(MEMBERS));
-        Await.until(
-                "the key is deleted",
-                TIMEOUT,
-                () -> call(nodes.indexOf(node), List.of("DEL", KEY)).startsWith(":"));
+        assertThat(call(nodes.indexOf(node), List.of("DEL", KEY))).isEqualTo(":1\r\n");
         for (RealServer each : nodes) {
             Await.until(each.name() + " has no pages", TIMEOUT, () -> each.counter("pages") == 0);
         }

@@ -2,6 +2,8 @@ package io.ringkv.integration.harness;
 
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.View;
+import io.ringkv.protocol.view.ViewCodec;
 
 import org.assertj.core.api.Assertions;
 
@@ -18,7 +20,11 @@ import java.util.stream.Collectors;
 
 import javax.net.SocketFactory;
 
-/** A cluster of real coordinators and nodes on this machine, with their data and logs in a temporary directory. */
+/**
+ * A cluster of real coordinators and nodes on this machine, with their data in a temporary directory. It fails the test
+ * on a failover that the test did not cause; see {@link InjectedFaults}. Closing it keeps the servers' logs in
+ * {@code target/server-logs}.
+ */
 public final class RealCluster implements AutoCloseable {
     /**
      * Long, because a node with an empty disk gets its slots while clients write, and slot moves yield to client load.
@@ -35,7 +41,9 @@ public final class RealCluster implements AutoCloseable {
     /** Client threads read this list while nodes are added and removed. */
     private final List<RealServer> nodes = new CopyOnWriteArrayList<>();
 
+    private final InjectedFaults faults = new InjectedFaults();
     private int nodesCreated;
+    private boolean primariesMayMove = true;
 
     private final Options options;
     private final Machines machines;
@@ -99,8 +107,11 @@ public final class RealCluster implements AutoCloseable {
         for (int i = 1; i <= nodeCount; i++) {
             nodes.add(nextNode());
         }
-        all().forEach(server -> server.withSocketFactory(options.sockets())
-                .embedded(machines.embeds(server.name())));
+        all().forEach(this::adopt);
+    }
+
+    private void adopt(RealServer server) {
+        observe(server).embedded(machines.embeds(server.name()));
     }
 
     /** Returns a new node with a name that has not been used before. */
@@ -167,7 +178,7 @@ public final class RealCluster implements AutoCloseable {
 
     /** Returns a node that is configured for this cluster, but neither started nor tracked by it. */
     public RealServer node(String id, int port, String... more) {
-        return new RealServer(
+        return observe(new RealServer(
                 id,
                 machines.host(id),
                 port,
@@ -182,7 +193,13 @@ public final class RealCluster implements AutoCloseable {
                                 "--host=" + machines.host(id),
                                 "--data-dir=" + dir.resolve(id),
                                 "--coordinator=" + coordinatorAddresses()),
-                        Arrays.asList(more)));
+                        Arrays.asList(more))));
+    }
+
+    /** Counts the kills and stops of a server that the test starts itself as faults of this cluster. */
+    public RealServer observe(RealServer server) {
+        server.joinTo(faults, options.sockets());
+        return server;
     }
 
     /** Stops a node that was removed from the cluster, and stops tracking it. */
@@ -194,7 +211,8 @@ public final class RealCluster implements AutoCloseable {
     /** Starts one more node with an empty directory, and tracks it from now on. */
     public RealServer join() {
         RealServer joined = nextNode();
-        nodes.add(joined.embedded(machines.embeds(joined.name())));
+        adopt(joined);
+        nodes.add(joined);
         joined.start();
         return joined;
     }
@@ -257,8 +275,7 @@ public final class RealCluster implements AutoCloseable {
             Await.until("each node has its slots", HEALTHY_WITHIN, cluster::allNodesHaveSlots);
             return cluster;
         } catch (RuntimeException | AssertionError e) {
-            cluster.abortAll();
-            machines.close();
+            cluster.remove();
             throw e;
         }
     }
@@ -306,14 +323,9 @@ public final class RealCluster implements AutoCloseable {
 
     public void killAll() {
         List<RealServer> running = all().stream().filter(RealServer::isRunning).toList();
+        running.forEach(RealServer::expectFailure);
         running.forEach(server -> server.process().destroyForcibly());
         running.forEach(server -> server.awaitExit(Duration.ofSeconds(10)));
-    }
-
-    /** Stops the coordinators first, so that the nodes do not hand off their slots to each other. */
-    private void abortAll() {
-        RealServer.abort(coordinators);
-        RealServer.abort(nodes);
     }
 
     public Reply status() throws IOException {
@@ -329,12 +341,50 @@ public final class RealCluster implements AutoCloseable {
         }
     }
 
+    /** Waits until every node serves. This ends the faults that the test has injected. */
     public void awaitHealthy() {
         boolean finishedWaiting =
                 Await.holdsWithin(HEALTHY_WITHIN, () -> !allNodesRun() || isHealthy());
         if (!finishedWaiting || !allNodesRun()) {
             Assertions.fail("the cluster did not become healthy: " + logTails());
         }
+        primariesMayMove = true;
+        try {
+            assertNoOtherFaults();
+        } finally {
+            faults.end();
+        }
+    }
+
+    /** Repairs kills and pauses, and waits until each slot is back on its preferred primary. */
+    public void restore() {
+        if (faults.any()) {
+            all().stream().filter(RealServer::isRunning).forEach(RealServer::resume);
+            startAll();
+            awaitHealthy();
+        }
+        if (primariesMayMove) {
+            Await.until("every slot has its preferred primary", HEALTHY_WITHIN, this::isSettled);
+            primariesMayMove = false;
+        }
+    }
+
+    private boolean isSettled() throws IOException {
+        try (Wire wire = coordinator().wire()) {
+            return ViewCodec.decode(wire.call("GET_VIEW").block()).assignedSlots().stream()
+                    .map(View.AssignedSlots::assignment)
+                    .allMatch(one -> one.primary().equals(one.voters().get(0).node()));
+        }
+    }
+
+    public InjectedFaults faults() {
+        return faults;
+    }
+
+    /** Fails on a failover, or an error of a background client, that the test did not cause. */
+    public void assertNoOtherFaults() {
+        coordinators.forEach(each -> faults.readLog(each.name(), each.logText()));
+        faults.assertAllExplained();
     }
 
     private boolean allNodesRun() {
@@ -428,8 +478,24 @@ public final class RealCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        abortAll();
+        try {
+            assertNoOtherFaults();
+        } finally {
+            remove();
+        }
+    }
+
+    /** Stops the coordinators first, so that the nodes do not hand off their slots to each other. */
+    private void remove() throws IOException {
+        RealServer.abort(coordinators);
+        RealServer.abort(nodes);
         machines.close();
+        Path logs = Files.createDirectories(
+                Tool.TARGET.resolve("server-logs").resolve(dir.getFileName()));
+        for (RealServer server : all()) {
+            Files.writeString(logs.resolve(server.name() + ".log"), server.logText());
+        }
+        System.out.println("the servers' logs are in " + logs);
         Tool.delete(dir);
     }
 }

@@ -30,6 +30,7 @@ public final class RealServer {
     private final List<String> command;
     private final int httpPort = Tool.freePort();
     private SocketFactory sockets = SocketFactory.getDefault();
+    private InjectedFaults faults = new InjectedFaults();
     private boolean embedded;
     private Process process;
 
@@ -45,10 +46,23 @@ public final class RealServer {
         this.command = List.copyOf(command);
     }
 
-    /** Sets the socket factory with which the test connects to this server. */
-    RealServer withSocketFactory(SocketFactory factory) {
+    /** Makes this server a member of a cluster, whose socket factory the test connects with. */
+    void joinTo(InjectedFaults ofCluster, SocketFactory factory) {
+        faults = ofCluster;
         sockets = factory;
-        return this;
+    }
+
+    /** Returns the faults of this server's cluster. */
+    public InjectedFaults faults() {
+        return faults;
+    }
+
+    /**
+     * Declares that the test is about to make this server fail, so that it may be failed over. Kills, stops and pauses, and
+     * the faults of disks and networks, declare themselves.
+     */
+    public void expectFailure() {
+        faults.begin(name);
     }
 
     /** Sets whether later starts run in the test's JVM. */
@@ -151,6 +165,7 @@ public final class RealServer {
     }
 
     public void kill9() {
+        expectFailure();
         process.destroyForcibly();
         awaitExit(Duration.ofSeconds(10));
     }
@@ -160,6 +175,7 @@ public final class RealServer {
         List<RealServer> running =
                 servers.stream().filter(RealServer::isRunning).toList();
         for (RealServer server : running) {
+            server.expectFailure();
             if (server.process instanceof EmbeddedServer) {
                 server.process.destroy();
             } else {
@@ -171,6 +187,7 @@ public final class RealServer {
 
     /** Sends SIGTERM, waits for the exit, and returns the exit code. */
     public int stop(Duration timeout) {
+        expectFailure();
         process.destroy();
         awaitExit(timeout);
         return process.exitValue();
@@ -188,11 +205,14 @@ public final class RealServer {
     }
 
     public void pause() {
+        expectFailure();
         signal("-STOP");
     }
 
     public void resume() {
-        signal("-CONT");
+        if (!(process instanceof EmbeddedServer)) {
+            signal("-CONT");
+        }
     }
 
     private void signal(String which) {

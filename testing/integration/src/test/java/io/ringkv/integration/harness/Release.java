@@ -19,7 +19,9 @@ public enum Release {
     /** Commit 7710fb4, format 1. Only the jars of the servers are included. */
     V0_1_0("0.1.0"),
     /** Commit 113d9f27, format 2. */
-    V0_2_0("0.2.0");
+    V0_2_0("0.2.0"),
+    /** Commit 309fdcc0, format 3. It includes the jar of the embedded server, without its shaded libraries. */
+    V0_3_0("0.3.0");
 
     private final String version;
 

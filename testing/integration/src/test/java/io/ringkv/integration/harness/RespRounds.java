@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Runs one client that repeats the same round of commands, each time with new keys. An interrupted round is abandoned,
- * and the client starts a new one through the next node.
+ * and the client starts a new one through the next node. Only a fault that the test has injected may interrupt one.
  */
 public final class RespRounds implements AutoCloseable {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
@@ -41,22 +41,30 @@ public final class RespRounds implements AutoCloseable {
     public static final class Interrupted extends Exception {
         private static final long serialVersionUID = 1L;
 
-        public Interrupted(RuntimeException cause) {
-            super(cause);
+        private final boolean isErrorReply;
+
+        public Interrupted(RuntimeException brokenConnection) {
+            this(brokenConnection, false);
         }
 
-        /** Wraps a transient error, and rethrows any other. */
-        public static Interrupted ifTransient(RuntimeException error) {
+        private Interrupted(RuntimeException cause, boolean isErrorReply) {
+            super(cause);
+            this.isErrorReply = isErrorReply;
+        }
+
+        /** Wraps an error that a failover can cause, and rethrows any other. */
+        public static Interrupted ofErrorReply(RuntimeException error) {
             String message = String.valueOf(error.getMessage());
             if (List.of("TRYAGAIN ", "CLUSTERDOWN ", "UNKNOWN ").stream()
                     .noneMatch(message::startsWith)) {
                 throw error;
             }
-            return new Interrupted(error);
+            return new Interrupted(error, true);
         }
     }
 
     private final String name;
+    private final InjectedFaults faults;
     private final List<Integer> ports;
     private final Connector connector;
     private final Queue<String> done = new ConcurrentLinkedQueue<>();
@@ -65,7 +73,9 @@ public final class RespRounds implements AutoCloseable {
     private volatile boolean stopped;
     private volatile @Nullable Throwable failure;
 
-    public RespRounds(String name, List<Integer> ports, Connector connector) {
+    public RespRounds(
+            String name, InjectedFaults faults, List<Integer> ports, Connector connector) {
+        this.faults = faults;
         this.name = name;
         this.ports = ports;
         this.connector = connector;
@@ -76,16 +86,22 @@ public final class RespRounds implements AutoCloseable {
 
     private void run() {
         int started = 0;
+        // Clients with a pool may find a broken connection long after the fault.
+        long clientStart = System.nanoTime();
         try {
             for (int i = 0; !stopped; i++) {
+                long roundStart = System.nanoTime();
                 try (Client client = connector.connect(ports.get(i % ports.size()))) {
                     while (!stopped) {
                         String id = name + ":" + started++;
+                        roundStart = System.nanoTime();
                         client.round(id);
                         done.add(id);
                         pace.pause();
                     }
                 } catch (Interrupted e) {
+                    faults.clientError(
+                            e.isErrorReply ? roundStart : clientStart, name + ": " + e.getCause());
                     Thread.sleep(PAUSE_MILLIS);
                 }
             }
@@ -113,8 +129,8 @@ public final class RespRounds implements AutoCloseable {
         }
         try (RespWire wire = new RespWire(port)) {
             for (String id : done) {
-                Transient.repeat(() -> assertThat(Transient.check(wire.call("GET", id)))
-                        .isEqualTo("$" + id.length() + "\r\n" + id + "\r\n"));
+                assertThat(wire.call("GET", id))
+                        .isEqualTo("$" + id.length() + "\r\n" + id + "\r\n");
             }
         }
     }

@@ -77,11 +77,7 @@ public final class RespTable {
     }
 
     public static void check(int port, String section, int version, Mode mode) throws IOException {
-        Transient.repeat(() -> checkOnce(port, section, version, mode));
-    }
 
-    private static void checkOnce(int port, String section, int version, Mode mode)
-            throws IOException {
         List<Row> rows = rows(section);
         SoftAssertions softly = new SoftAssertions();
         softly.assertThat(rows).isNotEmpty();
@@ -92,13 +88,13 @@ public final class RespTable {
                     .filter(word -> !word.isEmpty())
                     .toList()));
             WrappedCommands wrapped = new WrappedCommands(wire, mode, version);
-            Transient.check(wire.call(delete));
+            softly.assertThat(wire.call(delete)).startsWith(":");
             if (version == 3) {
                 softly.assertThat(wire.call("HELLO", "3")).startsWith("%7\r\n");
             }
             for (Row row : rows) {
                 String expected = version == 3 ? row.version3() : row.version2();
-                String answer = Transient.check(wrapped.run(row.words(), expected));
+                String answer = wrapped.run(row.words(), expected);
                 softly.assertThat(isTtlWithinTolerance(row, answer, expected) ? expected : answer)
                         .as(row.line())
                         .isEqualTo(expected);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
 import java.io.IOException;
@@ -33,13 +35,20 @@ public abstract class SharedClusterTestBase {
             node = cluster.nodes().get(0);
             Runtime.getRuntime().addShutdownHook(new Thread(SharedClusterTestBase::closeCluster));
         }
-        cluster.startAll();
-        cluster.awaitHealthy();
-        Await.until("all keys are deleted", Tool.TIMEOUT, () -> {
-            try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
-                return wire.call("FLUSHALL").equals("+OK\r\n");
-            }
-        });
+        cluster.restore();
+        try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
+            assertThat(wire.call("FLUSHALL")).isEqualTo("+OK\r\n");
+        }
+    }
+
+    @BeforeEach
+    void repairFaultsOfEarlierTests() {
+        cluster.restore();
+    }
+
+    @AfterEach
+    void assertNoOtherFaults() {
+        cluster.assertNoOtherFaults();
     }
 
     private static void closeCluster() {

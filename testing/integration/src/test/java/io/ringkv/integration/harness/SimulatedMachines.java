@@ -56,7 +56,9 @@ public final class SimulatedMachines implements RealCluster.Machines {
                 "boot");
     }
 
+    /** Returns the disk of a server that the test is about to make fail. */
     public DiskImage diskOf(RealServer server) {
+        server.expectFailure();
         return disks.get(server.name());
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.integration.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 public final class Tool {
     public static final Path ROOT =
             Path.of(System.getProperty("ringkv.root", "..")).toAbsolutePath();
+    public static final Path TARGET = ROOT.resolve("testing/integration/target");
     public static final String KV = ROOT.resolve("bin").resolve("kv").toString();
     public static final Path LIB =
             ROOT.resolve("distribution").resolve("target").resolve("lib");
@@ -45,6 +47,16 @@ public final class Tool {
     public record Result(int exitCode, String out, String err) {
         public List<String> errLines() {
             return err.lines().toList();
+        }
+
+        public Result assertSucceeded() {
+            assertThat(exitCode).as("%s", this).isZero();
+            return this;
+        }
+
+        /** Checks the result of {@code kv users}. */
+        public void assertEveryNodeConfirmed() {
+            assertThat(assertSucceeded().err).doesNotContain("have not confirmed");
         }
     }
 

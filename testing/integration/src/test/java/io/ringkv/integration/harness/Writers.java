@@ -34,6 +34,7 @@ public final class Writers implements AutoCloseable {
         private final Random random;
         private final Map<String, KeyState> known = new HashMap<>();
         private final Map<RealServer, Wire> wires = new HashMap<>();
+        private final Map<RealServer, Long> lastUsed = new HashMap<>();
 
         Writer(int number) {
             this.number = number;
@@ -56,6 +57,9 @@ public final class Writers implements AutoCloseable {
             });
             List<RealServer> currentNodes = List.copyOf(nodes);
             RealServer node = currentNodes.get(random.nextInt(currentNodes.size()));
+            long sentAt = System.nanoTime();
+            long idleSince = lastUsed.getOrDefault(node, sentAt);
+            lastUsed.put(node, sentAt);
             try {
                 Reply reply = wire(node).call("PUT " + key + " " + value);
                 if (reply.isOk()) {
@@ -71,11 +75,13 @@ public final class Writers implements AutoCloseable {
                     return;
                 }
                 lastRefusal = key + " through " + node.name() + ": " + reply.line();
+                node.faults().clientError(sentAt, lastRefusal);
                 if ("UNKNOWN".equals(String.valueOf(reply.errorClass()))) {
                     before.unknown.add(value);
                 }
             } catch (IOException e) {
                 lastRefusal = key + " through " + node.name() + ": " + e;
+                node.faults().clientError(idleSince, lastRefusal);
                 before.unknown.add(value);
                 closeQuietly(wires.remove(node));
             }
@@ -154,7 +160,7 @@ public final class Writers implements AutoCloseable {
             try (Wire wire = nodes.get(first).wire(Tool.TIMEOUT)) {
                 for (int i = first; i < keys.size(); i += nodes.size()) {
                     String key = keys.get(i).getKey();
-                    checkOne(key, keys.get(i).getValue(), Transient.call(wire, "GET " + key));
+                    checkOne(key, keys.get(i).getValue(), wire.call("GET " + key));
                 }
             }
         }

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 @Tag("process")
 @Tag("machine")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class DashboardTest {
     private static final String MARKUP = "<img/src=x/onerror=document.title=1>";
     private static final String TYPE = "application/x-ringkv";

@@ -34,6 +34,7 @@ import java.util.stream.Collectors;
 /** The alerts and the dashboard, with a Prometheus that scrapes a cluster. */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
 class MonitoringTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path FILES = Tool.ROOT.resolve("distribution/src/package/monitoring");

@@ -6,7 +6,6 @@ import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -23,18 +22,17 @@ import java.util.Map;
 
 /** The cluster as a cache: clients write far more than the nodes may store. */
 @Tag("process")
+@Tag("full")
 class EvictionTest {
     private static final long LIMIT = 17_000_000;
     private static final int VALUE_BYTES = 20_000;
     private static final int VALUES = 1_400;
 
     private static Reply put(Wire wire, String key) throws IOException {
-        return Transient.call(
-                wire,
-                Request.builder(Verb.PUT)
-                        .key(key.getBytes(StandardCharsets.US_ASCII))
-                        .value(new byte[VALUE_BYTES])
-                        .build());
+        return wire.call(Request.builder(Verb.PUT)
+                .key(key.getBytes(StandardCharsets.US_ASCII))
+                .value(new byte[VALUE_BYTES])
+                .build());
     }
 
     private static boolean isNearLimit(long bytes) {
@@ -52,9 +50,7 @@ class EvictionTest {
             assertThat(put(wire, "often").isOk()).isTrue();
             for (int i = 0; i < VALUES; i++) {
                 assertThat(put(wire, "k" + i).toString()).startsWith("OK");
-                assertThat(Transient.call(wire, "GET often").toString())
-                        .as("after " + i)
-                        .startsWith("VALUE");
+                assertThat(wire.call("GET often").toString()).as("after " + i).startsWith("VALUE");
             }
             long evicted = 0;
             for (RealServer node : cluster.nodes()) {
@@ -62,9 +58,12 @@ class EvictionTest {
                         node.name() + " is near its limit",
                         Tool.TIMEOUT,
                         () -> isNearLimit(node.counter("store-bytes")));
+                assertThat(node.counter("evicted"))
+                        .as("evictions of " + node.name())
+                        .isPositive();
                 evicted += node.counter("evicted");
             }
-            // Only primaries evict, and a node that has stalled may be the primary of nothing.
+
             assertThat(evicted).isGreaterThan(VALUES - LIMIT / VALUE_BYTES - VALUES / 20);
             assertThat(wire.call("GET k0").block()).isNull();
             assertThat(wire.call("GET k" + (VALUES - 1)).block()).hasSize(VALUE_BYTES);

@@ -23,6 +23,7 @@ import java.util.Map;
 
 /** Three hundred clients send almost all of a large block and then stall, against processes with little memory. */
 @Tag("process")
+@Tag("full")
 class InputBoundTest {
     private static final int STALLED = 300;
     private static final int VALUE_BYTES = 1 << 20;

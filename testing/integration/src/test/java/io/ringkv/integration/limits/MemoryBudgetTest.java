@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
  * connections, but must keep running.
  */
 @Tag("process")
+@Tag("full")
 class MemoryBudgetTest {
     private static final int CONNECTIONS = 40;
     private static final String LARGE = "x".repeat(1_000_000);

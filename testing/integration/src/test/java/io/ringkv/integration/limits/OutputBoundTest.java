@@ -24,6 +24,7 @@ import java.util.Map;
 
 /** The memory that a node spends on unsent replies and messages. */
 @Tag("process")
+@Tag("full")
 class OutputBoundTest {
     private static final int NON_READERS = 50;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -72,7 +73,6 @@ class OutputBoundTest {
         }
     }
 
-    /** A single node, because one that a busy machine stalls for seconds disconnects its subscribers in a cluster. */
     @Test
     void aBurstForManySubscribersDisconnectsNone() throws IOException {
         List<RespWire> subscribers = new ArrayList<>();

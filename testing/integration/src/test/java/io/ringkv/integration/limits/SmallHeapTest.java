@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
-import io.ringkv.integration.harness.Transient;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -25,7 +24,8 @@ import java.util.concurrent.Future;
 
 /** A heap that is just large enough for a node to start is also enough to keep it running, whatever clients write. */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
+@Tag("full")
 class SmallHeapTest {
     private static final int VALUE_BYTES = 1_000_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -42,12 +42,10 @@ class SmallHeapTest {
     }
 
     private static Reply put(Wire wire, int key) throws IOException {
-        return Transient.call(
-                wire,
-                Request.builder(Verb.PUT)
-                        .key(("k" + key).getBytes(java.nio.charset.StandardCharsets.US_ASCII))
-                        .value(new byte[VALUE_BYTES])
-                        .build());
+        return wire.call(Request.builder(Verb.PUT)
+                .key(("k" + key).getBytes(java.nio.charset.StandardCharsets.US_ASCII))
+                .value(new byte[VALUE_BYTES])
+                .build());
     }
 
     private static int putUntilFull(Wire wire) throws IOException {

@@ -17,6 +17,7 @@ import java.util.List;
 
 /** Follows the procedures of {@code docs/operating/cluster-changes.md} with the commands that the page names. */
 @Tag("process")
+@Tag("full")
 class ClusterChangesTest {
     @Test
     void a_node_is_added_and_then_drained_and_removed() throws IOException {

@@ -2,6 +2,7 @@ package io.ringkv.integration.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.integration.harness.NodeScripts;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,7 +43,9 @@ class ConnectionExamplesTest {
 
     @Test
     void every_example_writes_a_key_and_prints_it(@TempDir Path dir) throws IOException {
-        installNodePackages(dir);
+        NodeScripts.install();
+        Files.createSymbolicLink(
+                dir.resolve("node_modules"), NodeScripts.HOME.resolve("node_modules"));
         try (RealCluster cluster = RealCluster.embedded(1)) {
             int port = cluster.nodes().get(0).port();
             for (Example example : EXAMPLES) {
@@ -67,25 +69,5 @@ class ConnectionExamplesTest {
         List<String> command = new ArrayList<>(example.command());
         command.add(example.file());
         return Tool.run(dir, "", Tool.TIMEOUT, command);
-    }
-
-    private static void installNodePackages(Path dir) throws IOException {
-        Path source = Tool.ROOT.resolve("testing/integration/src/test/resources/resp/js");
-        for (String name : List.of("package.json", "package-lock.json")) {
-            Files.copy(source.resolve(name), dir.resolve(name));
-        }
-        Tool.Result result = Tool.run(
-                dir,
-                "",
-                Duration.ofMinutes(5),
-                List.of(
-                        "env",
-                        "HOME=" + System.getProperty("user.home"),
-                        "npm",
-                        "ci",
-                        "--ignore-scripts",
-                        "--prefer-offline",
-                        "--no-audit"));
-        assertThat(result.exitCode()).as("%s", result).isZero();
     }
 }

@@ -4,9 +4,9 @@ import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.server.NodeOptions;
 import io.ringkv.node.server.NodeSettings;
 import io.ringkv.protocol.Limits;
-import io.ringkv.transport.process.ListenOptions;
-import io.ringkv.transport.process.LogFormat;
-import io.ringkv.transport.process.Problems;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.LogFormat;
+import io.ringkv.runtime.process.Problems;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,8 +29,8 @@ public final class HeapLimits {
                 settings.heap().bytes(),
                 limits.valueBytesMax());
         NodeBounds bounds = (NodeBounds) Internals.call(settings, "bounds", shards);
-        long connectionBytes = (long) Internals.call(
-                Internals.type("transport.OutputBudget"), "bytesMax", limits, shards);
+        long connectionBytes = (long)
+                Internals.call(Internals.type("runtime.OutputBudget"), "bytesMax", limits, shards);
 
         System.out.println("Shards\t" + shards);
         print("A string, a bitmap, or an element of a collection", limits.valueBytesMax());

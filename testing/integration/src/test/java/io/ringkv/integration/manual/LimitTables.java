@@ -133,7 +133,7 @@ final class LimitTables {
                 size(constant(subscriptions, "BACKTRACKING_BYTES_MAX")));
         table.row(
                 "Unread messages of one subscriber (or two values of the largest size)",
-                size(constant("transport.Mailboxes", "BACKLOG_BYTES_MAX")));
+                size(constant("runtime.Mailboxes", "BACKLOG_BYTES_MAX")));
         table.row(
                 "Subscribers of the change feed, per shard",
                 count(constant("node.core.follow.Subscriptions", "SUBSCRIBERS_MAX")));

@@ -9,7 +9,7 @@ import io.ringkv.integration.harness.Http;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Wire;
-import io.ringkv.transport.tls.TestCertificate;
+import io.ringkv.runtime.tls.TestCertificate;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

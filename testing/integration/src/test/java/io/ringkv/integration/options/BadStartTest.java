@@ -28,6 +28,7 @@ import java.util.List;
  * documented code.
  */
 @Tag("process")
+@Tag("full")
 class BadStartTest {
     private static final int CANNOT_START = 1;
     private static final int USAGE = 2;

@@ -28,6 +28,7 @@ import java.util.Map;
  * Tests what an operator can see and change on running servers. The two nodes log JSON and treat every request as slow.
  */
 @Tag("process")
+@Tag("full")
 class OperatorsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

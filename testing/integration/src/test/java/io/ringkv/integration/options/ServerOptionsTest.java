@@ -33,6 +33,7 @@ import java.util.Random;
 
 /** Tests the server options that other tests do not use, on processes that were started with them. */
 @Tag("process")
+@Tag("full")
 class ServerOptionsTest {
     private static final int VALUE_MAX = 8 << 20;
     private static final Duration TIMEOUT = Tool.TIMEOUT;
@@ -110,11 +111,7 @@ class ServerOptionsTest {
                 .build();
         try (Wire wire = node(0).wire()) {
             assertThat(wire.call("HELLO 1").longField("value", 0)).isEqualTo(VALUE_MAX);
-            // Retry, because the key's primary may change if the machine stalls.
-            Await.until(
-                    "all replicas have it",
-                    TIMEOUT,
-                    () -> "3/3".equals(wire.call(put).field("acks")));
+            assertThat(wire.call(put).field("acks")).isEqualTo("3/3");
         }
         for (RealServer each : cluster.nodes()) {
             try (Wire wire = each.wire()) {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * servers.
  */
 @Tag("process")
+@Tag("full")
 class ClassArchiveTest {
     @TempDir
     Path home;

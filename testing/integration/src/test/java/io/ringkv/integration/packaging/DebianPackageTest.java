@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 
 /** Installs the Debian package on this machine, runs the server as its service would, and removes the package. */
 @Tag("machine")
+@Tag("packages")
 class DebianPackageTest {
     private static final Path DATA = Path.of("/var/lib/ringkv");
     private static final Path SECRET = Path.of("/etc/ringkv/secret");

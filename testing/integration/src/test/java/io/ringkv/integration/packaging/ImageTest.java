@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  * machine's Java.
  */
 @Tag("machine")
+@Tag("packages")
 class ImageTest {
     private Path dir;
     private RealServer server;

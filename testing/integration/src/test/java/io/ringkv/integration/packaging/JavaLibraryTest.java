@@ -19,6 +19,7 @@ import java.util.jar.JarFile;
 
 /** Builds third-party programs that get RingKV only from the Maven repository of a release. */
 @Tag("machine")
+@Tag("packages")
 class JavaLibraryTest {
     private static final Path RELEASED =
             Tool.ROOT.resolve("distribution/target/packages/maven").toAbsolutePath();

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
  * here, so each pod is a process with its own address.
  */
 @Tag("machine")
+@Tag("packages")
 class KubernetesTest {
     private static final Path MANIFESTS =
             Tool.ROOT.resolve("distribution/src/package/kubernetes/ringkv.yaml");
@@ -173,11 +174,9 @@ class KubernetesTest {
         List<RealServer> pods = new ArrayList<>();
         IntStream.range(0, PODS).forEach(pod -> pods.add(startPod(pod, SHORT_DOMAIN, inside)));
         awaitHealthy(pods);
-        Await.until("a write has three voters", Tool.TIMEOUT, () -> {
-            try (Wire wire = pods.get(0).wire()) {
-                return String.valueOf(wire.call("PUT k v").field("acks")).endsWith("/3");
-            }
-        });
+        try (Wire wire = pods.get(0).wire()) {
+            assertThat(wire.call("PUT k v").field("acks")).endsWith("/3");
+        }
 
         // A majority restarts with the names from the manifests, while the metadata log still has
         // the short names.

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 
 /** Tests how bin/kv handles its environment: variables, locales, limits and signals. */
 @Tag("process")
+@Tag("full")
 class LauncherTest {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
 

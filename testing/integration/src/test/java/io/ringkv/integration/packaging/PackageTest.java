@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /** Tests the release archive for this platform, unpacked into a path with a space, without using the checkout. */
 @Tag("machine")
+@Tag("packages")
 class PackageTest {
     private static final Path PACKAGES =
             Tool.ROOT.resolve("distribution").resolve("target").resolve("packages");

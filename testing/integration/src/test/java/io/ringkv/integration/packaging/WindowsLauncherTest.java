@@ -23,6 +23,7 @@ import java.util.List;
  */
 @Tag("process")
 @Tag("machine")
+@Tag("packages")
 class WindowsLauncherTest {
     private static final int LINES_MAX = 60;
     private static final String SYSTEM_PROGRAMS = ".wine/drive_c/windows/system32";

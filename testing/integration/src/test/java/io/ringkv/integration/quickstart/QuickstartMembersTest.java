@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 /** Quickstart clusters with several coordinators, and clusters that lose members or data. */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
 class QuickstartMembersTest extends QuickstartTestBase {
     @Test
     void threeCoordinatorsStartLoseOneAndStartAgain() throws IOException {
@@ -140,7 +141,8 @@ class QuickstartMembersTest extends QuickstartTestBase {
                 "the coordinator has exited",
                 Duration.ofSeconds(10),
                 () -> !isRunning(coordinator));
-        Tool.Result status = Await.exitCode(1, () -> quickstart("status"));
+        Tool.Result status = quickstart("status");
+        assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out()).startsWith("DEGRADED\n  coordinator is stopped, n1 runs; ");
         Tool.delete(dir.resolve("ringkv-data").resolve("coordinator").resolve("data"));
         Tool.Result again = quickstart("start");

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 /** A new user's first minute: start, demo, status, stop, clean. */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
 class QuickstartTest extends QuickstartTestBase {
     @Test
     void allStepsWorkWhenTheBasePortIsTaken() throws IOException {
@@ -38,8 +39,7 @@ class QuickstartTest extends QuickstartTestBase {
                 () -> status().exitCode() == 0);
         List<Long> processes = processes(status());
         assertThat(processes).hasSize(4).allMatch(QuickstartTestBase::isRunning);
-        assertThat(Await.exitCode(0, () -> quickstart("status", "--output", "json"))
-                        .out())
+        assertThat(quickstart("status", "--output", "json").assertSucceeded().out())
                 .startsWith("{\"health\":\"HEALTHY\",\"reasons\":[],\"servers\":[")
                 .contains("\"state\":\"RUNNING\",\"process\":" + processes.get(0) + "}");
 
@@ -96,7 +96,7 @@ class QuickstartTest extends QuickstartTestBase {
         Tool.Result copy = quickstart("start", "--dir", "copy");
         assertThat(copy.exitCode()).as(copy.out()).isEqualTo(1);
         assertThat(copy.out()).contains("keeps its original ports", port);
-        Await.exitCode(0, () -> quickstart("status"));
+        quickstart("status").assertSucceeded();
         quickstart("stop", "--dir", "copy");
         assertThat(processes(status())).hasSize(2).allMatch(QuickstartTestBase::isRunning);
 
@@ -123,7 +123,7 @@ class QuickstartTest extends QuickstartTestBase {
             assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
             assertThat(second.exitCode()).as(second.out() + second.err()).isZero();
             for (String place : List.of("one", "two")) {
-                Tool.Result status = Await.exitCode(0, () -> quickstart("status", "--dir", place));
+                Tool.Result status = quickstart("status", "--dir", place).assertSucceeded();
                 assertThat(processes(status)).hasSize(2).allMatch(QuickstartTestBase::isRunning);
             }
         } finally {

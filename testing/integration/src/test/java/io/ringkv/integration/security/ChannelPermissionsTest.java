@@ -24,10 +24,7 @@ class ChannelPermissionsTest {
 
     private static void setUser(String rules) throws IOException {
         try (RespWire admin = new RespWire(KV.get().port(), Tool.TIMEOUT)) {
-            Await.until(
-                    rules,
-                    Tool.TIMEOUT,
-                    () -> admin.call(("ACL SETUSER " + rules).split(" ")).equals("+OK\r\n"));
+            assertThat(admin.call(("ACL SETUSER " + rules).split(" "))).isEqualTo("+OK\r\n");
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Map;
  * lost.
  */
 @Tag("process")
+@Tag("full")
 class LogSecretTest {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
 

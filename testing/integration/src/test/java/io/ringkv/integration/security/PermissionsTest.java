@@ -44,6 +44,7 @@ import java.util.regex.Pattern;
  * not write one key. The lists come from {@link Verb}, the command table and the manual, so additions are covered.
  */
 @Tag("process")
+@Tag("full")
 class PermissionsTest {
     private static final String VALUE = "271828";
     private static final Set<Verb> WITHOUT_LOGIN =
@@ -301,10 +302,9 @@ class PermissionsTest {
                 .isEqualTo("rwx------");
     }
 
-    private static void changeUsers(String line) {
-        Await.until(line, Tool.TIMEOUT, () -> {
-            Reply reply = admin.call(line);
-            return reply.isOk() && reply.field("missing") == null;
-        });
+    private static void changeUsers(String line) throws IOException {
+        Reply reply = admin.call(line);
+        assertThat(reply.isOk()).as("%s", reply).isTrue();
+        assertThat(reply.field("missing")).isNull();
     }
 }

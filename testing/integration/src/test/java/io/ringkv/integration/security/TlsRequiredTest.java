@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 /** The servers of a cluster start to require TLS, one after the other, while clients write. */
 @Tag("process")
 @Tag("machine")
+@Tag("full")
 class TlsRequiredTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SECRET = "open-sesame";
@@ -104,7 +105,7 @@ class TlsRequiredTest {
                     trust, "--tls-cert=" + certificate, "--tls-key=" + key, "put", "closed", "1"
                 });
         for (String[] command : commands) {
-            Await.usersChanged(() -> Tool.kv(cluster.dir(), address(node), "", command));
+            Tool.kv(cluster.dir(), address(node), "", command).assertEveryNodeConfirmed();
         }
         String[] tls = {"--tls", "--cacert", caFile.toString(), "GET", "closed"};
         assertThat(redisCli(cluster, node, tls)).startsWith("NOPERM");

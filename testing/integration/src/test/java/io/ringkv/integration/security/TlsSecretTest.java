@@ -21,6 +21,7 @@ import java.util.Map;
 
 /** Servers with a wrong secret, or none, in a cluster that requires TLS. */
 @Tag("process")
+@Tag("full")
 class TlsSecretTest {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
     private static final String SECRET_MISMATCH = "the cluster secret does not match";

@@ -56,16 +56,17 @@ class UsersTest {
     void a_user_has_the_same_permissions_everywhere_and_after_a_restart() throws IOException {
         Path password = cluster.dir().resolve("password");
         Files.writeString(password, "s3cret\n");
-        Await.usersChanged(() -> kv(
-                "users",
-                "set",
-                "--new-password-file=" + password,
-                "--",
-                "app",
-                "on",
-                "~app:*",
-                "+@all",
-                "-@admin"));
+        kv(
+                        "users",
+                        "set",
+                        "--new-password-file=" + password,
+                        "--",
+                        "app",
+                        "on",
+                        "~app:*",
+                        "+@all",
+                        "-@admin")
+                .assertEveryNodeConfirmed();
 
         RealServer node = cluster.nodes().get(0);
         try (Jedis jedis = new Jedis("127.0.0.1", node.port(), TIMEOUT_MILLIS)) {
@@ -80,9 +81,7 @@ class UsersTest {
         List<HostAndPort> servers = List.of(new HostAndPort("127.0.0.1", node.port()));
         try (RingKvClient client =
                 RingKvClient.connect("test", servers, new Credentials("app", "s3cret"))) {
-            assertThat(Await.result(
-                            "the login", Tool.TIMEOUT, () -> client.get("app:1").join()))
-                    .isPresent();
+            assertThat(client.get("app:1").join()).isPresent();
             assertThatThrownBy(() -> client.put("other", "x").join())
                     .hasCauseInstanceOf(KvException.class)
                     .hasMessageContaining("no key pattern");
@@ -105,13 +104,11 @@ class UsersTest {
 
         Tool.Result last = kv("users", "set", "default", "off");
         assertThat(last.err()).contains("nobody could change users any more");
-        Await.usersChanged(() -> kv("users", "set", "admin", "on", "nopass", "~*", "+@all"));
+        kv("users", "set", "admin", "on", "nopass", "~*", "+@all").assertEveryNodeConfirmed();
         assertThat(kv("users", "set", "default", "off").exitCode()).isZero();
         for (RealServer each : cluster.nodes()) {
-            Await.until(
-                    "a login is required",
-                    Tool.TIMEOUT,
-                    () -> Http.send(each, "GET", "/v1/keys/app:1", "").statusCode() == 401);
+            assertThat(Http.send(each, "GET", "/v1/keys/app:1", "").statusCode())
+                    .isEqualTo(401);
         }
         Await.until(
                 "probes need no login",

@@ -18,11 +18,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Runs short {@code kv bench} loads against a cluster that requires a login. */
 @Tag("process")
+@Tag("full")
 class BenchTest extends SharedClusterTestBase {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -32,14 +32,14 @@ class BenchTest extends SharedClusterTestBase {
     static void requireLogin() throws IOException {
         password = Files.writeString(cluster.dir().resolve("password"), "s3cret");
         String file = "--new-password-file=" + password;
-        Await.usersChanged(() -> Tool.kv(
-                cluster.dir(), server(), "", "users", "set", file, "admin", "on", "~*", "+@all"));
-        Await.usersChanged(() -> kv("users", "set", "default", "off"));
+        Tool.kv(cluster.dir(), server(), "", "users", "set", file, "admin", "on", "~*", "+@all")
+                .assertEveryNodeConfirmed();
+        kv("users", "set", "default", "off").assertEveryNodeConfirmed();
     }
 
     @AfterAll
     static void allowAnonymousAgain() {
-        Await.usersChanged(() -> kv("users", "set", "default", "on"));
+        kv("users", "set", "default", "on").assertEveryNodeConfirmed();
         assertThat(Tool.kv(cluster.dir(), server(), "", "users", "delete", "admin")
                         .exitCode())
                 .isZero();
@@ -62,20 +62,14 @@ class BenchTest extends SharedClusterTestBase {
     @Test
     void a_run_measures_reads_and_writes_and_deletes_only_its_own_keys() {
         assertThat(kv("put", "kv-bench:mine", "x").exitCode()).isZero();
-        // Requests that a stall of a second keeps from being sent count as errors.
-        Tool.Result run = Await.result(
-                "a run without errors",
-                Tool.TIMEOUT,
-                () -> Optional.of(kv(
-                                "bench",
-                                "--duration=1s",
-                                "--connections=3",
-                                "--keys=50",
-                                "--rate=100",
-                                "--value-bytes=1..3000",
-                                "--output=json"))
-                        .filter(one -> one.out().contains("\"errors\":0,"))
-                        .orElseThrow());
+        Tool.Result run = kv(
+                "bench",
+                "--duration=1s",
+                "--connections=3",
+                "--keys=50",
+                "--rate=100",
+                "--value-bytes=1..3000",
+                "--output=json");
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(run.out())
                 .contains("\"errors\":0,", "\"rate\":100,", "\"value-bytes\":\"1..3000\"")

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 
 /** Tests the completion scripts in the real shells. */
 @Tag("process")
+@Tag("full")
 class CompletionTest {
     @TempDir
     private static Path dir;

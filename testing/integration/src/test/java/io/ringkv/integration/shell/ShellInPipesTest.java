@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 
 /** Tests single commands and piped lines, without a terminal: their exit codes, stdout and stderr. */
 @Tag("process")
+@Tag("full")
 class ShellInPipesTest {
     /** The state of a connected socket in the kernel's tables. */
     private static final String ESTABLISHED = "01";

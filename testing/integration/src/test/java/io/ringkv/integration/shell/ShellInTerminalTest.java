@@ -20,6 +20,7 @@ import java.time.Duration;
 
 /** The shell in a real terminal. */
 @Tag("process")
+@Tag("full")
 class ShellInTerminalTest implements ShellScreenCases {
     private static RealCluster cluster;
     private static String server;

@@ -22,7 +22,8 @@ import java.util.Map;
 
 /** Disks that fill up, fail under a running node, or are read-only. */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
+@Tag("full")
 class DiskFaultTest {
     private static final int KEYS = 400;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -43,7 +44,7 @@ class DiskFaultTest {
         cluster.close();
     }
 
-    /** Primary handoffs yield to client load, especially on a busy machine. */
+    /** Primary handoffs yield to client load. */
     private void awaitPrimariesBack(RealServer node) {
         assertThat(Await.holdsWithin(
                         Duration.ofMinutes(4), () -> node.stat("slots-primary") > 4_000))

@@ -22,6 +22,7 @@ import java.util.List;
  * reports that the directory is new.
  */
 @Tag("process")
+@Tag("full")
 class NewDataDirectoryTest {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
 

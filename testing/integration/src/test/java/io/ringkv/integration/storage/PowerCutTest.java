@@ -21,7 +21,7 @@ import java.util.function.Function;
 
 /** One machine, or all at once, lose power while clients write. Data that was not synced is really lost. */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
 class PowerCutTest {
     private static final int KEYS = 400;
     private static final String MAY_HAVE_LOST = "this store may have lost its newest writes";

@@ -22,6 +22,7 @@ import java.util.Map;
 
 /** The only replica of some slots is damaged. The store is not quarantined, and an operator decides what to do. */
 @Tag("process")
+@Tag("full")
 class SoleReplicaTest {
     private static final Duration TIMEOUT = Tool.TIMEOUT;
 

@@ -17,6 +17,7 @@ import java.util.List;
 
 /** Runs the damage tests with the default store, and adds tests of whole disks that are lost or replaced. */
 @Tag("process")
+@Tag("full")
 class StoreDamageTest extends StoreDamageTestBase {
     StoreDamageTest() throws IOException {
         super(List.of());

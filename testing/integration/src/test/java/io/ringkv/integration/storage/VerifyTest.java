@@ -15,7 +15,8 @@ import java.util.List;
 
 /** {@code kv verify} compares all slots of a real cluster on disk, while clients write, and with a node down. */
 @Tag("process")
-@Tag("load")
+@Tag("machine")
+@Tag("full")
 class VerifyTest {
     private static final int KEYS = 500;
 
@@ -28,12 +29,12 @@ class VerifyTest {
         try (RealCluster cluster = RealCluster.embedded(3, "n3");
                 Writers writers = new Writers(List.copyOf(cluster.nodes()), 2, KEYS)) {
             writers.awaitMore(2 * KEYS);
-            Tool.Result underLoad = verify(cluster);
+            Tool.Result underLoad = kv(cluster, "verify");
             assertThat(underLoad.exitCode()).as(underLoad.toString()).isZero();
             writers.close();
             assertThat(writers.check()).isEqualTo(KEYS);
 
-            Tool.Result verified = verify(cluster);
+            Tool.Result verified = kv(cluster, "verify");
             assertThat(verified.exitCode()).as(verified.toString()).isZero();
             assertThat(verified.out())
                     .contains("slots=16399  match=32798  repaired=0  not-comparable=0")
@@ -50,17 +51,5 @@ class VerifyTest {
             assertThat(missing.exitCode()).as(missing.toString()).isEqualTo(9);
             assertThat(missing.out()).contains("not reached: n3").contains("fewer replicas");
         }
-    }
-
-    /** A failover makes some replicas not comparable. A replica that differs is never checked again. */
-    private static Tool.Result verify(RealCluster cluster) {
-        Tool.Result result = kv(cluster, "verify", "--timeout=30s");
-        for (int i = 0;
-                i < 2 && result.exitCode() == 9 && result.out().contains("repaired=0 ");
-                i++) {
-            cluster.awaitHealthy();
-            result = kv(cluster, "verify", "--timeout=30s");
-        }
-        return result;
     }
 }

@@ -1,8 +1,6 @@
-package io.ringkv.integration.clients;
+package io.ringkv.integration.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import io.ringkv.integration.harness.Tool;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,15 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The Node.js scripts of the tests, in a directory with their packages. */
-final class NodeScripts {
-    private static final Path HOME = Tool.ROOT.resolve("testing/integration/target/resp-js");
+public final class NodeScripts {
+    public static final Path HOME = Tool.ROOT.resolve("testing/integration/target/resp-js");
 
     private NodeScripts() {}
 
     /** The installed packages are kept for the next run. */
-    static void install() throws IOException {
+    public static void install() throws IOException {
         Files.createDirectories(HOME);
-        Path lock = ScriptRounds.SCRIPTS.resolve("js/package-lock.json");
+        Path lock = Tool.ROOT.resolve(
+                "testing/integration/src/test/resources/resp/js/package-lock.json");
         Path installed = HOME.resolve("installed.json");
         try (var scripts = Files.list(lock.getParent())) {
             for (Path script : scripts.toList()) {
@@ -47,7 +46,7 @@ final class NodeScripts {
         }
     }
 
-    static List<String> command(String script, String... arguments) {
+    public static List<String> command(String script, String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of("node", HOME.resolve(script).toString()));
         command.addAll(List.of(arguments));

@@ -1,0 +1,86 @@
+package io.ringkv.integration.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.hashing.Shards;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The faults that a test has injected into one cluster. A fault lasts until the test has seen the cluster healthy again.
+ * A failover of another node fails the test, and so does a client's error at any other time.
+ */
+public final class InjectedFaults {
+    /** What the leading coordinator logs when it takes a node's slots away without being asked. */
+    private static final Pattern FAILOVER = Pattern.compile(
+            "(\\S+) (is DOWN: .*|(is stuck|does not answer|has no connection).*: others become primaries)");
+
+    private static final int REPORTED_MAX = 20;
+
+    private final Set<String> failing = new HashSet<>();
+    private final Map<String, Integer> linesRead = new HashMap<>();
+    private final List<String> unexplained = new ArrayList<>();
+    private long endedAt = System.nanoTime();
+
+    synchronized void begin(String server) {
+        failing.add(server);
+    }
+
+    synchronized void end() {
+        if (!failing.isEmpty()) {
+            failing.clear();
+            endedAt = System.nanoTime();
+        }
+    }
+
+    synchronized boolean any() {
+        return !failing.isEmpty();
+    }
+
+    /**
+     * Records an error that a background client got.
+     *
+     * @param since the {@link System#nanoTime} from which a fault can have caused it: when the request was sent, or when
+     *     the broken connection was opened
+     */
+    public synchronized void clientError(long since, String description) {
+        if (failing.isEmpty() && since - endedAt > 0) {
+            report(description);
+        }
+    }
+
+    /** Looks for failovers in the lines of a coordinator's log that are new since the previous call. */
+    synchronized void readLog(String coordinator, String log) {
+        // The last line may be incomplete.
+        List<String> lines = log.substring(0, log.lastIndexOf('\n') + 1).lines().toList();
+        for (String line : lines.subList(linesRead.getOrDefault(coordinator, 0), lines.size())) {
+            if (FAILOVER.matcher(line)
+                    .results()
+                    .anyMatch(found -> !failing.contains(Shards.nodeOf(found.group(1))))) {
+                report(line);
+            }
+        }
+        linesRead.put(coordinator, lines.size());
+    }
+
+    private void report(String event) {
+        if (unexplained.size() < REPORTED_MAX) {
+            unexplained.add(event);
+        }
+    }
+
+    /** Fails once for each event, so that later tests of the same cluster are not affected. */
+    synchronized void assertAllExplained() {
+        List<String> events = List.copyOf(unexplained);
+        unexplained.clear();
+        assertThat(events)
+                .as("failovers and errors that the test did not cause")
+                .isEmpty();
+    }
+}
