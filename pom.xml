@@ -116,7 +116,7 @@
     <javadoc.excluded />
 
     <!-- Tests. Those without a tag and the smoke test run in every build; each profile at the end runs other tags
-         instead. docs/TESTING.md has the list. -->
+         instead. docs/internals/testing.md has the list. -->
     <unit.skip>false</unit.skip>
     <unit.groups>none()</unit.groups>
     <seeds.count>12</seeds.count>
@@ -129,7 +129,6 @@
     <faults.groups>faults</faults.groups>
     <faults.seconds>30</faults.seconds>
     <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xss4m -XX:+UseSerialGC -Dio.netty.jfr.enabled=false</test.jvm.args>
-    <test.forks>2</test.forks>
     <test.timeout.s>1800</test.timeout.s>
     <!-- Most test JVMs end before the optimizing compiler has paid for itself. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -711,32 +710,54 @@
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
+            <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Error Prone and NullAway read main code only. -->
-                <id>default-compile</id>
+                <!-- Turns the list into the alternatives of a regular expression. -->
+                <id>unlinted-tests</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
                 <configuration>
-                  <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.ringkv -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
-                  </compilerArgs>
-                  <annotationProcessorPaths>
-                    <path>
-                      <groupId>com.google.errorprone</groupId>
-                      <artifactId>error_prone_core</artifactId>
-                      <version>${errorprone.version}</version>
-                    </path>
-                    <path>
-                      <groupId>com.uber.nullaway</groupId>
-                      <artifactId>nullaway</artifactId>
-                      <version>${nullaway.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <loadfile property="unlinted.tests" srcFile="${maven.multiModuleProjectDirectory}/testing/unlinted-tests.txt">
+                      <filterchain>
+                        <striplinecomments>
+                          <comment value="#" />
+                        </striplinecomments>
+                        <prefixlines prefix="|" />
+                        <striplinebreaks />
+                      </filterchain>
+                    </loadfile>
+                  </target>
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(generated-sources/.*|src/test/java/(${unlinted.tests})) -XepDisableWarningsInGeneratedCode -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.ringkv -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -755,7 +776,6 @@
       <properties>
         <!-- A second JVM would overwrite the numbers of the first. -->
         <unit.forks>1</unit.forks>
-        <test.forks>1</test.forks>
       </properties>
       <build>
         <plugins>
@@ -869,7 +889,7 @@
       <id>process</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <process.groups>process &amp; !machine &amp; !load</process.groups>
+        <process.groups>process &amp; !machine</process.groups>
       </properties>
     </profile>
     <profile>
@@ -877,8 +897,7 @@
       <id>machine</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <process.groups>machine | load</process.groups>
-        <test.forks>1</test.forks>
+        <process.groups>machine</process.groups>
       </properties>
     </profile>
     <profile>
@@ -888,7 +907,6 @@
         <unit.skip>true</unit.skip>
         <process.skip>true</process.skip>
         <faults.skip>false</faults.skip>
-        <test.forks>1</test.forks>
         <test.timeout.s>5400</test.timeout.s>
       </properties>
     </profile>

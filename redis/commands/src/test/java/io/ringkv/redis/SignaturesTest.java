@@ -3,6 +3,8 @@ package io.ringkv.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import static java.util.Objects.requireNonNull;
+
 import io.ringkv.protocol.Invocation;
 import io.ringkv.redis.call.BlockTimeout;
 import io.ringkv.redis.call.ClientCall;
@@ -54,7 +56,7 @@ class SignaturesTest {
     @Test
     void a_signature_says_what_the_declaration_says() {
         for (Signature signature : Signatures.all()) {
-            Command command = RedisCommands.TABLE.named(signature.name());
+            Command command = requireNonNull(RedisCommands.TABLE.named(signature.name()));
             assertThat(signature)
                     .isEqualTo(new Signature(
                             command.name(),
@@ -78,7 +80,7 @@ class SignaturesTest {
     @ParameterizedTest
     @FieldSource("WAITING")
     void a_client_finds_the_timeout_that_the_server_finds(String line) throws RespException {
-        Invocation sent = ClientCall.request(words(line)).invocation();
+        Invocation sent = requireNonNull(ClientCall.request(words(line)).invocation());
 
         assertThat(ClientCall.blocks(sent)).isTrue();
         assertThat(ClientCall.blockMillis(sent))
@@ -124,6 +126,7 @@ class SignaturesTest {
             assertThat(sent).isNull();
             return;
         }
+        assertThat(sent).isNotNull();
         Args parsed = new Args(command, words);
         assertThat(properties(sent)).isEqualTo(properties(parsed));
         assertThat(ClientCall.blocks(sent)).as("%s blocks", sent).isEqualTo(parsed.blocks());
