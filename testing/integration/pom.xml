@@ -151,7 +151,6 @@
               <groups>${process.groups}</groups>
               <!-- A node collects garbage when it starts, which would pause the other servers in the test's JVM. -->
               <argLine>@{coverage.agent} ${test.jvm.args} ${test.jit} -XX:+DisableExplicitGC</argLine>
-              <forkCount>${test.forks}</forkCount>
               <redirectTestOutputToFile>true</redirectTestOutputToFile>
               <systemPropertyVariables>
                 <!-- Servers that live for seconds are never compiled twice. -->
@@ -173,7 +172,6 @@
                 <RINGKV_TEST_JAVA>${java.home}/bin/java</RINGKV_TEST_JAVA>
               </environmentVariables>
               <groups>${faults.groups}</groups>
-              <forkCount>${test.forks}</forkCount>
               <systemPropertyVariables>
                 <ringkv.server.java.opts>${server.heap} ${faults.jit}</ringkv.server.java.opts>
                 <ringkv.faults.seconds>${faults.seconds}</ringkv.faults.seconds>
