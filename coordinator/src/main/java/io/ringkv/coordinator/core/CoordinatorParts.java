@@ -161,7 +161,14 @@ final class CoordinatorParts {
                 group,
                 registration,
                 new Heartbeats(
-                        network, metadata, nodeStates, membership, proposals, probing, clock),
+                        network,
+                        metadata,
+                        nodeStates,
+                        membership,
+                        proposals,
+                        probing,
+                        clock,
+                        config.nodeTimeoutNanos()),
                 this::rebuilding);
         outbound.add(probing, forwarding, candidateCheck, formatUpgrade, enforcedUsers);
     }

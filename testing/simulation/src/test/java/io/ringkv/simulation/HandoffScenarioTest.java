@@ -136,6 +136,19 @@ class HandoffScenarioTest extends Scenario {
     }
 
     @Test
+    void a_stall_shorter_than_the_node_timeout_causes_no_failover() {
+        SimHost slow = replicas.get(0);
+        script.put(slow, KEY, "first");
+        long epoch = script.cluster().view().epoch();
+        script.cluster().hang(slow);
+        script.seconds(2);
+        script.cluster().resume(slow);
+        script.seconds(5);
+        assertThat(script.cluster().view().epoch()).isEqualTo(epoch);
+        assertThat(value()).isEqualTo("first");
+    }
+
+    @Test
     void primaries_move_away_from_a_full_disk_and_return_when_it_has_space() {
         SimHost full = replicas.get(0);
         script.cluster().core(full).diskFull(true);

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * of leader loses it, and the next heartbeats restore it. It is a hint, and safety never depends on it (rule M2).
  */
 public final class NodeStates {
-    private static final long STALLED_NANOS = 1_000_000_000L;
+
     private static final int FAILED_PINGS_LIMIT = 3;
 
     /** One node's soft state. */
@@ -50,8 +50,8 @@ public final class NodeStates {
         /** The reason that the node itself reported why it should not be a primary; null for none. */
         public @Nullable String unhealthyReason;
 
-        /** The time since the node last finished an event loop turn, according to its last pulse; in nanoseconds. */
-        public long turnAge;
+        /** Whether the node's event loop is stuck, most likely in a disk call, according to its last pulse. */
+        public boolean stalled;
 
         public boolean pingInFlight;
         public boolean reachableAtAddress;
@@ -67,11 +67,6 @@ public final class NodeStates {
             return connection >= 0 && incarnation == memberIncarnation;
         }
 
-        /** Whether the node's event loop is stuck, most likely in a disk call. */
-        public boolean stalled() {
-            return turnAge > STALLED_NANOS;
-        }
-
         /**
          * The number of successive failed pings before the node was admitted. A single one may only have come too
          * early.
@@ -85,7 +80,7 @@ public final class NodeStates {
 
         /** Whether the node should not be a primary if another node can. */
         public boolean isUnhealthy() {
-            return unhealthyReason != null || stalled() || failsPings();
+            return unhealthyReason != null || stalled || failsPings();
         }
 
         public @Nullable String notAdmittedReason;

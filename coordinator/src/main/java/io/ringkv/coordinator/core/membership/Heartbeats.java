@@ -25,6 +25,7 @@ public final class Heartbeats {
     private final Proposals proposals;
     private final Probing probing;
     private final WallClock clock;
+    private final long nodeTimeoutNanos;
 
     public Heartbeats(
             Network network,
@@ -33,7 +34,8 @@ public final class Heartbeats {
             Membership membership,
             Proposals proposals,
             Probing probing,
-            WallClock clock) {
+            WallClock clock,
+            long nodeTimeoutNanos) {
         this.network = network;
         this.metadata = metadata;
         this.nodeStates = nodeStates;
@@ -41,6 +43,7 @@ public final class Heartbeats {
         this.proposals = proposals;
         this.probing = probing;
         this.clock = clock;
+        this.nodeTimeoutNanos = nodeTimeoutNanos;
     }
 
     public void heartbeat(long now, long connection, long sequence, Request request) {
@@ -61,7 +64,8 @@ public final class Heartbeats {
         }
         node.lastHeartbeatAt = now;
         if (isPulse) {
-            node.turnAge = request.nanosOption(Option.TURN_AGE, 0);
+            // A slow sync or a garbage collection gets as much time as a silent process does.
+            node.stalled = request.nanosOption(Option.TURN_AGE, 0) > nodeTimeoutNanos;
             network.sendReply(connection, sequence, Reply.ok());
             return;
         }

@@ -124,7 +124,7 @@ public final class LeaderMaintenance {
         for (Member member : metadata.view().members()) {
             NodeStates.Node node = nodeStates.of(member.id());
             boolean isJoining = member.state() == MemberState.JOINING;
-            if ((member.isUp() || isJoining) && node.stalled() || isJoining && node.failsPings()) {
+            if ((member.isUp() || isJoining) && node.stalled || isJoining && node.failsPings()) {
                 propose.accept(() -> failOverIfStuck(member.id()));
             }
         }
@@ -134,7 +134,7 @@ public final class LeaderMaintenance {
         List<MetadataRecord> records = membership.failOverIfStuck(id);
         if (!records.isEmpty()) {
             journal.accept(id
-                    + (nodeStates.of(id).stalled()
+                    + (nodeStates.of(id).stalled
                             ? " is stuck, its disk may hang"
                             : " does not answer at its advertised address")
                     + ": others become primaries of its slots");

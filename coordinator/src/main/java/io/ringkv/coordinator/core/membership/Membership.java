@@ -248,7 +248,7 @@ public final class Membership {
      */
     List<MetadataRecord> failOverIfStuck(String id) {
         NodeStates.Node node = nodeStates.of(id);
-        return node.stalled() || node.failsPings()
+        return node.stalled || node.failsPings()
                 ? selector.failOverToHealthy(metadata.view(), id)
                 : List.of();
     }

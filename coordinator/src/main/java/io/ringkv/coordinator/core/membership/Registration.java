@@ -109,7 +109,7 @@ public final class Registration {
         node.unhealthyReason = null;
         node.notAdmittedReason = null;
         node.failedPings = 0;
-        node.turnAge = 0;
+        node.stalled = false;
         node.unconnectedPeers.forget();
         node.storeState = SuspectScope.of(request.option(Option.STORE));
         maintenance.registered(now.getAsLong());

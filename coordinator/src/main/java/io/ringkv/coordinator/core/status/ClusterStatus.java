@@ -117,7 +117,7 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
         if (member.isUp() && !isRegistered(member)) {
             return unregisteredText();
         }
-        if (node.stalled()) {
+        if (node.stalled) {
             return STALLED;
         }
         if (node.unhealthyReason != null) {

@@ -157,7 +157,7 @@ class PrimarySelectorTest {
         handOff("n1", 1, "n4", testSlot());
         cluster.nodeStates.of("n2").unhealthyReason = "leaving";
         handOff("n1", 1, "n2", testSlot());
-        cluster.nodeStates.of("n3").turnAge = 2_000_000_000L;
+        cluster.nodeStates.of("n3").stalled = true;
         handOff("n1", 1, "n3", testSlot());
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n1");
     }
@@ -183,10 +183,10 @@ class PrimarySelectorTest {
 
     @Test
     void the_slots_of_a_stalled_node_go_only_to_healthy_nodes() {
-        cluster.nodeStates.of("n2").turnAge = 2_000_000_000L;
+        cluster.nodeStates.of("n2").stalled = true;
         cluster.apply(selector.failOverToHealthy(cluster.view(), "n1"));
         assertThat(cluster.assignment(slot).primary()).isEqualTo("n3");
-        cluster.nodeStates.of("n1").turnAge = 2_000_000_000L;
+        cluster.nodeStates.of("n1").stalled = true;
         assertThat(selector.failOverToHealthy(cluster.view(), "n3"))
                 .allSatisfy(record -> assertThat(
                                 ((MetadataRecord.PrimariesChanged) record).newPrimaries())

@@ -38,7 +38,8 @@ class HeartbeatsTest {
             cluster.membership,
             proposals,
             probing,
-            () -> 1_700_000_000_000L);
+            () -> 1_700_000_000_000L,
+            3_000_000_000L);
 
     @BeforeEach
     void a_node_that_registered() {
@@ -109,12 +110,12 @@ class HeartbeatsTest {
     void a_pulse_reports_how_long_the_event_loop_is_stalled_and_changes_nothing_else() {
         sendHeartbeat(77, heartbeat(9).option(Option.SICK, "disk-full"));
         heartbeats.heartbeat(
-                99, 10, 0, heartbeat(9).option(Option.TURN_AGE, "1500ms").build());
+                99, 10, 0, heartbeat(9).option(Option.TURN_AGE, "3500ms").build());
         Reply reply = network.lastReplyOn(10);
         assertThat(reply.isOk()).isTrue();
         NodeStates.Node node = cluster.nodeStates.of("n9");
         assertThat(node.lastHeartbeatAt).isEqualTo(99);
-        assertThat(node.stalled()).isTrue();
+        assertThat(node.stalled).isTrue();
         assertThat(node.unhealthyReason).isEqualTo("disk-full");
     }
 
