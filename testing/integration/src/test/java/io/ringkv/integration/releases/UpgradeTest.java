@@ -79,6 +79,11 @@ class UpgradeTest {
                 new RealCluster.Options(Map.of(), List.of(), List.of("--shards=2"));
         try (RealCluster cluster = RealCluster.start(3, twoShards, machines)) {
             RealServer first = cluster.nodes().get(0);
+            upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
+            // Old and new nodes forward commands to each other. The table deletes all keys.
+            for (RealServer node : cluster.nodes().subList(0, 2)) {
+                RespTable.check(node.port(), "commands|collections", 2);
+            }
             Bank bank = new Bank(cluster.nodes());
             LargeCommandWriter collection = new LargeCommandWriter(cluster.nodes());
             try (collection) {
@@ -86,12 +91,7 @@ class UpgradeTest {
             }
             String backup;
             try (bank) {
-                upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
                 bank.awaitMore();
-                // Old and new nodes forward commands to each other.
-                for (RealServer node : cluster.nodes().subList(0, 2)) {
-                    RespTable.check(node.port(), "commands|collections", 2);
-                }
                 backup = Bank.backUp(cluster.dir(), first);
                 upgradeUnderLoad(cluster, machines, cluster.nodes().subList(1, 3));
                 bank.awaitMore();
