@@ -67,6 +67,7 @@ public final class Peer {
     private final String id;
     private long connection = -1;
     private boolean ready;
+    private boolean hasFailed;
     private String dataId = "";
     private long incarnation;
     private long lastReceivedAt;
@@ -119,6 +120,7 @@ public final class Peer {
 
     /** Resets the connection state and reports an unknown outcome to all pending requests. */
     void closed() {
+        hasFailed = true;
         connection = -1;
         ready = false;
         storeOverLimit.forget();
@@ -136,6 +138,11 @@ public final class Peer {
 
     public boolean ready() {
         return ready;
+    }
+
+    /** Whether a connection has failed, and no later one is open. The first attempt to connect is no failure. */
+    boolean isUnreachable() {
+        return hasFailed && !ready;
     }
 
     public String dataId() {

@@ -89,7 +89,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
     }
 
     /**
-     * Returns the comma-separated ids of the members that are UP but not connected; {@code *} if the list is too long
+     * Returns the comma-separated ids of the members that are UP but unreachable; {@code *} if the list is too long
      * for a line.
      */
     public String unconnected() {
@@ -97,7 +97,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
         for (Member member : views.view().members()) {
             boolean isMissing = member.isUp()
                     && !member.id().equals(config.id())
-                    && !of(member.id()).ready();
+                    && of(member.id()).isUnreachable();
             if (isMissing) {
                 ids.add(member.id());
             }

@@ -29,6 +29,9 @@ import java.util.function.LongSupplier;
  * small CONFIRM serves all reads of an event loop turn ({@link ConfirmRounds}).
  */
 public final class ReadConfirmation {
+    /** A value of this size takes no more memory than its request, so the limit on open requests bounds it. */
+    private static final int SMALL_VALUE_BYTES = 256;
+
     private static final class Read {
         final Operation operation;
         final Reply reply;
@@ -45,7 +48,7 @@ public final class ReadConfirmation {
             this.sequence = sequence;
             this.lastWrite = role.lastSequence();
             this.reply = reply;
-            this.bytes = reply.blockBytes();
+            this.bytes = bytesToHold(reply);
         }
 
         /**
@@ -157,7 +160,12 @@ public final class ReadConfirmation {
                         + " are needed; nothing was written. Bring its nodes back, then try again";
     }
 
-    /** Returns the bytes of the values in unconfirmed replies. */
+    /** Returns what a reply adds to {@link #heldBytes}. */
+    public static long bytesToHold(Reply reply) {
+        return reply.blockBytes() > SMALL_VALUE_BYTES ? reply.blockBytes() : 0;
+    }
+
+    /** Returns the bytes of the large values in unconfirmed replies. */
     public long heldBytes() {
         return heldBytes;
     }

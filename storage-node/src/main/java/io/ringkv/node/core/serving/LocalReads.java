@@ -85,7 +85,9 @@ final class LocalReads {
 
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
     void readAsPrimary(long now, Operation operation, PrimaryRole role) {
-        if (reads.heldBytes() > config.bounds().heldValuesBytes()) {
+        Row row = writes.newest(now, operation, role);
+        if (reads.heldBytes() > config.bounds().heldValuesBytes()
+                && mayReturnLargeValue(now, operation, row)) {
             admission.overloaded(operation, "too many large values are being read on this node");
             return;
         }
@@ -93,7 +95,6 @@ final class LocalReads {
         if (operation.level() == Operation.Level.ALL) {
             readRepairQueue.request(operation.slot());
         }
-        Row row = writes.newest(now, operation, role);
         hits += row != null && row.holdsKey() ? 1 : 0;
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
@@ -106,6 +107,13 @@ final class LocalReads {
                     Writes.sequenceToAwait(role, row),
                     readReply(now, operation, row));
         }
+    }
+
+    /** The size of a command's reply is not known before it runs. */
+    private boolean mayReturnLargeValue(long now, Operation operation, @Nullable Row row) {
+        return operation.verb() == Verb.CALL
+                || (operation.verb() != Verb.WATCH
+                        && ReadConfirmation.bytesToHold(readReply(now, operation, row)) > 0);
     }
 
     /** Replies with the slot's last log position, once that position is committed (rule G7). */

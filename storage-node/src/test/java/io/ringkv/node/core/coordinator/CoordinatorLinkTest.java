@@ -1,5 +1,7 @@
 package io.ringkv.node.core.coordinator;
 
+import static io.ringkv.node.core.TestViews.view;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedNode;
@@ -49,6 +51,17 @@ class CoordinatorLinkTest {
         node.seconds(0.6);
         node.coordinatorReplies(node.toCoordinator(Verb.HEARTBEAT), REDIRECT);
         assertThat(connectCount("c2:5000")).isEqualTo(1);
+    }
+
+    @Test
+    void a_peer_is_reported_as_unconnected_only_after_a_connection_to_it_has_failed() {
+        node.register(view(5, 5, "n1", "n1"));
+        node.seconds(0.6);
+        assertThat(node.toCoordinator(Verb.HEARTBEAT).has(Option.UNCONNECTED)).isFalse();
+        node.disconnect(node.to("n2"));
+        node.seconds(0.6);
+        assertThat(node.toCoordinator(Verb.HEARTBEAT).option(Option.UNCONNECTED))
+                .isEqualTo("n2");
     }
 
     @Test
