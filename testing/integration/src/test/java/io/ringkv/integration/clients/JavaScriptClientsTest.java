@@ -96,7 +96,9 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
             assertThat(browser.get()).isEqualTo("alice");
             String key = sessions().get(0);
             cluster.primaryOf(key).kill9();
-            assertThat(browser.get()).isEqualTo("alice");
+            assertThat(Await.result(
+                            "the application has found the new primary", TIMEOUT, browser::get))
+                    .isEqualTo("alice");
             browser.post("logout");
             assertThat(browser.get()).isEqualTo("nobody");
             assertThat(sessions()).isEmpty();
@@ -118,32 +120,30 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
         }
     }
 
-    /** An HTTP client that keeps cookies, and retries while the application returns an error. */
+    /** An HTTP client that keeps cookies. */
     private record Browser(HttpClient client, String port) {
         Browser(String port) {
             this(HttpClient.newBuilder().cookieHandler(new CookieManager()).build(), port);
         }
 
-        String get() {
+        String get() throws IOException, InterruptedException {
             return ask("", HttpRequest.newBuilder().GET());
         }
 
-        void post(String path) {
+        void post(String path) throws IOException, InterruptedException {
             ask(path, HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody()));
         }
 
-        private String ask(String path, HttpRequest.Builder request) {
+        private String ask(String path, HttpRequest.Builder request)
+                throws IOException, InterruptedException {
             HttpRequest built = request.uri(URI.create("http://127.0.0.1:" + port + "/" + path))
                     .timeout(TIMEOUT)
                     .build();
-            return Await.result("the application at /" + path, TIMEOUT, () -> {
-                HttpResponse<String> answer =
-                        client.send(built, HttpResponse.BodyHandlers.ofString());
-                if (answer.statusCode() != 200) {
-                    throw new IOException(answer.body());
-                }
-                return answer.body();
-            });
+            HttpResponse<String> answer = client.send(built, HttpResponse.BodyHandlers.ofString());
+            if (answer.statusCode() != 200) {
+                throw new IOException(answer.body());
+            }
+            return answer.body();
         }
     }
 }

@@ -83,7 +83,10 @@ class RedisProgramsTest extends SharedClusterTestBase {
             // that were read before the kill must survive.
             Await.until("every put has arrived", TIMEOUT, () -> allCached(books, authors));
             node.kill9();
-            assertThat(allCached(books, authors)).isTrue();
+            Await.until(
+                    "the client has found a live node for every key",
+                    TIMEOUT,
+                    () -> allCached(books, authors));
             books.evictIfPresent("book7");
             assertThat(cached(books, "book7")).isNull();
             assertThat(cached(books, "book8")).isEqualTo("text8");
@@ -104,7 +107,7 @@ class RedisProgramsTest extends SharedClusterTestBase {
     }
 
     private static String cached(Cache cache, String key) {
-        return Await.result("the value of " + key, TIMEOUT, () -> cache.get(key, String.class));
+        return cache.get(key, String.class);
     }
 
     @Test

@@ -104,13 +104,7 @@ class AnyEntryPointTest {
         RealServer joined = node("n4", Tool.freePort(), cluster, seed);
         awaitUp("n4");
         Tool.Result status = Tool.run(
-                cluster.dir(),
-                "",
-                Tool.KV,
-                "rebalance",
-                "status",
-                "--timeout=60s",
-                "--server=" + addressOf(joined));
+                cluster.dir(), "", Tool.KV, "rebalance", "status", "--server=" + addressOf(joined));
         assertThat(status.exitCode()).as("%s", status).isZero();
         joined.kill9();
         seed.kill9();

@@ -199,7 +199,6 @@ class CoordinatorGroupTest {
                 "drain",
                 "n1",
                 "--no-wait",
-                "--timeout=60s",
                 "--server=127.0.0.1:" + follower.port());
         awaitNodeState(leader(), cluster.nodes().get(0), "DRAINING");
         assertReply(follower, "LIST_COORDINATORS", reply -> reply.items().size() == 3);
@@ -340,7 +339,6 @@ class CoordinatorGroupTest {
                 "coordinators",
                 "remove",
                 removed.name(),
-                "--timeout=60s",
                 "--server=127.0.0.1:" + leader().port());
         removed.start();
         removed.awaitExit(TIMEOUT);

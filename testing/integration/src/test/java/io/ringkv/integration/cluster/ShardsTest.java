@@ -53,7 +53,7 @@ class ShardsTest {
     }
 
     private static Tool.Result kv(String... words) {
-        List<String> all = new ArrayList<>(List.of("--server=" + node.address(), "--timeout=60s"));
+        List<String> all = new ArrayList<>(List.of("--server=" + node.address()));
         all.addAll(List.of(words));
         return Tool.kv(cluster.dir(), "", all);
     }
@@ -180,14 +180,7 @@ class ShardsTest {
                 .assertSucceeded();
         assertThat(nodes.out().lines()).hasSize(3);
         Tool.Result backup = Tool.run(
-                        cluster.dir(),
-                        "",
-                        released,
-                        server,
-                        "--timeout=60s",
-                        "backup",
-                        "create",
-                        "backups")
+                        cluster.dir(), "", released, server, "backup", "create", "backups")
                 .assertSucceeded();
         assertThat(backup.err()).contains("saved " + KEYS + " keys");
     }

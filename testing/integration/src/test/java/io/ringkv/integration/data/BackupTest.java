@@ -115,14 +115,8 @@ class BackupTest {
             }
             AtomicBoolean stop = new AtomicBoolean();
             CompletableFuture<Void> counting = writeSequence(client, stop);
-            Tool.Result created = Tool.kv(
-                    dir,
-                    address(cluster),
-                    "",
-                    "backup",
-                    "create",
-                    dir + "/backups",
-                    "--timeout=60s");
+            Tool.Result created =
+                    Tool.kv(dir, address(cluster), "", "backup", "create", dir + "/backups");
             stop.set(true);
             counting.join();
             assertThat(created.exitCode()).as(created.err()).isZero();
@@ -140,8 +134,7 @@ class BackupTest {
                 Map.of(), List.of(), List.of("--max-value-bytes=" + Limits.VALUE_BYTES_CEILING));
         try (RealCluster cluster = RealCluster.embedded(1, large);
                 RingKvClient client = RingKvClient.connect(address(cluster))) {
-            Tool.Result restored = Tool.kv(
-                    dir, address(cluster), "", "backup", "restore", backup, "--timeout=60s");
+            Tool.Result restored = Tool.kv(dir, address(cluster), "", "backup", "restore", backup);
             assertThat(restored.exitCode()).as(restored.err()).isZero();
             assertThat(number(client, "first") - number(client, "second")).isBetween(0, 1);
             assertThat(client.get("key0").join().orElseThrow().version().term())
@@ -157,15 +150,7 @@ class BackupTest {
 
             client.put("extra", "x", LONG_TIMEOUT).join();
             Tool.Result again = Tool.kv(
-                    dir,
-                    address(cluster),
-                    "",
-                    "backup",
-                    "restore",
-                    backup,
-                    "--replace",
-                    "--users",
-                    "--timeout=60s");
+                    dir, address(cluster), "", "backup", "restore", backup, "--replace", "--users");
             assertThat(again.exitCode()).as(again.err()).isEqualTo(9);
             assertThat(again.err()).contains("restored 2 users", "differ");
             assertLargestValueIsBackedUp(client, address(cluster));

@@ -99,16 +99,16 @@ class CollectionToolsTest extends SharedClusterTestBase {
                 .toArray());
         AtomicBoolean stop = new AtomicBoolean();
         CompletableFuture<Void> writes = CompletableFuture.runAsync(() -> turnQueue(stop));
-        Tool.Result created = kv("", "backup", "create", dir + "/backups", "--timeout=60s");
+        Tool.Result created = kv("", "backup", "create", dir + "/backups");
         stop.set(true);
         writes.join();
         String backup = out(created).strip();
 
         keys.call("FLUSHALL");
-        out(kv("", "backup", "restore", backup, "--timeout=60s"));
+        out(kv("", "backup", "restore", backup));
         keys.call("LTRIM", "queue", 0, 10);
         keys.call("SET", "stream1", "another type");
-        out(kv("", "backup", "restore", backup, "--replace", "--timeout=60s"));
+        out(kv("", "backup", "restore", backup, "--replace"));
 
         List<?> queue = keys.list("LRANGE", "queue", 0, -1);
         long first = Long.parseLong(queue.get(0).toString());
@@ -129,8 +129,7 @@ class CollectionToolsTest extends SharedClusterTestBase {
         if (!Files.exists(kv)) {
             Release.V0_2_0.install(dir.resolve("old"));
         }
-        List<String> command =
-                new ArrayList<>(List.of(kv.toString(), "--server=" + address(), "--timeout=60s"));
+        List<String> command = new ArrayList<>(List.of(kv.toString(), "--server=" + address()));
         command.addAll(List.of(words));
         return Tool.run(dir, "", Tool.TIMEOUT, command);
     }
@@ -139,12 +138,12 @@ class CollectionToolsTest extends SharedClusterTestBase {
     void an_export_is_loaded_again_and_a_format_without_collections_fails() throws IOException {
         keys.fill();
         Map<String, String> expected = keys.content();
-        String jsonl = out(kv("", "export", "--timeout=60s"));
+        String jsonl = out(kv("", "export"));
         Tool.runOrFail(
                 dir,
                 "sh",
                 "-c",
-                "\"$0\" export --format=resp --timeout=60s --server=$1 > all.resp",
+                "\"$0\" export --format=resp --server=$1 > all.resp",
                 Tool.KV,
                 address());
         Tool.Result csv = kv("", "export", "--format=csv");
@@ -155,12 +154,12 @@ class CollectionToolsTest extends SharedClusterTestBase {
                 .isEqualTo("string value\n");
 
         keys.call("FLUSHALL");
-        Tool.Result loaded = kv(jsonl, "load", "-", "--format=jsonl", "--timeout=60s");
+        Tool.Result loaded = kv(jsonl, "load", "-", "--format=jsonl");
         assertThat(loaded.err()).contains("loaded " + expected.size() + " keys");
         assertThat(keys.content()).isEqualTo(expected);
 
         keys.call("LPUSH", "long elements", "extra");
-        out(kv("", "load", dir + "/all.resp", "--timeout=60s"));
+        out(kv("", "load", dir + "/all.resp"));
         assertThat(keys.content()).isEqualTo(expected);
     }
 

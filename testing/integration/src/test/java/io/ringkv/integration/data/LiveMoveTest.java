@@ -77,13 +77,7 @@ class LiveMoveTest extends SharedClusterTestBase {
 
     private Process start(String address, String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                Tool.KV,
-                "--server=" + node.address(),
-                "--timeout=60s",
-                "load",
-                "--from-redis",
-                address,
-                "--live"));
+                Tool.KV, "--server=" + node.address(), "load", "--from-redis", address, "--live"));
         command.addAll(List.of(options));
         ProcessBuilder builder = Tool.builder(dir, command)
                 .redirectErrorStream(true)
@@ -235,7 +229,6 @@ class LiveMoveTest extends SharedClusterTestBase {
                 node.address(),
                 "",
                 "load",
-                "--timeout=60s",
                 "--final",
                 "--from-redis",
                 servers.get(2).address());

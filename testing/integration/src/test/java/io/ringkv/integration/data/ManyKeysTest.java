@@ -36,9 +36,7 @@ class ManyKeysTest extends SharedClusterTestBase {
         return Tool.kv(
                 cluster.dir(),
                 "",
-                Stream.concat(
-                                Stream.of("--server=127.0.0.1:" + node.port(), "--timeout=60s"),
-                                Stream.of(arguments))
+                Stream.concat(Stream.of("--server=127.0.0.1:" + node.port()), Stream.of(arguments))
                         .toList());
     }
 
@@ -87,8 +85,8 @@ class ManyKeysTest extends SharedClusterTestBase {
 
     private static Path export(String format, String name) {
         Path file = cluster.dir().resolve(name + format);
-        String command = "\"$0\" export --timeout=60s --server 127.0.0.1:" + node.port()
-                + " --format=" + format + " > " + file;
+        String command = "\"$0\" export --server 127.0.0.1:" + node.port() + " --format=" + format
+                + " > " + file;
         Tool.Result export = Tool.run(cluster.dir(), "", "sh", "-c", command, Tool.KV);
         assertThat(export.err()).contains("exported 4 keys");
         return file;

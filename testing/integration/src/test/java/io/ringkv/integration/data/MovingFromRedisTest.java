@@ -169,7 +169,7 @@ class MovingFromRedisTest extends SharedClusterTestBase {
                 SeededCollections target = new SeededCollections(node.port(), 7)) {
             source.fill();
             target.call("SET", "stream1", "another type");
-            Tool.Result copied = intoDatabase(7, from, "--timeout=60s");
+            Tool.Result copied = intoDatabase(7, from);
             assertThat(copied.err()).contains("type: 1", "pass 2: wrote 0 keys");
             assertThat(target.content()).isEqualTo(source.content());
 
@@ -177,7 +177,7 @@ class MovingFromRedisTest extends SharedClusterTestBase {
             source.call("XACK", "stream30", "workers", "2-1");
             source.call("DEL", "emptied");
             source.call("SET", "never used", "a string now");
-            Tool.Result last = intoDatabase(7, from, "--final", "--output=json", "--timeout=60s");
+            Tool.Result last = intoDatabase(7, from, "--final", "--output=json");
             assertThat(last.err())
                     .contains("pass 1: wrote 3 keys that differed (type: 1, value: 2)");
             assertThat(last.out()).contains("\"result\":\"equal\"", "\"deleted\":1");

@@ -52,8 +52,7 @@ class RdbFilesTest extends SharedClusterTestBase {
                 "",
                 "sh",
                 "-c",
-                "kv() { " + Tool.KV + " --server=" + node.address() + " --timeout=60s \"$@\"; }; "
-                        + command);
+                "kv() { " + Tool.KV + " --server=" + node.address() + " \"$@\"; }; " + command);
     }
 
     private Path save(RealRedis redis) throws IOException {
@@ -146,14 +145,7 @@ class RdbFilesTest extends SharedClusterTestBase {
                 SeededCollections target = new SeededCollections(node.port(), 0)) {
             source.call("FUNCTION", "LOAD", LIBRARY);
             Tool.Result copied = Tool.kv(
-                    dir,
-                    node.address(),
-                    "",
-                    "load",
-                    "--timeout=60s",
-                    "--final",
-                    "--from-redis",
-                    redis.address());
+                    dir, node.address(), "", "load", "--final", "--from-redis", redis.address());
             assertThat(copied.exitCode()).as(copied.err()).isZero();
             assertThat(target.call("FCALL", "answer", 0)).hasToString("42");
         }

@@ -1,5 +1,7 @@
 package io.ringkv.integration.faults;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
@@ -23,7 +25,7 @@ import java.util.function.Consumer;
 class ChaosTest extends FaultTestBase {
     private static final int NODES = 9;
     private static final int FAULTS = 20;
-    private static final String REPLICAS = "5";
+    private static final int REPLICAS = 5;
     private static final double BETWEEN_SECONDS = 5;
 
     private final Random random = new Random(1);
@@ -77,9 +79,13 @@ class ChaosTest extends FaultTestBase {
     /** With five replicas, two nodes may fail at once. */
     private void useFiveReplicas() throws IOException {
         try (Wire wire = cluster.coordinator().wire()) {
-            wire.call("SET_REPLICAS " + REPLICAS);
+            assertThat(wire.call("SET_REPLICAS " + REPLICAS).isOk()).isTrue();
         }
-        Await.until("each slot has five replicas", Duration.ofSeconds(60), cluster::isBalanced);
+        Await.until(
+                "each slot has five replicas",
+                Duration.ofSeconds(60),
+                () -> cluster.assignments().allMatch(slots -> slots.voters().size() == REPLICAS));
+        cluster.awaitHealthy();
     }
 
     /** Each node stores only some of the slots, so the nodes compare their replicas with {@code kv verify}. */

@@ -96,7 +96,8 @@ class CoordinatorsTest extends FaultTestBase {
                     holdUntilDeadline();
                     assertThat(newNode.server().logText()).contains("no coordinator answers at");
                     try (Wire wire = newNode.server().wire()) {
-                        assertThat(wire.call("PUT k v").text()).contains("has not joined");
+                        assertThat(wire.call("PUT k v").text())
+                                .contains("from a coordinator yet; nothing was applied");
                     }
                     cluster.coordinators().forEach(RealServer::start);
                     RealServer leader = leader();

@@ -46,6 +46,7 @@ class FlippedBitTest {
             RealServer damaged = cluster.nodes().get(0);
             StoreFiles files = new StoreFiles(cluster, damaged);
             assertThat(failures(0, WRITES / 2, write)).as("failed puts").isZero();
+            damaged.expectFailure();
             StoreFiles.flipABitInTheMiddle(files.largest(StoreFiles.TABLE));
             assertThat(failures(WRITES / 2, WRITES, write)).as("failed puts").isZero();
 

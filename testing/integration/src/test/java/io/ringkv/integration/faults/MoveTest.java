@@ -48,6 +48,7 @@ class MoveTest extends FaultTestBase {
             ExtraNode extra = ExtraNode.join(cluster);
             Move filling = new Move(cluster, node(0), extra.server());
             killAtEachStep(filling, filling.target(), filling.source(), cluster.coordinator());
+            load.slowDown();
             extra.awaitAllSlots();
             extra.drain();
             Move emptying = new Move(cluster, extra.server(), node(0));
@@ -66,6 +67,7 @@ class MoveTest extends FaultTestBase {
             extra.server().pause();
             hold(LONGER_THAN_NODE_TIMEOUT_SECONDS);
             extra.server().resume();
+            load.slowDown();
             extra.awaitAllSlots();
             extra.drainAndRemove();
         });
@@ -82,6 +84,7 @@ class MoveTest extends FaultTestBase {
             hold(LONGER_THAN_NODE_TIMEOUT_SECONDS);
             assertThat(network.dropped()).as("packets dropped").isPositive();
             network.heal();
+            load.slowDown();
             extra.awaitAllSlots();
             extra.drainAndRemove();
         });

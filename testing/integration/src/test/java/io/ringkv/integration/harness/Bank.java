@@ -50,10 +50,8 @@ public final class Bank implements AutoCloseable {
     }
 
     private static String backup(Path dir, RealServer node, String action, String path) {
-        Tool.Result result = Tool.kv(
-                dir,
-                "",
-                List.of("--server=" + node.address(), "backup", action, path, "--timeout=60s"));
+        Tool.Result result =
+                Tool.kv(dir, "", List.of("--server=" + node.address(), "backup", action, path));
         assertThat(result.exitCode()).as(result.err()).isZero();
         return result.out().strip();
     }

@@ -10,7 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The faults that a test has injected into one cluster. A fault lasts until the test has seen the cluster healthy again.
@@ -19,7 +21,7 @@ import java.util.regex.Pattern;
 public final class InjectedFaults {
     /** What the leading coordinator logs when it takes a node's slots away without being asked. */
     private static final Pattern FAILOVER = Pattern.compile(
-            "(\\S+) (is DOWN: .*|(is stuck|does not answer|has no connection).*: others become primaries)");
+            "(\\S+) (?:is DOWN: |(?:is stuck|does not answer|has no connection to (.*)).*: others become primaries)");
 
     private static final int REPORTED_MAX = 20;
 
@@ -60,13 +62,22 @@ public final class InjectedFaults {
         // The last line may be incomplete.
         List<String> lines = log.substring(0, log.lastIndexOf('\n') + 1).lines().toList();
         for (String line : lines.subList(linesRead.getOrDefault(coordinator, 0), lines.size())) {
-            if (FAILOVER.matcher(line)
-                    .results()
-                    .anyMatch(found -> !failing.contains(Shards.nodeOf(found.group(1))))) {
+            if (!FAILOVER.matcher(line).results().allMatch(this::isExplained)) {
                 report(line);
             }
         }
         linesRead.put(coordinator, lines.size());
+    }
+
+    /** A healthy node loses its primaries too if all the peers that it cannot reach are failing. */
+    private boolean isExplained(MatchResult failover) {
+        String peers = failover.group(2);
+        return isFailing(failover.group(1))
+                || (peers != null && Stream.of(peers.split(", ")).allMatch(this::isFailing));
+    }
+
+    private boolean isFailing(String member) {
+        return failing.contains(Shards.nodeOf(member));
     }
 
     private void report(String event) {

@@ -2,6 +2,7 @@ package io.ringkv.integration.harness;
 
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import javax.net.SocketFactory;
 
@@ -370,10 +372,15 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private boolean isSettled() throws IOException {
+        return assignments()
+                .allMatch(one -> one.primary().equals(one.voters().get(0).node()));
+    }
+
+    /** Returns the primaries and replica sets in the coordinator's view. */
+    public Stream<Assignment> assignments() throws IOException {
         try (Wire wire = coordinator().wire()) {
             return ViewCodec.decode(wire.call("GET_VIEW").block()).assignedSlots().stream()
-                    .map(View.AssignedSlots::assignment)
-                    .allMatch(one -> one.primary().equals(one.voters().get(0).node()));
+                    .map(View.AssignedSlots::assignment);
         }
     }
 

@@ -83,7 +83,10 @@ class MemoryBudgetTest {
                     wire.send(RespWire.command(List.of("SET", key, value)));
                 }
                 for (String key : sent) {
-                    if (wire.readReply().equals("+OK\r\n")) {
+                    String reply = wire.readReply();
+                    assertThat(reply)
+                            .matches("(?s)(\\+OK|-TRYAGAIN .*(memory|large values|lagging|MB)).*");
+                    if (reply.equals("+OK\r\n")) {
                         unwritten.remove(key);
                     }
                 }

@@ -122,7 +122,6 @@ class ClusterChangesTest {
         List<RealServer> coordinators = cluster.coordinators();
         List<String> line = new ArrayList<>(List.of(words));
         line.add("--server=" + coordinators.get(coordinators.size() - 1).address());
-        line.add("--timeout=60s");
         Tool.Result result = Tool.kv(cluster.dir(), "", line);
         assertThat(result.exitCode()).as("%s: %s", line, result).isZero();
         return result.out();

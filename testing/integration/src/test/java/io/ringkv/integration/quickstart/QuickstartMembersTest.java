@@ -134,7 +134,7 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.Result start = quickstart("start", "--nodes", "1", "--base-port", port);
         assertThat(start.exitCode()).as(start.out() + start.err()).isZero();
         String server = "--server=127.0.0.1:" + port;
-        Tool.runOrFail(dir, Tool.KV, "put", "k", "v", server, "--timeout=60s");
+        Tool.runOrFail(dir, Tool.KV, "put", "k", "v", server);
         long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
         Await.until(
@@ -148,8 +148,6 @@ class QuickstartMembersTest extends QuickstartTestBase {
         Tool.Result again = quickstart("start");
         assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
         assertThat(again.out()).contains("started with --rebuild");
-        assertThat(Tool.run(dir, "", Tool.KV, "get", "k", server, "--timeout=60s")
-                        .out())
-                .isEqualTo("v");
+        assertThat(Tool.run(dir, "", Tool.KV, "get", "k", server).out()).isEqualTo("v");
     }
 }

@@ -101,11 +101,10 @@ class QuickstartTest extends QuickstartTestBase {
         assertThat(processes(status())).hasSize(2).allMatch(QuickstartTestBase::isRunning);
 
         String server = "127.0.0.1:" + port;
-        assertThat(Tool.kv(dir, server, "", "put", "k", "v", "--timeout=60s").exitCode())
-                .isZero();
+        assertThat(Tool.kv(dir, server, "", "put", "k", "v").exitCode()).isZero();
         long coordinator = processes(status()).get(0);
         ProcessHandle.of(coordinator).ifPresent(ProcessHandle::destroyForcibly);
-        assertThat(Tool.kv(dir, server, "", "get", "k", "--timeout=60s").out())
+        assertThat(Tool.kv(dir, server, "", "get", "k").out())
                 .as("a command falls back to the node that the previous command discovered")
                 .isEqualTo("v");
     }

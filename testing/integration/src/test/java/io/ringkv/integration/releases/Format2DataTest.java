@@ -48,8 +48,7 @@ class Format2DataTest {
                 RespWire wire = new RespWire(cluster.nodes().get(0).port())) {
             Tool.Result verified = kv(cluster, "backup", "verify", backup.toString());
             assertThat(verified.exitCode()).as(verified.err()).isZero();
-            Tool.Result restored =
-                    kv(cluster, "backup", "restore", backup.toString(), "--users", "--timeout=60s");
+            Tool.Result restored = kv(cluster, "backup", "restore", backup.toString(), "--users");
             assertThat(restored.exitCode()).as(restored.err()).isZero();
             ReleasedData.assertHasStrings(wire, ReleasedData.OTHER_STRINGS);
         }

@@ -31,10 +31,7 @@ class ChannelPermissionsTest {
     private static RespWire logIn(String user, String rules) throws IOException {
         setUser(user + " on nopass " + rules);
         RespWire wire = new RespWire(KV.get().port(), Tool.TIMEOUT);
-        Await.until(
-                "the user can log in",
-                Tool.TIMEOUT,
-                () -> wire.call("AUTH", user, "any").equals("+OK\r\n"));
+        assertThat(wire.call("AUTH", user, "any")).isEqualTo("+OK\r\n");
         return wire;
     }
 

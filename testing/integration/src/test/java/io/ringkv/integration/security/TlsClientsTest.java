@@ -136,7 +136,6 @@ class TlsClientsTest {
                 "--keys=300",
                 // Some are longer than a TLS record. Java encrypts slowly at first.
                 "--value-bytes=1..20000",
-                "--timeout=60s",
                 "--connections=6",
                 "--pipeline=4");
         assertThat(result.exitCode()).as(result.err()).isZero();

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Tests users and their permissions on a real cluster, over each of its protocols. */
 @Tag("process")
 class UsersTest {
-    /** Checking a password takes seconds on a busy machine without the optimizing compiler. */
+    /** Checking a password takes seconds without the optimizing compiler. */
     private static final int TIMEOUT_MILLIS = 60_000;
 
     private static RealCluster cluster;
@@ -94,7 +94,6 @@ class UsersTest {
                 "s3cret",
                 Tool.KV,
                 "--server=" + node.address(),
-                "--timeout=60s",
                 "export",
                 "app:",
                 "--after=a",

@@ -51,7 +51,7 @@ class BenchTest extends SharedClusterTestBase {
 
     private static String[] asAdmin(String... words) {
         List<String> all = new ArrayList<>(Arrays.asList(words));
-        all.addAll(1, List.of("--user=admin", "--password-file=" + password, "--timeout=60s"));
+        all.addAll(1, List.of("--user=admin", "--password-file=" + password));
         return all.toArray(String[]::new);
     }
 

@@ -55,8 +55,8 @@ class ShellInPipesTest {
                             List.of(
                                     "sh",
                                     "-c",
-                                    "exec " + Tool.INTERRUPTIBLE
-                                            + " \"$0\" put k v --timeout=60s --server " + server,
+                                    "exec " + Tool.INTERRUPTIBLE + " \"$0\" put k v --server "
+                                            + server,
                                     Tool.KV))
                     .start();
             Await.until("the JVM has started", Tool.TIMEOUT, () -> java(get).isPresent());

@@ -244,7 +244,7 @@ class ShellInTerminalTest implements ShellScreenCases {
     @Test
     void withoutItsCoordinatorAClusterIsNotUnreachable() throws Exception {
         String coordinatorAddress = "127.0.0.1:" + cluster.coordinator().port();
-        // The shell's discovery of the nodes at startup fails, as it may on a busy machine.
+        // The shell's discovery of the nodes at startup fails.
         cluster.coordinator().stop(Tool.TIMEOUT);
         try (Terminal terminal =
                 new Terminal(cluster.dir(), "'" + Tool.KV + "' --server " + coordinatorAddress)) {
