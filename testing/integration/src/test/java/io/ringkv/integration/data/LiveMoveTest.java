@@ -63,6 +63,7 @@ class LiveMoveTest extends SharedClusterTestBase {
         for (RealRedis server : servers) {
             server.close();
         }
+        cluster.restore();
         try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
             assertThat(wire.call("FLUSHALL")).isEqualTo("+OK\r\n");
         }
@@ -105,6 +106,7 @@ class LiveMoveTest extends SharedClusterTestBase {
     }
 
     private int pressEnter(Process load) throws IOException, InterruptedException {
+        assertThat(load.isAlive()).as(output()).isTrue();
         load.getOutputStream().write('\n');
         load.getOutputStream().flush();
         return exitCode(load);

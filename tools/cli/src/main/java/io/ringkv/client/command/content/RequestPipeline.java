@@ -57,7 +57,8 @@ public final class RequestPipeline {
         }
         inFlightBytes += request.valueBytes();
         Duration requestTimeout = LargeValues.timeout(timeout, inFlightBytes);
-        inFlight.add(new Sent(client.request(request, requestTimeout), request.valueBytes(), keys));
+        inFlight.add(new Sent(
+                LoadRequests.send(client, request, requestTimeout), request.valueBytes(), keys));
         inFlightKeys.addAll(keys);
         while (isBarrier
                 ? !inFlight.isEmpty()

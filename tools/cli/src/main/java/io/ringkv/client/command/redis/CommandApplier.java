@@ -2,6 +2,7 @@ package io.ringkv.client.command.redis;
 
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
+import io.ringkv.client.command.content.LoadRequests;
 import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
@@ -204,7 +205,8 @@ final class CommandApplier {
     /** Returns once all commands so far are applied. */
     void flush() {
         List<CompletableFuture<Reply>> replies = round.stream()
-                .map(batch -> client.database(batch.database).request(batch.request(), timeout))
+                .map(batch -> LoadRequests.send(
+                        client.database(batch.database), batch.request(), timeout))
                 .toList();
         for (int i = 0; i < round.size(); i++) {
             Batch batch = round.get(i);

@@ -1,0 +1,42 @@
+package io.ringkv.client.command.content;
+
+import io.ringkv.client.RingKvClient;
+import io.ringkv.client.UnknownOutcomeException;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Sends the writes of a load so that a failover does not end it. The library retries a write to a key under its request
+ * id. Flushes and changes of function libraries have no such id, but a load may repeat them, because it sends nothing else
+ * while one is in flight.
+ */
+public final class LoadRequests {
+    private static final int RETRIES_MAX = 3;
+
+    private LoadRequests() {}
+
+    public static CompletableFuture<Reply> send(
+            RingKvClient client, Request request, Duration timeout) {
+        CompletableFuture<Reply> reply = client.request(request, timeout);
+        for (int retry = 0; retry < RETRIES_MAX && isRepeatable(request); retry++) {
+            reply = reply.exceptionallyCompose(failure -> isUnknownOutcome(failure)
+                    ? client.request(request, timeout)
+                    : CompletableFuture.failedFuture(failure));
+        }
+        return reply;
+    }
+
+    private static boolean isRepeatable(Request request) {
+        return !request.hasKey()
+                && (request.name().startsWith("FLUSH") || request.name().startsWith("FUNCTION"));
+    }
+
+    private static boolean isUnknownOutcome(Throwable failure) {
+        return (failure instanceof CompletionException ? failure.getCause() : failure)
+                instanceof UnknownOutcomeException;
+    }
+}
