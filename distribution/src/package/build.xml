@@ -4,7 +4,7 @@
 <project name="ringkv-packages" default="packages">
   <property name="name" value="ringkv-${version}"/>
   <!-- Also the source files that documents link to. -->
-  <property name="docs" value="README.md,QUICKREF.md,ARCHITECTURE.md,CONTRIBUTING.md,CHANGELOG.md,LICENSE,docs/**/*.md,docs/images/*,docs/examples/src/**,docs/examples/connect/**,server/grpc/src/main/protobuf/**"/>
+  <property name="docs" value="README.md,QUICKREF.md,ARCHITECTURE.md,CONTRIBUTING.md,CHANGELOG.md,LICENSE,docs/**/*.md,docs/images/*,docs/examples/src/**,server/grpc/src/main/protobuf/**"/>
 
   <!-- The jars of one platform: all, and RocksDB's with the native libraries that match. -->
   <macrodef name="collect">
