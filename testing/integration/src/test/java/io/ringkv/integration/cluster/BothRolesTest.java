@@ -3,6 +3,7 @@ package io.ringkv.integration.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.InjectedFaults;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
@@ -33,6 +34,7 @@ class BothRolesTest {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);
 
     private final List<RealServer> servers = new ArrayList<>();
+    private final InjectedFaults faults = new InjectedFaults();
     private Path dir;
     private List<String> embedded = List.of();
 
@@ -43,8 +45,12 @@ class BothRolesTest {
 
     @AfterEach
     void end() throws IOException {
-        RealServer.abort(servers);
-        Tool.delete(dir);
+        try {
+            faults.assertNoOthers(servers);
+        } finally {
+            RealServer.abort(servers);
+            Tool.delete(dir);
+        }
     }
 
     private RealServer server(String id, int port, String... more) {
@@ -52,7 +58,7 @@ class BothRolesTest {
                 new ArrayList<>(List.of(Tool.KV, "server", "--id=" + id, "--port=" + port));
         command.addAll(Arrays.asList(more));
         RealServer server = new RealServer(id, port, dir, command).embedded(embedded.contains(id));
-        servers.add(server);
+        servers.add(faults.observe(server));
         server.start();
         return server;
     }
@@ -85,6 +91,8 @@ class BothRolesTest {
                 () -> servers.stream()
                         .filter(RealServer::isRunning)
                         .allMatch(one -> isHealthy(replyText(one, "STATUS"), nodes)));
+        faults.assertNoOthers(servers);
+        faults.end();
     }
 
     private static boolean isHealthy(String status, int nodes) {
@@ -165,9 +173,12 @@ class BothRolesTest {
 
         for (String[] more : new String[][] {{}, {peers}}) {
             assertThat(first.stop(TIMEOUT)).isZero();
-            Files.delete(first.log());
+            int logged = first.logText().length();
             first.start(more);
-            Await.until("s1 starts", TIMEOUT, () -> first.logText().contains("ready server"));
+            Await.until(
+                    "s1 starts",
+                    TIMEOUT,
+                    () -> first.logText().indexOf("ready server", logged) >= 0);
         }
     }
 
@@ -226,6 +237,7 @@ class BothRolesTest {
         assertThat(refused.exitCode()).isNotZero();
         run("set-replicas", "1");
         run("drain", "s2");
+        servers.get(1).expectFailure();
         run("coordinators", "remove", "s2");
         servers.get(1).awaitExit(TIMEOUT);
         assertThat(servers.get(1).logText()).contains("kv server: ", "have removed this one");

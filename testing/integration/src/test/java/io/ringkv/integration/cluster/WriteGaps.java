@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  * acknowledgement.
  */
 final class WriteGaps implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofMillis(400);
+
     private static final long PAUSE_NANOS = 1_000_000L;
 
     private final List<Thread> threads = new ArrayList<>();
@@ -42,19 +42,24 @@ final class WriteGaps implements AutoCloseable {
     private void write(String key, RealServer node, AtomicLong count) {
         long last = System.nanoTime();
         while (!stopped.get()) {
-            try (Wire wire = node.wire(TIMEOUT)) {
+            long sentAt = System.nanoTime();
+            try (Wire wire = node.wire()) {
                 while (!stopped.get()) {
-                    Reply reply = wire.call("PUT --timeout=300ms " + key + " " + count);
+                    sentAt = System.nanoTime();
+                    Reply reply = wire.call("PUT " + key + " " + count);
                     if (reply.isOk()) {
                         long now = System.nanoTime();
                         long gap = now - last;
                         longestNanos.accumulateAndGet(gap, Math::max);
                         last = now;
                         count.incrementAndGet();
+                    } else {
+                        node.faults().clientError(sentAt, reply.toString());
                     }
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             } catch (IOException e) {
+                node.faults().clientError(sentAt, e.toString());
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }

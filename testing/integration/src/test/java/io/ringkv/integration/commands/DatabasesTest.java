@@ -73,7 +73,8 @@ class DatabasesTest extends SharedClusterTestBase {
             Await.until(
                     "the next primary serves",
                     Tool.TIMEOUT,
-                    () -> three.call("DBSIZE").equals(":" + KEYS + "\r\n"));
+                    () -> !three.call("DBSIZE").startsWith("-"));
+            assertThat(three.call("DBSIZE")).isEqualTo(":" + KEYS + "\r\n");
             assertThat(three.call("RENAME", "key0", "renamed")).isEqualTo("+OK\r\n");
             assertThat(three.call("MGET", "renamed", "key0", "key1"))
                     .isEqualTo("*3\r\n$1\r\na\r\n$-1\r\n$1\r\na\r\n");

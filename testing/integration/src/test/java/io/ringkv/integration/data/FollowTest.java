@@ -9,9 +9,9 @@ import io.ringkv.client.Following;
 import io.ringkv.client.Gap;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Value;
-import io.ringkv.client.WriteOptions;
 import io.ringkv.hashing.Slots;
 import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.InjectedFaults;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
@@ -50,7 +50,7 @@ import java.util.stream.Collectors;
 class FollowTest {
     private static final int KEYS = 300;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final WriteOptions LONG_TIMEOUT = WriteOptions.DEFAULT.withTimeout(TIMEOUT);
+
     private static final Pattern EVENT = Pattern.compile(
             "\\{\"event\":\"(changed|deleted)\",\"key\":\"(key[0-9]+)\"(,\"value\":\"([0-9]+)\")?,\"version\":\"[0-9.]+\"\\}");
 
@@ -89,20 +89,22 @@ class FollowTest {
         return subscriber;
     }
 
-    private CompletableFuture<Void> write(RingKvClient client) {
+    private CompletableFuture<Void> write(RingKvClient client, InjectedFaults faults) {
         return CompletableFuture.runAsync(() -> {
             Random random = new Random(1);
-            while (!stop.get()) {
+            for (int attempt = 1; !stop.get(); attempt++) {
                 byte[] key = ("key" + random.nextInt(KEYS)).getBytes(UTF_8);
-                byte[] value = ("" + written.incrementAndGet()).getBytes(UTF_8);
+                byte[] value = ("" + attempt).getBytes(UTF_8);
+                long sentAt = System.nanoTime();
                 try {
                     if (random.nextInt(4) == 0) {
-                        client.delete(key, LONG_TIMEOUT).join();
+                        client.delete(key).join();
                     } else {
-                        client.put(key, value, LONG_TIMEOUT).join();
+                        client.put(key, value).join();
                     }
+                    written.incrementAndGet();
                 } catch (CompletionException e) {
-                    System.out.println("write with unknown outcome: " + e.getCause());
+                    faults.clientError(sentAt, e.getCause().toString());
                 }
                 LockSupport.parkNanos(4_000_000);
             }
@@ -189,7 +191,7 @@ class FollowTest {
                 MirrorListener mirror = new MirrorListener();
                 Following following = client.follow("key", mirror);
                 mirror.started.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-                CompletableFuture<Void> writing = write(client);
+                CompletableFuture<Void> writing = write(client, cluster.faults());
                 for (RealServer node : cluster.nodes()) {
                     awaitMore(200);
                     node.kill9();

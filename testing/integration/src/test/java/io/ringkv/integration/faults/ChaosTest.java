@@ -26,7 +26,7 @@ class ChaosTest extends FaultTestBase {
     private static final int NODES = 9;
     private static final int FAULTS = 20;
     private static final int REPLICAS = 5;
-    private static final double BETWEEN_SECONDS = 5;
+    private static final int OPERATIONS_BETWEEN_FAULTS = 500;
 
     private final Random random = new Random(1);
     private final List<Consumer<RealServer>> faultTypes = List.of(
@@ -71,7 +71,7 @@ class ChaosTest extends FaultTestBase {
                 victims.stream().filter(RealServer::isRunning).forEach(RealServer::resume);
                 cluster.startAll();
                 cluster.awaitHealthy();
-                hold(BETWEEN_SECONDS);
+                load.awaitMore(OPERATIONS_BETWEEN_FAULTS);
             }
         });
     }
@@ -86,11 +86,5 @@ class ChaosTest extends FaultTestBase {
                 Duration.ofSeconds(60),
                 () -> cluster.assignments().allMatch(slots -> slots.voters().size() == REPLICAS));
         cluster.awaitHealthy();
-    }
-
-    /** Each node stores only some of the slots, so the nodes compare their replicas with {@code kv verify}. */
-    @Override
-    protected void compareReplicas() throws IOException {
-        ReplicaComparison.verify(cluster);
     }
 }

@@ -10,8 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * A node beyond the replica count. It receives slots, is drained, and is removed before the other nodes' replicas are
- * compared.
+ * A node beyond the replica count, which can receive slots, be drained and be removed.
  */
 final class ExtraNode {
     /** Slot moves yield to client load, which never pauses in these tests. */
@@ -71,9 +70,16 @@ final class ExtraNode {
         return cluster.rebalanceStatusOf(server).longField("slots", -1);
     }
 
-    /** Retries the request, because its reply may be lost. */
+    /** Retries the request only while the test has a fault in progress, which may have hit the coordinator. */
     private void requestUntilOk(String line) {
-        Await.until(line, TIMEOUT, () -> request(line).isOk());
+        Await.until(line, TIMEOUT, () -> {
+            long sentAt = System.nanoTime();
+            Reply reply = request(line);
+            if (!reply.isOk()) {
+                cluster.faults().clientError(sentAt, line + ": " + reply);
+            }
+            return reply.isOk();
+        });
     }
 
     private Reply request(String line) throws IOException {

@@ -69,8 +69,13 @@ abstract class FaultTestBase {
         return history;
     }
 
-    protected void compareReplicas() throws IOException {
-        ReplicaComparison.assertEqual(cluster);
+    /** With more nodes than three, each stores only some of the slots, so their files cannot be compared. */
+    private void compareReplicas() throws IOException {
+        if (cluster.nodes().size() > 3) {
+            ReplicaComparison.verify(cluster);
+        } else {
+            ReplicaComparison.assertEqual(cluster);
+        }
     }
 
     private History runAndCheck(String name, Fault fault) throws Exception {

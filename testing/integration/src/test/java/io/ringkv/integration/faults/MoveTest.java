@@ -55,7 +55,6 @@ class MoveTest extends FaultTestBase {
             killAtEachStep(emptying, emptying.source(), cluster.coordinator(), emptying.target());
             extra.cancelDrain();
             extra.awaitAllSlots();
-            extra.drainAndRemove();
         });
     }
 
@@ -69,7 +68,6 @@ class MoveTest extends FaultTestBase {
             extra.server().resume();
             load.slowDown();
             extra.awaitAllSlots();
-            extra.drainAndRemove();
         });
     }
 
@@ -86,7 +84,6 @@ class MoveTest extends FaultTestBase {
             network.heal();
             load.slowDown();
             extra.awaitAllSlots();
-            extra.drainAndRemove();
         });
     }
 }

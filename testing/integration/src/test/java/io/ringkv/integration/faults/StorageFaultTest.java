@@ -127,6 +127,7 @@ class StorageFaultTest extends FaultTestBase {
                 Tool.delete(file);
             }
             hold(DOWN_SECONDS);
+            load.slowDown();
             node.start();
         });
     }
@@ -152,6 +153,7 @@ class StorageFaultTest extends FaultTestBase {
                 node.kill9();
             }
             hold(DOWN_SECONDS);
+            load.slowDown();
             node.start();
             Await.until(
                     "the store is quarantined",

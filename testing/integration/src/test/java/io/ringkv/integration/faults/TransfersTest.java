@@ -39,6 +39,7 @@ class TransfersTest extends FaultTestBase {
                     victim.start();
                     cluster.awaitHealthy();
                 }
+                load.slowDown();
                 ExtraNode extra = ExtraNode.join(cluster);
                 extra.awaitAllSlots();
                 bank.awaitMore();

@@ -14,6 +14,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import javax.net.SocketFactory;
+
 /**
  * The faults that a test has injected into one cluster. A fault lasts until the test has seen the cluster healthy again.
  * A failover of another node fails the test, and so does a client's error at any other time.
@@ -34,7 +36,14 @@ public final class InjectedFaults {
         failing.add(server);
     }
 
-    synchronized void end() {
+    /** Counts the kills, stops and pauses of this server as injected faults. */
+    public RealServer observe(RealServer server) {
+        server.joinTo(this, SocketFactory.getDefault());
+        return server;
+    }
+
+    /** Ends the faults in progress. Call it once the cluster is healthy again. */
+    public synchronized void end() {
         if (!failing.isEmpty()) {
             failing.clear();
             endedAt = System.nanoTime();
@@ -84,6 +93,12 @@ public final class InjectedFaults {
         if (unexplained.size() < REPORTED_MAX) {
             unexplained.add(event);
         }
+    }
+
+    /** Fails on a failover in the logs of these coordinators, or an error of a client, that the test did not cause. */
+    public void assertNoOthers(List<RealServer> coordinators) {
+        coordinators.forEach(each -> readLog(each.name(), each.logText()));
+        assertAllExplained();
     }
 
     /** Fails once for each event, so that later tests of the same cluster are not affected. */

@@ -390,8 +390,7 @@ public final class RealCluster implements AutoCloseable {
 
     /** Fails on a failover, or an error of a background client, that the test did not cause. */
     public void assertNoOtherFaults() {
-        coordinators.forEach(each -> faults.readLog(each.name(), each.logText()));
-        faults.assertAllExplained();
+        faults.assertNoOthers(coordinators);
     }
 
     private boolean allNodesRun() {

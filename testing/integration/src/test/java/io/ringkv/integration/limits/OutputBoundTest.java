@@ -29,9 +29,11 @@ class OutputBoundTest {
     private static final int NON_READERS = 50;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** The clients that do not read hold the memory for large replies, until the node disconnects them. */
     private static Reply retryWhileOverloaded(Wire wire, String line) throws IOException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         Reply reply = wire.call(line);
-        while ("OVERLOADED".equals(reply.errorCode())) {
+        while ("OVERLOADED".equals(reply.errorCode()) && deadline - System.nanoTime() > 0) {
             reply = wire.call(line);
         }
         return reply;
@@ -62,9 +64,7 @@ class OutputBoundTest {
                     "a connection that does not read is closed",
                     TIMEOUT,
                     () -> node.logText().contains("it does not read its replies"));
-            assertThat(retryWhileOverloaded(client, "GET lively:7").block())
-                    .asString()
-                    .isEqualTo("x");
+            assertThat(client.call("GET lively:7").block()).asString().isEqualTo("x");
             assertThat(node.isRunning()).as(node.logText()).isTrue();
         } finally {
             for (Wire one : nonReaders) {

@@ -90,7 +90,7 @@ class JavaLibraryTest {
         Files.writeString(
                 program.resolve("pom.xml"), String.format(POM, RELEASED.toUri(), version()));
         Files.createDirectories(program.resolve(EXAMPLE).getParent());
-        Files.copy(Tool.ROOT.resolve("examples").resolve(EXAMPLE), program.resolve(EXAMPLE));
+        Files.copy(Tool.ROOT.resolve("docs/examples").resolve(EXAMPLE), program.resolve(EXAMPLE));
         maven("ringkv-client", "compile", "dependency:copy-dependencies");
     }
 

@@ -3,6 +3,7 @@ package io.ringkv.integration.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.InjectedFaults;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
@@ -40,6 +41,7 @@ class KubernetesTest {
 
     private final int port = Tool.freePort();
     private final List<RealServer> processes = new ArrayList<>();
+    private final InjectedFaults faults = new InjectedFaults();
     private Path dir;
     private String variables;
 
@@ -151,7 +153,7 @@ class KubernetesTest {
                 "KV_JAVA_OPTS=" + Tool.SERVER_OPTIONS + " " + javaOptions,
                 Tool.KV,
                 "server"));
-        return start(pod, address(number), 5000, command);
+        return faults.observe(start(pod, address(number), 5000, command));
     }
 
     @Test
@@ -212,13 +214,12 @@ class KubernetesTest {
                 "KV_JAVA_OPTS=" + javaOptions,
                 "XDG_CACHE_HOME=" + dir.resolve("cache-" + words[0]),
                 Tool.KV,
-                "--server=ringkv.shop:5000",
-                "--timeout=60s"));
+                "--server=ringkv.shop:5000"));
         command.addAll(List.of(words));
         return Tool.run(dir, "", Tool.TIMEOUT, command);
     }
 
-    private static void awaitHealthy(List<RealServer> pods) {
+    private void awaitHealthy(List<RealServer> pods) {
         for (RealServer pod : pods) {
             boolean isReady = Await.holdsWithin(Duration.ofSeconds(90), () -> {
                 try (Wire wire = pod.wire(Duration.ofSeconds(2))) {
@@ -233,5 +234,7 @@ class KubernetesTest {
                     .as("%s is ready; its log: %s", pod.name(), pod.logText())
                     .isTrue();
         }
+        faults.assertNoOthers(pods);
+        faults.end();
     }
 }

@@ -77,7 +77,7 @@ class WindowsLauncherTest {
                 dir,
                 "",
                 "env",
-                "WINEDEBUG=-all",
+                "WINEDEBUG=fixme-all",
                 "JAVA_HOME=Z:" + dir.resolve(java).toString().replace('/', '\\'),
                 "wine",
                 "cmd",
@@ -89,7 +89,7 @@ class WindowsLauncherTest {
     private static String programStartedBy(String line) throws IOException {
         Tool.Result result = cmd("a java", line);
         Await.until(
-                line + " starts a program; " + result.out() + result.err(),
+                line + " starts a program; " + result,
                 Tool.TIMEOUT,
                 () -> Files.exists(outputFile));
         return Files.readString(outputFile);

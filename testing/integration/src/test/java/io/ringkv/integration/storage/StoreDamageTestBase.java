@@ -7,6 +7,7 @@ import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.StoreFiles;
 import io.ringkv.integration.harness.Wire;
+import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,8 @@ abstract class StoreDamageTestBase {
         try (Wire wire = cluster.nodes().get(0).wire()) {
             for (int i = 0; i < KEYS; i++) {
                 String put = "PUT --level=all key:" + i + " round-" + round + "-" + i;
-                Await.until(put, Duration.ofSeconds(20), () -> wire.call(put).isOk());
+                Reply reply = wire.call(put);
+                assertThat(reply.isOk()).as("%s: %s", put, reply).isTrue();
             }
         }
     }
