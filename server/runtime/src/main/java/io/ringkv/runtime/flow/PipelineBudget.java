@@ -1,5 +1,6 @@
 package io.ringkv.runtime.flow;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
@@ -71,8 +72,12 @@ final class PipelineBudget {
     void replied(long sequence, Reply reply) {
         int size = (int) Math.min(reply.blockBytes(), Integer.MAX_VALUE);
         // The estimate rises at once and falls slowly, because an underestimate would exceed the
-        // memory limit.
-        expectedReplyBytes = Math.max(size, expectedReplyBytes + (size - expectedReplyBytes) / 4);
+        // memory limit. A refusal often stands for a large value, so it must not lower the
+        // estimate.
+        if (!reply.isError(ErrorCode.OVERLOADED)) {
+            expectedReplyBytes =
+                    Math.max(size, expectedReplyBytes + (size - expectedReplyBytes) / 4);
+        }
         awaitingReply--;
         bytes += size - costs[indexOf(sequence)];
         costs[indexOf(sequence)] = size;

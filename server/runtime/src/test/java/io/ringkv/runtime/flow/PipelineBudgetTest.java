@@ -2,6 +2,7 @@ package io.ringkv.runtime.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,21 @@ class PipelineBudgetTest {
             budget.arrived(sequence + admitted, 1);
         }
         assertThat(admitted).isBetween(4, 6);
+    }
+
+    @Test
+    void refusalsDoNotDeepenAPipelineOfLargeValues() {
+        PipelineBudget budget = new PipelineBudget(1000, 1000);
+        for (int sequence = 0; sequence < 100; sequence++) {
+            budget.arrived(sequence, 1);
+            budget.replied(
+                    sequence,
+                    sequence == 0
+                            ? value(200)
+                            : Reply.error(ErrorCode.OVERLOADED, "too many large values"));
+            budget.sent(sequence);
+        }
+        assertThat(budget.expectedReplyBytes()).isEqualTo(200);
     }
 
     @Test
