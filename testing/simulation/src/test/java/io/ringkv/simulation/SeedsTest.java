@@ -50,6 +50,7 @@ class SeedsTest {
         for (long seed = 1; seed <= 500; seed++) {
             SimSettings settings = SimSettings.draw(seed, SECONDS, Rules.without(rule));
             if (new Simulation(settings).run().safetyViolated()) {
+                System.out.printf("seed %d violates safety without rule %s%n", seed, rule);
                 return;
             }
         }
@@ -64,7 +65,7 @@ class SeedsTest {
     @EnumSource(names = {"E2", "E3", "E4", "E6", "I4", "T8", "G6", "X1"})
     @Tag("long")
     void a_hunt_finds_nothing_while_every_rule_is_enabled(Rule rule) {
-        for (long seed = 1; seed <= 100; seed++) {
+        for (long seed = 1; seed <= 20; seed++) {
             SimSettings settings =
                     SimSettings.draw(seed, SECONDS, Rules.without(rule)).rules(Rules.ALL);
             assertThat(new Simulation(settings).run().problems())

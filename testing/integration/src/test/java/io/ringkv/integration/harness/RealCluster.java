@@ -33,6 +33,9 @@ public final class RealCluster implements AutoCloseable {
      */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(240);
 
+    /** More JVMs that start at the same time leave each other too little CPU to answer within the timeouts. */
+    private static final int STARTED_TOGETHER_MAX = 5;
+
     /** Part of the status of a new cluster, until its coordinators have enabled the newest format. */
     public static final String UPGRADE_PENDING = "not known to be upgraded";
 
@@ -267,19 +270,31 @@ public final class RealCluster implements AutoCloseable {
             int coordinatorCount, int nodeCount, Options options, Machines machines)
             throws IOException {
         Path dir = Files.createTempDirectory("ringkv-cluster");
-        RealCluster cluster = new RealCluster(dir, coordinatorCount, nodeCount, options, machines);
+        RealCluster cluster = new RealCluster(
+                dir,
+                coordinatorCount,
+                Math.min(nodeCount, STARTED_TOGETHER_MAX),
+                options,
+                machines);
         try {
             machines.prepare(dir, cluster.all().stream().map(RealServer::name).toList());
             cluster.startAll();
-            cluster.awaitHealthy();
-            // The cluster forms with as many nodes as replicas. The other nodes get their slots a
-            // little later.
-            Await.until("each node has its slots", HEALTHY_WITHIN, cluster::allNodesHaveSlots);
+            cluster.awaitFormed();
+            while (cluster.nodes.size() < nodeCount) {
+                cluster.join();
+                cluster.awaitFormed();
+            }
             return cluster;
         } catch (RuntimeException | AssertionError e) {
             cluster.remove();
             throw e;
         }
+    }
+
+    /** A cluster forms with as many nodes as replicas. The other nodes get their slots a little later. */
+    private void awaitFormed() {
+        awaitHealthy();
+        Await.until("each node has its slots", HEALTHY_WITHIN, this::allNodesHaveSlots);
     }
 
     public Path dir() {
