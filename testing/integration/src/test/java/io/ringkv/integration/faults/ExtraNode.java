@@ -56,10 +56,14 @@ final class ExtraNode {
         requestUntilOk("DRAIN --cancel " + server.name());
     }
 
-    /** Removes the node permanently, and waits until it has dropped all its slots. */
     void drainAndRemove() {
         drain();
         awaitEmpty();
+        remove();
+    }
+
+    /** Removes the drained node permanently, waits until it has dropped all its slots, and stops it. */
+    void remove() {
         requestUntilOk("REMOVE_NODE " + server.name());
         Await.until(
                 "the node has dropped its slots", TIMEOUT, () -> server.stat("slots-held") == 0);

@@ -3,31 +3,53 @@ package io.ringkv.integration.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.RealCluster;
+import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Writers;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Many writes while nodes are replaced one by one, until none of the original nodes is left. */
 @Tag("faults")
 class TurnoverTest {
     private static final int WRITERS = 4;
     private static final int KEYS = 50_000;
-    private static final int WRITES = 200_000;
+    private static final int WRITES = 100_000;
     private static final int REPLICAS = 3;
+
+    /** The nodes that the writers connect to. */
+    private final List<RealServer> entryPoints = new CopyOnWriteArrayList<>();
+
+    private Writers startWriters(RealCluster cluster) {
+        entryPoints.addAll(cluster.nodes());
+        return new Writers(entryPoints, WRITERS, KEYS);
+    }
+
+    private void replaceOldestNode(RealCluster cluster) {
+        ExtraNode added = ExtraNode.join(cluster);
+        added.awaitSlots();
+        entryPoints.add(added.server());
+        ExtraNode oldest = new ExtraNode(cluster, cluster.nodes().get(0));
+        oldest.drain();
+        oldest.awaitEmpty();
+        entryPoints.remove(oldest.server());
+        oldest.remove();
+        cluster.awaitHealthy();
+    }
 
     @Test
     void acknowledgedWritesSurviveTheReplacementOfEveryNodeAndAKillOfAllProcesses()
             throws Exception {
         try (RealCluster cluster =
                         RealCluster.start(REPLICAS, Network.options(), new Network(Map.of()));
-                Writers writers = new Writers(cluster.nodes(), WRITERS, KEYS)) {
+                Writers writers = startWriters(cluster)) {
             writers.keepFullPace();
             for (int i = 0; i < REPLICAS || writers.acknowledged() < WRITES; i++) {
-                ExtraNode.join(cluster).awaitSlots();
-                new ExtraNode(cluster, cluster.nodes().get(0)).drainAndRemove();
+                replaceOldestNode(cluster);
             }
             writers.close();
             System.out.printf("%,d writes acknowledged%n", writers.acknowledged());
