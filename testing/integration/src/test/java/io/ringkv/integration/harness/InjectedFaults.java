@@ -23,7 +23,7 @@ import javax.net.SocketFactory;
 public final class InjectedFaults {
     /** What the leading coordinator logs when it takes a node's slots away without being asked. */
     private static final Pattern FAILOVER = Pattern.compile(
-            "(\\S+) (?:is DOWN: |(?:is stuck|does not answer|has no connection to (.*)).*: others become primaries)");
+            "([^\\s\"]+) (?:is DOWN: |(?:is stuck|does not answer|has no connection to (.*)).*: others become primaries)");
 
     private static final int REPORTED_MAX = 20;
 
