@@ -20,7 +20,11 @@ public final class StoredStates {
         SlotTable slots = SlotTable.load(store, StoreHealth.INTACT);
         Rows rows = new Rows(store, 0);
         for (Slot slot : slots.all()) {
-            SlotScan scan = slot.isEmpty() ? null : new SlotScan(rows, slot).readAll();
+            // A slot that has moved away is reset before its rows are deleted. If it returns
+            // meanwhile, the transfer ends with a recount.
+            boolean isBeingDropped = slot.transferring() && slot.transferTerm() == 0;
+            SlotScan scan =
+                    slot.isEmpty() || isBeingDropped ? null : new SlotScan(rows, slot).readAll();
             InvariantViolation.require(
                     scan == null
                             || scan.matchesExpected()

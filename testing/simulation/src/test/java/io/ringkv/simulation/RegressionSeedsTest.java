@@ -48,10 +48,11 @@ class RegressionSeedsTest {
      * Regression seeds that need the small slot count that they draw. 97112383: a slot transfer sent rows first and
      * request ids last, so a retried write was applied again after a partial transfer. 145970521: a write replaced an
      * evicted key's tombstone before any disk had it, so the checker did not know of the eviction. 29: a node that restarted
-     * unseen was not told that it had missed messages.
+     * unseen was not told that it had missed messages. 146862316: the check of the stored slot states did not expect a
+     * slot whose rows were still being deleted.
      */
     @ParameterizedTest
-    @ValueSource(longs = {97112383, 145970521, 29})
+    @ValueSource(longs = {97112383, 145970521, 29, 146862316})
     @Tag("slow")
     void a_seed_that_once_failed_with_few_slots_passes(long seed) {
         SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
