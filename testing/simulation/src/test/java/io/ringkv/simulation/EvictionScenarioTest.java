@@ -133,6 +133,19 @@ class EvictionScenarioTest {
         }
     }
 
+    @Test
+    void a_hot_key_that_is_most_of_its_primarys_data_outlives_the_cold_keys_of_the_others() {
+        String hot = "x".repeat(LIMIT * 3 / 5);
+        put("hot", hot, "");
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(put("key" + i, PADDING.repeat(i % 10 == 0 ? 10 : 1), "").isOk())
+                    .isTrue();
+            assertThat(value("hot")).as("after " + i).isEqualTo(hot);
+            script.seconds(0.01);
+        }
+        assertThat(nodes()).allMatch(node -> bytes(node) < LIMIT);
+    }
+
     /** Each primary evicts only from its own slots, so only keys of one primary can be compared. */
     @Test
     void database_1_and_database_0_lose_a_similar_share_of_keys() {

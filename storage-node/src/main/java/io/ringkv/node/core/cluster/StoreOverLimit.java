@@ -8,11 +8,18 @@ import io.ringkv.protocol.Reply;
  */
 public final class StoreOverLimit {
     private long reported;
+    private long coldestIdleMs;
     private boolean isNew;
 
     public void update(Reply reply) {
         reported = reply.longField(StoreCapacity.OVER_LIMIT_FIELD, 0);
+        coldestIdleMs = reply.longField(StoreCapacity.IDLE_FIELD, 0);
         isNew = true;
+    }
+
+    /** Returns how long the key that the peer would evict next has been unused; 0 if that is unknown. */
+    public long coldestIdleMs() {
+        return coldestIdleMs;
     }
 
     public long reported() {
@@ -31,6 +38,7 @@ public final class StoreOverLimit {
 
     void forget() {
         reported = 0;
+        coldestIdleMs = 0;
         isNew = false;
     }
 }

@@ -33,8 +33,12 @@ final class EvictionCandidates {
     /** @param rank the lowest rank is evicted first */
     private record Candidate(PrimaryRole role, Key key, Version version, long rank) {}
 
-    /** A value to evict, with its current row. */
-    record Victim(PrimaryRole role, Key key, Row row) {}
+    /**
+     * A value to evict, with its current row.
+     *
+     * @param idleMs how long it has been unused; 0 unless the policy is LRU
+     */
+    record Victim(PrimaryRole role, Key key, Row row, long idleMs) {}
 
     private final Eviction policy;
     private final int slotRequestIdsMax;
@@ -136,19 +140,27 @@ final class EvictionCandidates {
         }
     }
 
-    /** Removes and returns the best candidate that was not written or accessed since it was sampled; null if none. */
+    /** Returns the best candidate that was not written or accessed since it was sampled; null if none. */
     @Nullable
-    Victim take(long now, long nowMs) {
+    Victim best(long now, long nowMs) {
         while (!pool.isEmpty()) {
-            Candidate candidate = pool.remove(pool.size() - 1);
+            Candidate candidate = pool.get(pool.size() - 1);
             int slot = candidate.role.slot().number();
             Row row = isServed(candidate.role) ? rows.find(slot, candidate.key) : null;
             if (row != null
                     && row.version().equals(candidate.version)
                     && rank(now, nowMs, slot, candidate.key, row) <= candidate.rank) {
-                return new Victim(candidate.role, candidate.key, row);
+                long idleMs = accessTimes.usesLru()
+                        ? AccessTimes.millisSince(now, accessTimes.of(now, slot, candidate.key))
+                        : 0;
+                return new Victim(candidate.role, candidate.key, row, idleMs);
             }
+            removeBest();
         }
         return null;
+    }
+
+    void removeBest() {
+        pool.remove(pool.size() - 1);
     }
 }

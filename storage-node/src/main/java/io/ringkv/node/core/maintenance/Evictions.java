@@ -16,11 +16,10 @@ import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.Writes;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.Row;
 
 /**
  * Evicts values from the slots that this node leads while a node that stores them is over its limit. Each primary frees
- * the same fraction of the bytes that it leads, so that values live equally long on every node. Eviction runs at the
+ * the same fraction of the bytes that it leads, unless another primary has much colder keys. Eviction runs at the
  * end of each event loop turn, so a burst of writes cannot get far ahead of it.
  */
 public final class Evictions implements StatsSource {
@@ -33,6 +32,18 @@ public final class Evictions implements StatsSource {
     /** How long the sum over all slots, and the finding that no value is evictable, are cached. */
     private static final long CACHE_NANOS = 100_000_000L;
 
+    /** A key is spared while another primary has one that has been unused this many times as long. */
+    private static final int COLDER_FACTOR = 2;
+
+    /** When eviction falls this far behind, only much hotter keys are spared, so that all primaries work on it. */
+    private static final long URGENT_PPM = MILLION / 32;
+
+    private static final int URGENT_COLDER_FACTOR = 8;
+
+    /** If the excess has not fallen for this long, the colder keys are not on the node that is full. */
+    private static final long SPARE_NANOS_MAX = 2_000_000_000L;
+
+    private final boolean usesLru;
     private final StoreLimit limit;
     private final StoreCapacity capacity;
     private final SlotTable slots;
@@ -48,6 +59,9 @@ public final class Evictions implements StatsSource {
     private long nothingEvictableUntil;
     private long evicted;
     private long pagesLeft;
+    private long nextReportAt;
+    private long lastExcessPpm;
+    private long excessFellAt;
 
     public Evictions(
             NodeConfig config,
@@ -62,6 +76,7 @@ public final class Evictions implements StatsSource {
             PageCollector collector,
             ClusterClock clock) {
         this.limit = config.storeLimit();
+        this.usesLru = accessTimes.usesLru();
         this.capacity = capacity;
         this.slots = slots;
         this.roles = roles;
@@ -94,9 +109,43 @@ public final class Evictions implements StatsSource {
         for (Peer peer : peers.all()) {
             overLimitPpm = Math.max(overLimitPpm, peer.storeOverLimit().take());
         }
-        if (overLimitPpm > 0 && now >= nothingEvictableUntil) {
-            free(now, 1 + (long) ((double) primaryBytes(now) * overLimitPpm / MILLION));
+        long idleMsMin = usesLru ? idleMsToEvict(now) : 0;
+        boolean mustFree = overLimitPpm > 0 && now >= nothingEvictableUntil;
+        if (mustFree) {
+            free(now, 1 + (long) ((double) primaryBytes(now) * overLimitPpm / MILLION), idleMsMin);
         }
+        if (usesLru && (mustFree || now >= nextReportAt)) {
+            reportColdest(now);
+        }
+    }
+
+    /** Returns how long a key must have been unused to be evicted before those of the other primaries. */
+    private long idleMsToEvict(long now) {
+        long excessPpm = capacity.overLimit();
+        long coldestIdleMs = 0;
+        for (Peer peer : peers.all()) {
+            excessPpm = Math.max(excessPpm, peer.storeOverLimit().reported());
+            coldestIdleMs = Math.max(coldestIdleMs, peer.storeOverLimit().coldestIdleMs());
+        }
+        excessFellAt = lastExcessPpm == 0 || excessPpm < lastExcessPpm ? now : excessFellAt;
+        lastExcessPpm = excessPpm;
+        if (now - excessFellAt > SPARE_NANOS_MAX) {
+            return 0;
+        }
+        return coldestIdleMs / (excessPpm > URGENT_PPM ? URGENT_COLDER_FACTOR : COLDER_FACTOR);
+    }
+
+    /** The others must know this before the first eviction, so it does not wait for a full store. */
+    private void reportColdest(long now) {
+        long nowMs = clock.millis(now);
+        EvictionCandidates.Victim coldest = candidates.best(now, nowMs);
+        if (coldest == null
+                && candidates.read(now, nowMs, roles.all(), role -> true, SAMPLED_PER_EVICTION)
+                        > 0) {
+            coldest = candidates.best(now, nowMs);
+        }
+        capacity.coldestIdleMs(coldest == null ? 0 : coldest.idleMs());
+        nextReportAt = now + CACHE_NANOS;
     }
 
     /** Returns the bytes of the slots that this node leads, from a briefly cached sum. */
@@ -111,7 +160,7 @@ public final class Evictions implements StatsSource {
         return primaryBytes;
     }
 
-    private void free(long now, long bytes) {
+    private void free(long now, long bytes, long idleMsMin) {
         long nowMs = clock.millis(now);
         long targetBytes = slots.bytes().sum() - bytes;
         // Checked before sampling, which flushes this turn's writes and so changes the estimate of
@@ -132,9 +181,16 @@ public final class Evictions implements StatsSource {
                 return;
             }
             rowsLeft -= read;
-            int evictionsLeft = 1 + read / SAMPLED_PER_EVICTION;
-            while (evictionsLeft > 0 && mustFree(targetBytes) && evictNext(now, nowMs)) {
-                evictionsLeft--;
+            for (int i = 0; i <= read / SAMPLED_PER_EVICTION && mustFree(targetBytes); i++) {
+                EvictionCandidates.Victim next = candidates.best(now, nowMs);
+                if (next == null) {
+                    break;
+                }
+                if (next.idleMs() < idleMsMin && !next.row().hasExpiredAt(nowMs)) {
+                    return;
+                }
+                candidates.removeBest();
+                evict(next, nowMs);
             }
         }
     }
@@ -153,19 +209,13 @@ public final class Evictions implements StatsSource {
                 .anyMatch(follower -> follower.peer().storeOverLimit().reported() > 0);
     }
 
-    private boolean evictNext(long now, long nowMs) {
-        EvictionCandidates.Victim next = candidates.take(now, nowMs);
-        if (next == null) {
-            return false;
-        }
-        long expiryMs = next.row().expiryMs();
-        if (expiryMs != Row.NEVER && expiryMs <= nowMs) {
+    private void evict(EvictionCandidates.Victim next, long nowMs) {
+        if (next.row().hasExpiredAt(nowMs)) {
             writes.expire(next.role(), next.key(), next.row());
         } else {
             writes.evict(next.role(), next.key(), next.row());
             evicted++;
         }
         purges.purgeSoon(next.role());
-        return true;
     }
 }

@@ -67,6 +67,15 @@ public final class AccessTimes {
                 : Math.max(since, current - Integer.toUnsignedLong((int) current - time));
     }
 
+    /** Returns how long ago a time of {@link #of} was. */
+    public static long millisSince(long now, long time) {
+        return Math.max(0, now - (time << UNIT_SHIFT)) / 1_000_000;
+    }
+
+    public boolean usesLru() {
+        return usesLru;
+    }
+
     private int bucket(Key key) {
         return (int) key.hash() & times.length - 1;
     }

@@ -14,6 +14,9 @@ public final class StoreCapacity {
     /** The reply field with this node's {@link #overLimit}. A node within its limit omits it. */
     public static final String OVER_LIMIT_FIELD = "excess";
 
+    /** The reply field with the idle time of the key that this node would evict next, if it evicts by LRU. */
+    public static final String IDLE_FIELD = "idle-ms";
+
     private static final long MILLION = 1_000_000;
     /**
      * Eviction lags behind writes. Puts are refused if the excess is above 1/8 of the limit plus two maximum-size
@@ -30,6 +33,7 @@ public final class StoreCapacity {
     private final long evictionLagMax;
     private boolean nothingEvictable;
     private boolean full;
+    private long coldestIdleMs;
 
     public StoreCapacity(NodeConfig config, Rows rows, StoredBytes stored) {
         this.limit = config.storeLimit();
@@ -71,10 +75,15 @@ public final class StoreCapacity {
         return !evicts() ? 0 : nothingEvictable ? MILLION / SMALL_MARGIN_DIVISOR : evictionLagMax;
     }
 
-    /** Adds {@link #overLimit} to a reply to another node, unless it is 0. */
+    public void coldestIdleMs(long millis) {
+        coldestIdleMs = millis;
+    }
+
+    /** Adds {@link #overLimit} and the idle time to a reply to another node, unless they are 0. */
     public Reply withOverLimit(Reply reply) {
         long overLimit = overLimit();
-        return overLimit == 0 ? reply : reply.with(OVER_LIMIT_FIELD, overLimit);
+        Reply withIdle = coldestIdleMs == 0 ? reply : reply.with(IDLE_FIELD, coldestIdleMs);
+        return overLimit == 0 ? withIdle : withIdle.with(OVER_LIMIT_FIELD, overLimit);
     }
 
     /** Updates whether the node is reported as full, with hysteresis. */
