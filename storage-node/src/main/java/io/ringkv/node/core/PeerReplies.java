@@ -74,7 +74,7 @@ final class PeerReplies {
             reads.changed();
         } else {
             reads.refused(peer, reply.longField("epoch", 0));
-            fetch.fetchIfNewer(peer, reply.longField("epoch", 0));
+            fetch.fetchIfNewer(now, peer, reply.longField("epoch", 0));
         }
     }
 }

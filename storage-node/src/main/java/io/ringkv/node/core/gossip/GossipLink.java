@@ -140,7 +140,7 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
     @Override
     public void fetchView(String node, long epoch) {
         if (isConnected(node)) {
-            fetch.fetchIfNewer(peers.of(node), epoch);
+            fetch.fetchIfNewer(now, peers.of(node), epoch);
         }
     }
 
