@@ -129,6 +129,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The replicas of {{ $labels.instance }} are {{ $value | humanize1024 }}B behind. Look at their disks and their network."
+      - alert: RingkvMemoryShort
+        expr: rate(ringkv_memory_refusals_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses requests for lack of memory. kv stats shows what uses it; raise the heap."
       # Put your own target in the place of 0.25 s.
       - alert: RingkvSlowRequests
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(ringkv_request_duration_seconds_bucket[5m]))) > 0.25

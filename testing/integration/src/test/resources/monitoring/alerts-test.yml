@@ -277,6 +277,19 @@ tests:
         exp_samples:
           - labels: '{alertname="RingkvReplicasLag"}'
             value: 1
+  - name: RingkvMemoryShort
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_memory_refusals_total{instance="a"}'
+        values: '0+5x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvMemoryShort"}'
+            value: 1
   - name: RingkvSlowRequests
     interval: 1m
     input_series:

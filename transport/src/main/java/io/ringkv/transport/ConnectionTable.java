@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Collection;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The connections of one event loop, by the ids under which its actor knows them. It opens the outbound ones itself; a
@@ -25,6 +26,7 @@ public final class ConnectionTable implements ClientNetwork {
     private final Limits nodeLimits;
     private final LongObjectMap<Connection> byId = new LongObjectHashMap<>();
     private Consumer<Connection> removalListener = connection -> {};
+    private LongConsumer incompleteReplies = bytes -> {};
     private long nextId = 1;
 
     ConnectionTable(Turns turns, Dialer dialer, Limits limits) {
@@ -52,6 +54,15 @@ public final class ConnectionTable implements ClientNetwork {
     /** Sets the listener that is called once for each connection that leaves the table. */
     public void onRemoval(Consumer<Connection> listener) {
         removalListener = listener;
+    }
+
+    /** Sets the listener for each change in the memory that partly received replies take. */
+    public void onIncompleteReplies(LongConsumer listener) {
+        incompleteReplies = listener;
+    }
+
+    void countIncompleteReplies(long change) {
+        incompleteReplies.accept(change);
     }
 
     /** Returns an id that no other connection of this loop has. */

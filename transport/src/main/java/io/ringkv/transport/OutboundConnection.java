@@ -45,6 +45,7 @@ public final class OutboundConnection extends Connection {
     private @Nullable List<Request> replayBuffer = new ArrayList<>();
 
     private boolean actorNotified;
+    private long heldBytes;
 
     /** @param shard the index of the shard to ask for; {@link #ANY_SHARD} to ask for none */
     OutboundConnection(
@@ -126,6 +127,12 @@ public final class OutboundConnection extends Connection {
         } catch (ProtocolException | IllegalArgumentException malformed) {
             closeNow("it sent a malformed message: " + malformed.getMessage());
         }
+        hold(closing() ? 0 : decoder.heldBytes());
+    }
+
+    private void hold(long bytes) {
+        owner.countIncompleteReplies(bytes - heldBytes);
+        heldBytes = bytes;
     }
 
     private void deliver(long now, Actor actor, Incoming found) {
@@ -152,7 +159,7 @@ public final class OutboundConnection extends Connection {
 
     @Override
     protected void freeResources() {
-        // The actor does its own accounting of sent requests, so there is nothing to free here.
+        hold(0);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.Problems;
@@ -61,6 +62,8 @@ public final class CoordinatorCommand implements ServerCommand {
     @Override
     public Running start(Consumer<Throwable> onFailure) throws Exception {
         return CoordinatorProcess.start(
-                Objects.requireNonNull(settings, "checked before"), onFailure);
+                Objects.requireNonNull(settings, "checked before"),
+                ServerLoop.budgetOfHeap(),
+                onFailure);
     }
 }

@@ -19,8 +19,10 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.ShardGroup;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.DataDirectoryGuard;
 import io.ringkv.runtime.process.LogSetup;
@@ -62,7 +64,8 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final ProcessWatch watch;
     private @Nullable HttpPort http;
 
-    private CoordinatorProcess(CoordinatorSettings settings, Consumer<Throwable> reportFailure)
+    private CoordinatorProcess(
+            CoordinatorSettings settings, MemoryBudget memory, Consumer<Throwable> reportFailure)
             throws IOException {
         this.settings = settings;
         this.directory = CoordinatorDirectory.open(
@@ -75,7 +78,12 @@ public final class CoordinatorProcess implements ServerCommand.Running {
             LOG.info("{} starts with {}", settings.self().id(), directory.newlyCreated());
         }
         this.loop = ServerLoop.create(
-                "coordinator", Limits.DEFAULT, settings.listen().slowAfter(), onFailure);
+                "coordinator",
+                new ShardGroup(memory),
+                0,
+                Limits.DEFAULT,
+                settings.listen().slowAfter(),
+                onFailure);
         this.tls = ServerTls.open(settings.listen().tls(), settings.listen().secret());
         loop.useTls(tls);
         this.log = new DeferredLog(settings.self(), settings.peers());
@@ -87,10 +95,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     public static CoordinatorProcess start(
-            CoordinatorSettings settings, Consumer<Throwable> onFailure)
+            CoordinatorSettings settings, MemoryBudget memory, Consumer<Throwable> onFailure)
             throws IOException, InterruptedException {
         LogSetup.startAsync(settings.listen().logFormat());
-        CoordinatorProcess process = new CoordinatorProcess(settings, onFailure);
+        CoordinatorProcess process = new CoordinatorProcess(settings, memory, onFailure);
         process.start();
         return process;
     }
@@ -222,6 +230,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 tls,
                 loop.boundPort(),
                 Limits.DEFAULT.valueBytesMax(),
+                loop.memory(),
                 new HealthEndpoint(loop, Request.of(Verb.INFO), Reply::text),
                 List.of(
                         new LoopMetrics("coordinator", loop),

@@ -70,6 +70,11 @@ public final class BlockReader {
         return block.length;
     }
 
+    /** Returns the memory that the rest of an incomplete block will need. */
+    public int announcedBytes() {
+        return keep && read < length ? length - block.length : 0;
+    }
+
     /** Frees the memory of the block. */
     public void drop() {
         block = EMPTY;

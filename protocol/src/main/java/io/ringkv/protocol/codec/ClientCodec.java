@@ -59,6 +59,9 @@ public interface ClientCodec {
      */
     long heldBytes();
 
+    /** Returns how much more memory the value that is being received will need. */
+    long announcedBytes();
+
     /** Stops reading, because the process has no memory left for this request. */
     Refusal closeOutOfMemory();
 

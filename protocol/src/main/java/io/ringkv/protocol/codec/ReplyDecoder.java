@@ -64,6 +64,11 @@ public final class ReplyDecoder {
         return found;
     }
 
+    /** Returns about how much memory a partly received reply takes. */
+    public long heldBytes() {
+        return items.isEmpty() ? block.heldBytes() : replyBytes;
+    }
+
     private @Nullable Incoming readLine(ByteBuf in) throws ProtocolException {
         int length = finder.find(in);
         if (length == LineFinder.INCOMPLETE) {

@@ -132,6 +132,11 @@ public final class RequestDecoder {
                 : batch.heldBytes();
     }
 
+    /** See {@link BlockReader#announcedBytes}. */
+    public long announcedBytes() {
+        return blocks.announcedBytes();
+    }
+
     private long heldBytesOutsideBlock() {
         byte[] keyBlock = key;
         return batch.heldBytes() + line.heldBytes() + (keyBlock == null ? 0 : keyBlock.length);

@@ -1,6 +1,8 @@
 package io.ringkv.protocol.keys;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A glob pattern for keys, with the syntax of Redis: {@code *}, {@code ?}, {@code [ab]}, {@code [^a-c]}, and a
@@ -82,6 +84,25 @@ public final class Glob {
         }
         next = Math.min(p + 1, pattern.length);
         return found != negated;
+    }
+
+    /** Returns the runs of literal bytes, each of which occurs in every matching key. */
+    public List<byte[]> literals() {
+        List<byte[]> runs = new ArrayList<>();
+        byte[] run = new byte[pattern.length];
+        int length = 0;
+        for (int p = 0; p < pattern.length; p = next) {
+            boolean unused = matchesElement(p, 0);
+            boolean isLiteral = pattern[p] != '*' && pattern[p] != '?' && pattern[p] != '[';
+            if (isLiteral) {
+                run[length++] = pattern[next - 1];
+            }
+            if (length > 0 && (!isLiteral || next == pattern.length)) {
+                runs.add(Arrays.copyOf(run, length));
+                length = 0;
+            }
+        }
+        return runs;
     }
 
     /** Returns the literal prefix of every matching key. */

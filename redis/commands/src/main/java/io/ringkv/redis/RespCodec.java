@@ -168,6 +168,11 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
+    public long announcedBytes() {
+        return reader.announcedBytes();
+    }
+
+    @Override
     public long heldBytes() {
         return reader.heldBytes() + session.heldBytes();
     }

@@ -350,6 +350,11 @@ public final class TextCodec implements ClientCodec {
     }
 
     @Override
+    public long announcedBytes() {
+        return decoder.announcedBytes();
+    }
+
+    @Override
     public long heldBytes() {
         return decoder.heldBytes() + sessionBytes() + (delayed == null ? 0 : delayed.valueBytes());
     }

@@ -15,6 +15,7 @@ import io.ringkv.script.lua.Values;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /** Compiles scripts and runs them, one at a time. No script's state is visible to the next. */
@@ -158,6 +159,16 @@ public final class ScriptEngine {
             globals.set("ARGV", list(arguments));
             return machine.call(script.function());
         });
+    }
+
+    /** Runs work of this engine with memory from the host; see {@link Memory#reserveFrom}. */
+    public <T> T withMemory(LongPredicate host, Supplier<T> work) {
+        memory.reserveFrom(host);
+        try {
+            return work.get();
+        } finally {
+            memory.reserveFrom(bytes -> true);
+        }
     }
 
     /** Sets the state of math.random, so that a script can be run again with the same result. */

@@ -13,6 +13,9 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.http.metrics.MetricSource;
 import io.ringkv.http.metrics.Metrics;
 import io.ringkv.protocol.Port;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.tls.ServerTls;
@@ -39,14 +42,11 @@ public final class HttpPort implements AutoCloseable {
     private static final int HEADER_BYTES_MAX = 64 << 10;
 
     private static final int CHUNK_BYTES_MAX = 8 << 10;
-    /** The limit for all request bodies together. It is raised to the maximum value size if that is larger. */
-    private static final long BODIES_BYTES_MAX = 32 << 20;
-
     private final HealthEndpoint health;
     private final List<Endpoint> endpoints = new ArrayList<>();
     private final AllowedHosts hosts;
     private final int bodyBytesMax;
-    private final BodyBudget bodyBudget;
+    private final Reservation bodyMemory;
     private final ServerTls tls;
     private final IoThread thread =
             new IoThread(new DefaultThreadFactory("http"), NioIoHandler.newFactory());
@@ -55,10 +55,15 @@ public final class HttpPort implements AutoCloseable {
 
     private int connections;
 
-    private HttpPort(HealthEndpoint health, AllowedHosts hosts, int bodyBytesMax, ServerTls tls) {
+    private HttpPort(
+            HealthEndpoint health,
+            AllowedHosts hosts,
+            int bodyBytesMax,
+            MemoryAccount memory,
+            ServerTls tls) {
         this.tls = tls;
         this.bodyBytesMax = bodyBytesMax;
-        this.bodyBudget = new BodyBudget(Math.max(BODIES_BYTES_MAX, bodyBytesMax));
+        this.bodyMemory = memory.reservation(Purpose.INPUT);
         this.health = health;
         this.hosts = hosts;
     }
@@ -84,13 +89,14 @@ public final class HttpPort implements AutoCloseable {
             ServerTls tls,
             int processPort,
             int bodyBytesMax,
+            MemoryAccount memory,
             HealthEndpoint health,
             List<MetricSource> metrics,
             List<Endpoint> others)
             throws IOException {
         AllowedHosts hosts = new AllowedHosts(
                 listen.advertisedAddress(processPort).host(), listen.http().names());
-        HttpPort http = new HttpPort(health, hosts, bodyBytesMax, tls);
+        HttpPort http = new HttpPort(health, hosts, bodyBytesMax, memory, tls);
         Integer configuredPort = listen.http().port();
         int port = configuredPort == null ? Port.forHttp(processPort) : configuredPort;
         if (port == 0) {
@@ -172,7 +178,7 @@ public final class HttpPort implements AutoCloseable {
     }
 
     RequestBody newBody() {
-        return new RequestBody(bodyBudget, bodyBytesMax);
+        return new RequestBody(bodyMemory, bodyBytesMax);
     }
 
     /** Returns null if nothing serves the path. */

@@ -3,6 +3,7 @@ package io.ringkv.http;
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.memory.Reservation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +13,13 @@ import java.io.ByteArrayOutputStream;
 final class RequestBody {
     private static final int TOO_LONG = 413;
 
-    private final BodyBudget budget;
+    private final Reservation memory;
     private final int bytesMax;
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private @Nullable HttpReply refusal;
 
-    RequestBody(BodyBudget budget, int bytesMax) {
-        this.budget = budget;
+    RequestBody(Reservation memory, int bytesMax) {
+        this.memory = memory;
         this.bytesMax = bytesMax;
     }
 
@@ -29,14 +30,15 @@ final class RequestBody {
         }
         if (bytes.size() + (long) length > bytesMax) {
             refuse(tooLong(bytesMax));
-        } else if (!budget.tryReserve(length)) {
+        } else if (!memory.fits(length) && !memory.admits((long) bytes.size() + length)) {
             refuse(Problem.of(
                             503,
                             ErrorClass.RETRY,
                             ErrorCode.OVERLOADED.name(),
-                            "the memory for request bodies is exhausted; nothing was applied")
+                            memory.refuse().text())
                     .with("Retry-After", "1"));
         } else {
+            memory.add(length);
             byte[] copy = new byte[length];
             part.getBytes(part.readerIndex(), copy);
             bytes.writeBytes(copy);
@@ -72,7 +74,7 @@ final class RequestBody {
 
     /** Returns the memory to the budget, once the response is sent or the connection has closed. */
     void free() {
-        budget.free(bytes.size());
-        bytes.reset();
+        memory.release(bytes.size());
+        bytes = new ByteArrayOutputStream();
     }
 }

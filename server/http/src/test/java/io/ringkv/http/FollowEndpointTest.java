@@ -109,6 +109,7 @@ class FollowEndpointTest {
                 plain,
                 5001,
                 1 << 20,
+                loop.memory(),
                 new HealthEndpoint(loop, Request.of(Verb.STATS), reply -> ""),
                 List.of(),
                 List.of(new FollowEndpoint(loop)));

@@ -9,6 +9,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.TestPorts;
 import io.ringkv.runtime.process.ListenOptions.Http;
@@ -104,6 +105,7 @@ class HttpPortTest {
                     tls,
                     5001,
                     VALUE_BYTES_MAX,
+                    loop.memory(),
                     new HealthEndpoint(
                             loop,
                             Request.of(Verb.STATS),
@@ -371,6 +373,9 @@ class HttpPortTest {
     @Test
     void a_request_over_the_body_budget_is_rejected_after_the_earlier_responses()
             throws IOException {
+        loop.memory()
+                .reservation(Purpose.INPUT)
+                .add(loop.memory().budget().limit(Purpose.INPUT) - 3L * VALUE_BYTES_MAX);
         List<Socket> slow = new ArrayList<>();
         byte[] almostWholeBody = new byte[VALUE_BYTES_MAX - 1];
         String head = "PUT /v1/keys/slow HTTP/1.1\r\nHost: n\r\nContent-Length: " + VALUE_BYTES_MAX

@@ -235,7 +235,14 @@ final class AcceptedConnection extends PausableConnection {
             return true;
         }
         boolean unsent = !writable() || outBytes() >= WATER_MARK.high();
-        return unsent || !isServer && (pipeline.isFull(paused()) || responder.mustWait());
+        return unsent
+                || !isServer
+                        && (pipeline.isFull(paused()) || responder.mustWait() || waitsForMemory());
+    }
+
+    private boolean waitsForMemory() {
+        return pipeline.keepsOrder() && inputShare.throttles(pipeline.bytes())
+                || inputShare.mustWait(negotiator.codec());
     }
 
     @Override
@@ -349,7 +356,7 @@ final class AcceptedConnection extends PausableConnection {
             isServer = true;
             responder.useServerLimits();
             negotiator.useServerCodec(nodeLimits);
-            inputShare.release();
+            inputShare.useServerLimits();
         }
     }
 

@@ -11,6 +11,8 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandMonitor;
@@ -58,6 +60,7 @@ final class Connections implements Network {
     private final Latencies latencies = new Latencies();
     private final RequestCounts counts = new RequestCounts(Verb.GET, Verb.PUT, Verb.DELETE);
     private final LocalReplies localReplies;
+    private final MemoryAccount memory;
     private final OutputBudget outputBudget;
     private final InputBudget inputBudget;
     private final Mailboxes mailboxes;
@@ -77,7 +80,6 @@ final class Connections implements Network {
             ActorLoop actorLoop,
             ShardGroup shards,
             Limits limits,
-            long bytesMax,
             LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
@@ -89,15 +91,16 @@ final class Connections implements Network {
         this.siblings = new SiblingClients(this, table::newId);
         this.shards = shards;
         this.links = new ShardLinks(loop, turns, shards, table::newId);
-        this.outputBudget = new OutputBudget(bytesMax, stallClock);
-        long heapBytesMax = InputBudget.bytesMax(bytesMax, limits);
-        this.mailboxes = new Mailboxes(heapBytesMax, limits);
-        this.inputBudget = new InputBudget(heapBytesMax, stallClock);
+        this.memory = shards.memory().openAccount();
+        this.outputBudget = new OutputBudget(memory, stallClock);
+        this.mailboxes = new Mailboxes(memory, limits);
+        this.inputBudget = new InputBudget(memory, stallClock);
         this.limits = limits;
         this.passwordWorker = new PasswordWorker(work -> later(actor -> work.run()));
         this.passwordRequests = new PasswordRequests(passwordWorker);
         this.inProcess = new InProcessClients(this, limits, table::newId);
         table.onRemoval(this::removed);
+        table.onIncompleteReplies(memory.reservation(Purpose.REPLIES)::add);
     }
 
     /** Runs an input after the current one, so that the actor is never called from within itself; callable from any thread. */
@@ -131,6 +134,10 @@ final class Connections implements Network {
 
     ClientCounts clientCounts() {
         return clientCounts;
+    }
+
+    MemoryAccount memory() {
+        return memory;
     }
 
     OutputBudget outputBudget() {
@@ -368,5 +375,6 @@ final class Connections implements Network {
     void close() {
         links.closeAll();
         passwordWorker.close();
+        memory.close();
     }
 }

@@ -1,18 +1,22 @@
 package io.ringkv.runtime;
 
-import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.codec.ClientCodec;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the memory of incomplete requests, open transactions and large pending commands, over all client connections.
- * If more is needed, connections whose request has not grown for a while are closed, the longest stalled first. So
- * stalled clients free memory for active ones. If that is not enough, the request that needs the memory is rejected,
- * and its client has to send it again.
+ * Reserves the memory of incomplete requests, open transactions and large pending commands. If the budget has none,
+ * connections whose request has not grown for a while are closed, the longest stalled first. If that is not enough, a large
+ * request waits briefly, and is then rejected.
  */
 final class InputBudget {
     static final long STALLED_NANOS = 1_000_000_000L;
@@ -21,40 +25,62 @@ final class InputBudget {
     static final long SLOW_NANOS = 10_000_000_000L;
 
     private static final long SLOW_BYTES_PER_SECOND = 128 << 10;
-    private static final long BYTES_MAX = 64L << 20;
+    /** Long enough for the other shards to close their stalled connections. */
+    private static final long WAIT_NANOS_MAX = 3 * STALLED_NANOS / 2;
 
-    private final long bytesMax;
+    /** Smaller requests neither wait nor are slowed down, so they need not look at the counters that all shards share. */
+    private static final int LARGE_BYTES = 64 << 10;
+
+    private final MemoryBudget budget;
+    private final Reservation ofClients;
+    private final Reservation ofServers;
+
     private final LongSupplier clock;
     /** The connections that hold input, in the order in which they last grew. */
     private final Set<Share> holders = new LinkedHashSet<>();
 
-    private long bytes;
+    private final Set<Share> waiting = new LinkedHashSet<>();
+    private long shortagesSeen;
 
     /** @param clock monotonic, in nanoseconds */
-    InputBudget(long bytesMax, LongSupplier clock) {
-        this.bytesMax = bytesMax;
-        this.clock = clock;
-    }
+    InputBudget(MemoryAccount memory, LongSupplier clock) {
+        this.budget = memory.budget();
+        this.ofClients = memory.reservation(Purpose.INPUT);
+        this.ofServers = memory.reservation(Purpose.REPLICATION);
 
-    /** Returns the limit, given that for output. Requests and messages are on the heap, so theirs does not grow as far. */
-    static long bytesMax(long outputBytesMax, Limits limits) {
-        return Math.min(outputBytesMax, Math.max(BYTES_MAX, 2L * limits.valueBytesMax()));
+        this.clock = clock;
     }
 
     Share share(AcceptedConnection connection) {
         return new Share(connection);
     }
 
-    /** Returns the bytes of all connections together. */
-    long bytes() {
-        return bytes;
+    /** Resumes waiting requests, and closes stalled connections if any shard or feature has lacked memory. */
+    void tick() {
+        waiting.forEach(share -> share.connection.checkResume());
+        long shortages = budget.waits() + budget.refusals();
+        if (shortages != shortagesSeen) {
+            shortagesSeen = shortages;
+            closeStalled(() -> budget.isUnderPressure(Purpose.INPUT), clock.getAsLong());
+        }
     }
 
     private boolean reclaim(Share requester, long extraBytes, long now) {
-        while (bytes + extraBytes > bytesMax && !holders.isEmpty()) {
+        BooleanSupplier isShort =
+                () -> !ofClients.fits(extraBytes) && budget.isUnderPressure(Purpose.INPUT);
+        if (isShort.getAsBoolean()) {
+            requester.grew(now);
+            closeStalled(isShort, now);
+            closeSlow(isShort, requester, now);
+        }
+        return ofClients.fits(extraBytes);
+    }
+
+    private void closeStalled(BooleanSupplier isShort, long now) {
+        while (!holders.isEmpty() && isShort.getAsBoolean()) {
             Share oldest = holders.iterator().next();
             if (now - oldest.lastGrowthAt < STALLED_NANOS) {
-                return closeSlowest(requester, extraBytes, now);
+                return;
             }
             if (oldest.isBackpressured()) {
                 oldest.grew(now);
@@ -62,31 +88,21 @@ final class InputBudget {
                 oldest.close();
             }
         }
-        return bytes + extraBytes <= bytesMax;
     }
 
-    /**
-     * Handles the case that no connection is stalled, but some send only a few bytes at a time. They are closed if that
-     * frees enough memory.
-     */
-    private boolean closeSlowest(Share requester, long extraBytes, long now) {
+    /** Closes connections that are not stalled, but send only a few bytes at a time. */
+    private void closeSlow(BooleanSupplier isShort, Share requester, long now) {
         List<Share> slow = holders.stream()
                 .filter(share ->
                         share != requester && share.isSlow(now) && !share.isBackpressured())
                 .sorted(Comparator.comparingLong(share -> share.requestStartedAt))
                 .toList();
-        if (bytes - slow.stream().mapToLong(share -> share.held).sum() + extraBytes > bytesMax) {
-            return false;
+        for (int i = 0; i < slow.size() && isShort.getAsBoolean(); i++) {
+            slow.get(i).close();
         }
-        for (Share share : slow) {
-            if (bytes + extraBytes > bytesMax) {
-                share.close();
-            }
-        }
-        return true;
     }
 
-    /** One connection's share of the limit. */
+    /** The input of one connection. */
     final class Share {
         private final AcceptedConnection connection;
         private long held;
@@ -95,6 +111,8 @@ final class InputBudget {
         /** When the current request started. */
         private long requestStartedAt;
 
+        private long waitStartedAt;
+        private boolean isServer;
         private boolean released;
 
         private Share(AcceptedConnection connection) {
@@ -106,43 +124,65 @@ final class InputBudget {
          * keeps what it already holds.
          */
         boolean tryHold(long wanted) {
-            if (released || wanted == 0) {
-                setHeld(wanted);
-                return true;
-            }
-            long now = clock.getAsLong();
-            if (held > 0) {
-                // The connection has just sent something, so it is not the one to close.
-                grew(now);
-            }
-            boolean fits = wanted <= held || reclaim(this, wanted - held, now);
+            boolean fits = released
+                    || isServer
+                    || wanted <= held
+                    || wanted <= MemoryBudget.SMALL_BYTES && ofClients.admits(wanted)
+                    || reclaim(this, wanted - held, clock.getAsLong());
             if (fits) {
                 setHeld(wanted);
+            } else {
+                budget.countRefusal();
             }
             return fits;
         }
 
+        /** Whether a large request must wait, because its next part, or its execution, would be refused now. */
+        boolean mustWait(ClientCodec codec) {
+            if (held == 0 || !codec.isBetweenCommands()) {
+                return false;
+            }
+            long announced = codec.announcedBytes();
+            if (held + announced <= LARGE_BYTES
+                    || reclaim(this, announced + LARGE_BYTES, clock.getAsLong())
+                            && budget.fits(Purpose.REQUESTS, held + announced)) {
+                waiting.remove(this);
+                return false;
+            }
+            if (waiting.add(this)) {
+                waitStartedAt = System.nanoTime();
+                budget.countWait();
+            }
+            return System.nanoTime() - waitStartedAt < WAIT_NANOS_MAX;
+        }
+
+        /** Whether a connection with this many bytes in flight must get replies before it sends more. */
+        boolean throttles(long inFlightBytes) {
+            return inFlightBytes > LARGE_BYTES && budget.isUnderPressure(Purpose.REQUESTS);
+        }
+
         /** Sets how many bytes the connection holds from now on, even if that exceeds the limit. */
         void setHeld(long newBytes) {
-            if (released) {
+            if (released || held + newBytes == 0) {
                 return;
             }
             // A smaller size than before means that a new request has started.
             requestStartedAt = held == 0 || newBytes < held ? clock.getAsLong() : requestStartedAt;
-            bytes += newBytes - held;
-            held = newBytes;
-            if (held == 0) {
-                holders.remove(this);
-            } else {
-                grew(clock.getAsLong());
+            (isServer ? ofServers : ofClients).add(newBytes - held);
+            if (newBytes == 0) {
+                waiting.remove(this);
             }
+            held = newBytes;
+            grew(clock.getAsLong());
         }
 
         private void grew(long now) {
             lastGrowthAt = now;
             sentBytes = connection.sentBytes();
             holders.remove(this);
-            holders.add(this);
+            if (held > 0 && !isServer) {
+                holders.add(this);
+            }
         }
 
         private boolean isSlow(long now) {
@@ -163,7 +203,12 @@ final class InputBudget {
             connection.closeStalledInput();
         }
 
-        /** Stops counting this connection. Either it is closed, or it comes from a node and has its own limits. */
+        /** From now on, the input is never refused, because it includes replication and heartbeats. */
+        void useServerLimits() {
+            setHeld(0);
+            isServer = true;
+        }
+
         void release() {
             setHeld(0);
             released = true;

@@ -1,6 +1,9 @@
 package io.ringkv.runtime;
 
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.transport.Connection;
 
@@ -33,15 +36,13 @@ final class Mailboxes {
         }
     }
 
-    private final long bytesMax;
+    private final Reservation memory;
     private final long backlogBytesMax;
     private final Set<Mailbox> nonEmpty = new LinkedHashSet<>();
     private final IdentityHashMap<byte[], Shared> references = new IdentityHashMap<>();
-    private long bytes;
 
-    /** @param bytesMax the limit for all subscribers together */
-    Mailboxes(long bytesMax, Limits limits) {
-        this.bytesMax = bytesMax;
+    Mailboxes(MemoryAccount account, Limits limits) {
+        this.memory = account.reservation(Purpose.UNREAD_MESSAGES);
         this.backlogBytesMax = Math.max(BACKLOG_BYTES_MAX, 2L * limits.valueBytesMax());
     }
 
@@ -52,6 +53,15 @@ final class Mailboxes {
     /** Retries the subscribers whose messages did not fit into the output budget. */
     void tick() {
         nonEmpty.forEach(mailbox -> mailbox.connection.scheduleFlush());
+        closeSlowest();
+    }
+
+    private void closeSlowest() {
+        while (memory.budget().isUnderPressure(Purpose.UNREAD_MESSAGES) && memory.mustShrink()) {
+            memory.budget().countRefusal();
+            Collections.max(nonEmpty, Comparator.comparingLong(mailbox -> mailbox.backlogBytes))
+                    .closeAsSlow();
+        }
     }
 
     /** Counts the content of a message once, however many mailboxes have it. */
@@ -64,12 +74,12 @@ final class Mailboxes {
         if (shared == null) {
             shared = new Shared(message.bytes());
             references.put(content, shared);
-            bytes += shared.bytes;
+            memory.add(shared.bytes);
         }
         shared.holders += change;
-        bytes += (long) change * REFERENCE_BYTES;
+        memory.add((long) change * REFERENCE_BYTES);
         if (shared.holders == 0) {
-            bytes -= shared.bytes;
+            memory.release(shared.bytes);
             references.remove(content);
         }
     }
@@ -97,10 +107,7 @@ final class Mailboxes {
             if (backlogBytes > backlogBytesMax) {
                 closeAsSlow();
             }
-            while (bytes > bytesMax) {
-                Collections.max(nonEmpty, Comparator.comparingLong(mailbox -> mailbox.backlogBytes))
-                        .closeAsSlow();
-            }
+            closeSlowest();
         }
 
         private void closeAsSlow() {

@@ -1,9 +1,14 @@
 package io.ringkv.runtime;
 
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
 
@@ -17,7 +22,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the memory of replies that clients have not read, over all client connections. Above half the limit, the
+ * Reserves the memory of replies that clients have not read. Above half of what the budget allows for them, the
  * server stops reading from connections with unread replies, and closes those that have read nothing for a while, the
  * longest stalled first. Above three quarters, such connections get errors instead of values. So there is always memory
  * for the replies of clients that do read. The requests that a client sends while it does not read count too.
@@ -28,49 +33,36 @@ final class OutputBudget {
     /** A client that reads slowly gets backpressure. One that reads nothing for this long may be blocked in its write. */
     static final long READ_AHEAD_AFTER_NANOS = 50_000_000L;
 
-    private static final int HEAP_DIVISOR = 4;
+    /** A server that has read nothing for this long has been failed over. */
+    private static final long SERVER_STALLED_NANOS = 10 * STALLED_NANOS;
+
     private static final long RECOUNT_NANOS = 1_000_000L;
 
     private static final Reply WRITE_REPLY_DROPPED = Reply.error(
             ErrorCode.TIMEOUT,
             "clients of this process leave too many replies unread, so this one was dropped; the write may have taken effect. Read the pending replies, then check the key");
 
-    private final long bytesMax;
+    private final MemoryBudget budget;
+    private final Reservation memory;
     private final LongSupplier clock;
     private final Set<Share> waiting = new LinkedHashSet<>();
-    private long bytes;
+
     private long recountedAt;
 
     /** @param clock monotonic, in nanoseconds */
-    OutputBudget(long bytesMax, LongSupplier clock) {
-        this.bytesMax = bytesMax;
+    OutputBudget(MemoryAccount account, LongSupplier clock) {
+        this.budget = account.budget();
+        this.memory = account.reservation(Purpose.OUTPUT);
         this.clock = clock;
         this.recountedAt = clock.getAsLong();
-    }
-
-    /**
-     * Returns the limit for each of these loops: a fraction of the maximum heap, because direct buffers may take as much memory as the heap. It
-     * is large enough for at least two values.
-     */
-    static long bytesMax(Limits limits, int loops) {
-        long share = Runtime.getRuntime().maxMemory() / loops / HEAP_DIVISOR;
-        return Math.max(share, 2L * limits.valueBytesMax());
     }
 
     Share share(PausableConnection connection, Responder responder) {
         return new Share(connection, responder);
     }
 
-    /**
-     * Returns the bytes of all connections together. The number still includes what clients have read since the last
-     * recount.
-     */
-    long bytes() {
-        return bytes;
-    }
-
     private boolean isUnderPressure() {
-        return bytes > bytesMax / 2;
+        return budget.isUnderPressure(Purpose.OUTPUT);
     }
 
     /**
@@ -96,15 +88,19 @@ final class OutputBudget {
 
     private void closeStalled(long now) {
         List<Share> stalled = new ArrayList<>(waiting);
-        stalled.removeIf(share -> now - share.lastProgressAt < STALLED_NANOS
-                || !share.responder.isEvictable() && share.readAhead == 0);
+        stalled.removeIf(share ->
+                now - share.lastProgressAt < (share.isServer ? SERVER_STALLED_NANOS : STALLED_NANOS)
+
+                        // Replies that wait for an earlier one are not the client's fault.
+                        || share.connection.pendingBytes() == 0
+                        || !share.responder.isEvictable() && share.readAhead == 0);
         stalled.sort(Comparator.comparingLong(share -> share.lastProgressAt));
         for (int i = 0; i < stalled.size() && isUnderPressure(); i++) {
             stalled.get(i).close();
         }
     }
 
-    /** One connection's share of the limit. */
+    /** The output of one connection. */
     final class Share {
         private final PausableConnection connection;
         private final Responder responder;
@@ -112,6 +108,7 @@ final class OutputBudget {
         private long readAhead;
         private long sentBytes;
         private long lastProgressAt;
+        private boolean isServer;
         private boolean released;
         /** Whether this share is in the {@code waiting} set; cached, because every flush checks it. */
         private boolean isWaiting;
@@ -128,6 +125,7 @@ final class OutputBudget {
 
         boolean mayReadAhead() {
             return unsent > 0
+                    && !isServer
                     && connection.pendingBytes() > 0
                     && !isUnderPressure()
                     && clock.getAsLong() - lastProgressAt >= READ_AHEAD_AFTER_NANOS;
@@ -135,21 +133,40 @@ final class OutputBudget {
 
         /**
          * Returns the reply, or an error if it does not fit. Only values are large, and rejecting a read does no harm.
-         * A write has already been applied, so its value may use twice the limit; beyond that, the error must not tell
+         * A write has already been applied, so its value may exceed the limit; beyond the whole budget, the error must not tell
          * the client to retry.
          */
         Reply replyOrError(@Nullable Request request, Reply reply) {
             long size = reply.blockBytes();
-            if (released || size == 0 || fits(size)) {
+            if (released || isServer || size == 0 || fits(size) || isForOperator(request, size)) {
                 return reply;
             }
             if (clock.getAsLong() - recountedAt > RECOUNT_NANOS) {
                 recount();
             }
-            if (request != null && (request.changes() || changesConnection(request))) {
-                return bytes + size <= 2 * bytesMax ? reply : WRITE_REPLY_DROPPED;
+            if (request != null
+                    && (request.changes()
+                            || changesConnection(request)
+                            || continuesReply(request))) {
+                return budget.used(Purpose.OUTPUT) + size <= budget.totalBytes()
+                        ? reply
+                        : WRITE_REPLY_DROPPED;
             }
-            return fits(size) ? reply : refusal();
+            return fits(size) ? reply : memory.refuse();
+        }
+
+        /** The replies that show what fills the budget must not depend on it. A socket buffer takes them at once. */
+        private boolean isForOperator(@Nullable Request request, long size) {
+            return unsent == 0
+                    && (size <= MemoryBudget.SMALL_BYTES
+                            || request != null
+                                    && !request.hasKey()
+                                    && budget.fitsIntoReserve(size));
+        }
+
+        /** An error in the middle of a reply would close the connection. */
+        private static boolean continuesReply(Request request) {
+            return request.verb() == Verb.CALL && request.has(Option.CURSOR);
         }
 
         private static boolean changesConnection(Request request) {
@@ -157,14 +174,11 @@ final class OutputBudget {
         }
 
         boolean fits(long size) {
-            return bytes + size <= (unsent > 0 ? bytesMax / 4 * 3 : bytesMax);
-        }
-
-        private static Reply refusal() {
-            return Reply.error(
-                            ErrorCode.OVERLOADED,
-                            "clients of this process leave too many replies unread; nothing was applied. Read the pending replies, and try again")
-                    .with("retry-after", "50ms");
+            boolean mayUseLastQuarter = unsent == 0 || size <= MemoryBudget.SMALL_BYTES;
+            return memory.admits(size)
+                    && (mayUseLastQuarter
+                            || budget.used(Purpose.OUTPUT) + size
+                                    <= budget.limit(Purpose.OUTPUT) / 4 * 3);
         }
 
         /** Counts a new reply. What the client has read meanwhile is subtracted at the end of the event loop turn. */
@@ -172,7 +186,7 @@ final class OutputBudget {
             if (!released) {
                 lastProgressAt = unsent == 0 ? clock.getAsLong() : lastProgressAt;
                 unsent += extraBytes;
-                bytes += extraBytes;
+                memory.add(extraBytes);
             }
         }
 
@@ -187,7 +201,7 @@ final class OutputBudget {
                 lastProgressAt = clock.getAsLong();
             }
             long unsentNow = responder.unsentBytes();
-            bytes += unsentNow - unsent + connection.readAheadBytes() - readAhead;
+            memory.add(unsentNow - unsent + connection.readAheadBytes() - readAhead);
             readAhead = connection.readAheadBytes();
             unsent = unsentNow;
             if (isWaiting == unsent > 0) {
@@ -210,14 +224,19 @@ final class OutputBudget {
                     : "; " + (readAhead >> 20)
                             + " MiB of its pipeline were not executed. Send shorter pipelines, or raise the heap";
             release();
+            budget.countRefusal();
             connection.closeNow(
                     "it does not read its replies, and other clients need the memory" + pipeline);
         }
 
-        /** Stops counting this connection. Either it is closed, or it comes from a node and has its own limits. */
+        /** From now on, no reply is refused. */
+        void useServerLimits() {
+            isServer = true;
+        }
+
         void release() {
             released = true;
-            bytes -= unsent + readAhead;
+            memory.release(unsent + readAhead);
             unsent = 0;
             readAhead = 0;
             waiting.remove(this);

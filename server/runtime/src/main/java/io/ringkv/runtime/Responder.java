@@ -124,7 +124,7 @@ final class Responder {
     /** Stops the accounting that is only for clients. */
     void useServerLimits() {
         times.fromServer();
-        share.release();
+        share.useServerLimits();
     }
 
     /**
@@ -188,7 +188,9 @@ final class Responder {
         if (!push.answersNode() && connection.backlogBytes() > PUSH_BACKLOG_BYTES_MAX) {
             connection.closeNow("it does not read the pushes that it subscribed to");
         } else {
+            long before = connection.outBytes();
             PushEncoder.encode(push, connection.out(to));
+            share.grew(connection.outBytes() - before);
         }
     }
 

@@ -5,6 +5,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.stats.Activity;
 import io.ringkv.runtime.stats.LoopStats;
 import io.ringkv.runtime.stats.SlowLog;
@@ -37,7 +39,6 @@ public final class ServerLoop implements AutoCloseable {
             ShardGroup shards,
             int shard,
             Limits limits,
-            long bytesMax,
             @Nullable LongSupplier stallClock,
             SlowLog slowLog,
             Consumer<Throwable> onFailure) {
@@ -45,7 +46,7 @@ public final class ServerLoop implements AutoCloseable {
         this.shard = shard;
         loop = ActorLoop.create(name, limits, onFailure);
         LongSupplier clock = stallClock == null ? loop.turns().clock()::now : stallClock;
-        connections = new Connections(loop, shards, limits, bytesMax, clock, slowLog);
+        connections = new Connections(loop, shards, limits, clock, slowLog);
         listeners = new Listeners(loop.sockets(), connections);
     }
 
@@ -57,7 +58,12 @@ public final class ServerLoop implements AutoCloseable {
     /** @param slowAfter {@code SLOWLOG} records requests that take at least this long; zero records every request */
     public static ServerLoop create(
             String name, Limits limits, Duration slowAfter, Consumer<Throwable> onFailure) {
-        return create(name, new ShardGroup(1), 0, limits, slowAfter, onFailure);
+        return create(name, new ShardGroup(budgetOfHeap()), 0, limits, slowAfter, onFailure);
+    }
+
+    /** Returns a new budget for a server that has the whole heap. */
+    public static MemoryBudget budgetOfHeap() {
+        return new MemoryBudget(MemoryBudget.bytesIn(Runtime.getRuntime().maxMemory()));
     }
 
     /** Creates the loop of a shard, which joins its group when it runs. Only the first shard's loop may listen. */
@@ -68,30 +74,20 @@ public final class ServerLoop implements AutoCloseable {
             Limits limits,
             Duration slowAfter,
             Consumer<Throwable> onFailure) {
-        long bytesMax = OutputBudget.bytesMax(limits, shards.capacity());
-        return new ServerLoop(
-                name, shards, shard, limits, bytesMax, null, new SlowLog(slowAfter), onFailure);
+
+        return new ServerLoop(name, shards, shard, limits, null, new SlowLog(slowAfter), onFailure);
     }
 
     /**
      * For tests of the memory limits.
      *
-     * @param bytesMax the limit for the unread replies of all clients together, and separately for their incomplete
-     *     requests
      * @param stallClock the clock by which a client counts as stalled, in nanoseconds
      */
     static ServerLoop create(
-            long bytesMax, LongSupplier stallClock, Consumer<Throwable> onFailure) {
+            MemoryBudget memory, LongSupplier stallClock, Consumer<Throwable> onFailure) {
         SlowLog slowLog = new SlowLog(SlowLog.SLOW_AFTER);
         return new ServerLoop(
-                "test",
-                new ShardGroup(1),
-                0,
-                Limits.DEFAULT,
-                bytesMax,
-                stallClock,
-                slowLog,
-                onFailure);
+                "test", new ShardGroup(memory), 0, Limits.DEFAULT, stallClock, slowLog, onFailure);
     }
 
     Connections connections() {
@@ -116,6 +112,7 @@ public final class ServerLoop implements AutoCloseable {
     }
 
     private void tick() {
+        connections.inputBudget().tick();
         connections.outputBudget().tick();
         connections.mailboxes().tick();
     }
@@ -148,14 +145,9 @@ public final class ServerLoop implements AutoCloseable {
         return listeners.firstPort();
     }
 
-    /** For tests, on the event loop thread: the bytes of replies that clients have not read. */
-    long unsentBytes() {
-        return connections.outputBudget().bytes();
-    }
-
-    /** For tests, on the event loop thread: the bytes of incomplete requests. */
-    long partialRequestBytes() {
-        return connections.inputBudget().bytes();
+    /** Returns the account of this loop and its actor, which is closed with the loop; callable from any thread. */
+    public MemoryAccount memory() {
+        return connections.memory();
     }
 
     /** Whether the caller runs on the loop, and so must not wait for it. */

@@ -1,6 +1,7 @@
 package io.ringkv.runtime;
 
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.stats.Activity;
 
 import org.jspecify.annotations.Nullable;
@@ -13,11 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The event loops of one process that share its ports and its connection limit, by the index of their shard. The first
+ * The event loops of one process that share its ports, its memory budget and its connection limit, by the index of their shard. The first
  * one listens. Any thread may use this class.
  */
 public final class ShardGroup {
-    private final int capacity;
+    private final MemoryBudget memory;
     private final Activity activity = new Activity();
     private final ConnectionLimit connectionLimit = new ConnectionLimit();
     private final NavigableMap<Integer, ServerLoop> running = new ConcurrentSkipListMap<>();
@@ -28,13 +29,12 @@ public final class ShardGroup {
     /** Only the first loop uses this. */
     private int lastChosen;
 
-    /** @param capacity the number of loops among which memory is divided */
-    public ShardGroup(int capacity) {
-        this.capacity = capacity;
+    public ShardGroup(MemoryBudget memory) {
+        this.memory = memory;
     }
 
-    public int capacity() {
-        return capacity;
+    MemoryBudget memory() {
+        return memory;
     }
 
     Activity activity() {

@@ -2,6 +2,10 @@ package io.ringkv.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +33,7 @@ import java.util.stream.IntStream;
 class InputBudgetTest {
     private static final int VALUE_BYTES = 1 << 20;
     private static final int PARTIAL_BYTES = 1_000_000;
-    private static final long BYTES_MAX = 7L << 19;
+
     private static final String PUT = "PUT --length=" + VALUE_BYTES + " k\n";
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -37,14 +41,18 @@ class InputBudgetTest {
     private final AtomicReference<Long> heldBytes = new AtomicReference<>(0L);
     private final List<Socket> open = new ArrayList<>();
     private final AtomicLong clock = new AtomicLong();
-    private final ServerLoop loop = ServerLoop.create(BYTES_MAX, clock::get, failure::set);
+
+    /** Three values fit. */
+    private final MemoryBudget budget = new MemoryBudget(8 << 20);
+
+    private final ServerLoop loop = ServerLoop.create(budget, clock::get, failure::set);
     private final TestActor actor = new TestActor(loop.network(), 0);
 
     @BeforeEach
     void start() throws IOException {
         actor.eachTurn(() -> {
-            heldBytes.set(loop.partialRequestBytes());
-            peakBytes.accumulateAndGet(loop.partialRequestBytes(), Math::max);
+            heldBytes.set(budget.used(Purpose.INPUT));
+            peakBytes.accumulateAndGet(budget.used(Purpose.INPUT), Math::max);
         });
         loop.bind("127.0.0.1", 0);
         loop.run(actor);
@@ -57,7 +65,7 @@ class InputBudgetTest {
         }
         loop.close();
         assertThat(failure).hasNullValue();
-        assertThat(peakBytes.get()).isLessThanOrEqualTo(BYTES_MAX);
+        assertThat(peakBytes.get()).isLessThanOrEqualTo(budget.limitAlone(Purpose.INPUT));
     }
 
     private Socket connect() throws IOException {
@@ -138,6 +146,29 @@ class InputBudgetTest {
         Socket fourth = connect();
         send(fourth, "@a " + PUT + "x".repeat(PARTIAL_BYTES));
         assertThat(line(fourth)).startsWith("@a ERR BUSY OVERLOADED ");
+    }
+
+    @Test
+    void aLargeRequestWaitsForMemoryWhileAnOperatorIsServed() throws IOException {
+        Reservation ofAnotherShard = budget.openAccount().reservation(Purpose.COMMANDS);
+        ofAnotherShard.add(budget.totalBytes() - budget.reserveBytes() - VALUE_BYTES / 4);
+        Socket large = connect();
+        send(large, PUT + "x".repeat(100_000));
+        Wait.until(() -> budget.waits() == 1);
+
+        Socket operator = connect();
+        send(operator, "@1 PING\n");
+        assertThat(line(operator)).isEqualTo("@1 PONG");
+        ofAnotherShard.releaseAll();
+        assertServedAfter(large, 100_000);
+    }
+
+    @Test
+    void stalledClientsAreClosedWhenAnotherShardLacksMemory() throws IOException {
+        fillBudget();
+        clock.addAndGet(InputBudget.STALLED_NANOS);
+        budget.countWait();
+        Wait.until(() -> actor.disconnects.get() == 2);
     }
 
     @Test

@@ -2,6 +2,9 @@ package io.ringkv.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +33,8 @@ class OutputBudgetTest {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final List<Socket> open = new ArrayList<>();
     private final AtomicLong clock = new AtomicLong();
-    private final ServerLoop loop = ServerLoop.create(BYTES_MAX, clock::get, failure::set);
+    private final MemoryBudget budget = new MemoryBudget(BYTES_MAX * 3 / 2);
+    private final ServerLoop loop = ServerLoop.create(budget, clock::get, failure::set);
     private final TestActor actor = new TestActor(loop.network(), VALUE_BYTES);
 
     @BeforeEach
@@ -171,7 +175,7 @@ class OutputBudgetTest {
     @Test
     void unsentBytesNeverExceedTheLimit() throws Exception {
         AtomicReference<Long> peakBytes = new AtomicReference<>(0L);
-        actor.eachTurn(() -> peakBytes.accumulateAndGet(loop.unsentBytes(), Math::max));
+        actor.eachTurn(() -> peakBytes.accumulateAndGet(budget.used(Purpose.OUTPUT), Math::max));
         connectNonReaders();
         awaitClosed(1);
         // The slack is for the reply lines around the values.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.flow.GlobalInFlightLimit;
 import io.ringkv.runtime.flow.Pipeline;
 import io.ringkv.transport.ReadSlice;
@@ -74,7 +75,7 @@ class OverloadTest {
         AtomicLong inputBytesWhileThrottled = new AtomicLong(-1);
         actor.eachTurn(() -> {
             if (actor.requests.get() >= CLIENTS * GlobalInFlightLimit.SHORT_PIPELINE) {
-                inputBytesWhileThrottled.compareAndSet(-1, loop.partialRequestBytes());
+                inputBytesWhileThrottled.compareAndSet(-1, loop.memory().used(Purpose.INPUT));
             }
         });
 

@@ -224,7 +224,7 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     public NodeBacklog backlog() {
-        return NodeBacklog.of(parts.replies, parts.data.reads(), parts.reports, parts.peers);
+        return NodeBacklog.of(parts.replies, parts.memory, parts.peers);
     }
 
     /** The state of a slot on this node, and of its followers where this node is the primary; for traces. */
@@ -288,6 +288,7 @@ public final class NodeCore implements Actor, DiskEvents {
      */
     @Override
     public void endTurn(long now) {
+        parts.rows.shrinkCache(now);
         parts.data.routeArrivals(now);
         parts.clients.beginTurnEnd(now);
         parts.scans.beginTurnEnd(now);

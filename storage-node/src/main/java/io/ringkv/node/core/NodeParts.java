@@ -62,6 +62,7 @@ import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.node.core.write.UncommittedMessages;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.MemoryAccount;
 
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,7 @@ import java.util.List;
 /** Constructs the components of a node in dependency order, and wires them together. */
 final class NodeParts {
     final Network network;
+    final MemoryAccount memory;
     final Rows rows;
     final NodeConfig config;
     final DurableView views;
@@ -123,14 +125,15 @@ final class NodeParts {
         slots = table;
         config = nodeConfig;
         network = ports.network();
+        memory = ports.memory();
         views = new DurableView(
                 ports.disk(), config.clusterId(), config.savedEpoch(), config.rules());
-        rows = new Rows(ports.store(), config.bounds().rowCacheBytes());
+        rows = new Rows(ports.store(), config.bounds().rowCacheBytes(), memory);
         if (ports.store().writesSlotStatePerBatch()) {
             rows.beforeWriting(slots::addStatesTo);
         }
         durableEffects = new DurableEffects(rows, ports.disk(), config);
-        peers = new Peers(config, network, views, ports.journal());
+        peers = new Peers(config, ports, views);
         frameSender = new FrameSender(peers);
         frameReceiver = new FrameReceiver(network);
         ClusterClock clock = new ClusterClock(ports.clock());
@@ -138,17 +141,18 @@ final class NodeParts {
                 network,
                 frameReceiver,
                 new Traces(ports.journal()),
-                new OwnRequestIds(clock, ports.random(), config.timing()));
+                new OwnRequestIds(clock, ports.random(), config.timing()),
+                memory);
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
         StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());
         AccessTimes accessTimes = new AccessTimes(config);
         viewFetch = new ViewFetch(views);
         gossip = new GossipLink(config, ports.random(), peers, views, viewFetch, clock);
-        Broker broker = new Broker(config, network, views, peers, gossip::isSuspected);
+        Broker broker = new Broker(config, ports, views, peers, gossip::isSuspected);
         data = new DataRequests(
                 config,
-                ports.background(),
+                ports,
                 slots,
                 roleTable,
                 rows,
@@ -160,7 +164,7 @@ final class NodeParts {
                 replies,
                 clock,
                 readRepairQueue,
-                new UncommittedMessages(broker, replies, config.bounds()));
+                new UncommittedMessages(broker, replies, memory));
 
         TransferWriter writer =
                 new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
@@ -209,7 +213,7 @@ final class NodeParts {
         suspectSlots = new SuspectSlots(config, slots, views, ports.disk(), ports.journal());
         RowDigests rowDigests = new RowDigests(slots, rows, fence, views, network);
         reports = new ReplicaReports(
-                slots, fence, leases, views, rowDigests, durableEffects, capacity, network);
+                slots, fence, leases, views, rowDigests, durableEffects, capacity, ports);
         chunkRequests = new ChunkRequests(slots, writer, catchUp.reader(), fence, network);
         repair = new Repair(roleTable, rows, catchUp, readRepairQueue, ports, config.timing());
         handshakes = new Handshakes(
@@ -224,7 +228,8 @@ final class NodeParts {
         peerReplies = new PeerReplies(peers, primaryRoles, termRecovery, data.reads(), viewFetch);
         sessionFloors = new SessionFloors(primaryRoles, data.writes(), clock, config.timing());
         purges = new Purges(primaryRoles, rows, data.writes(), config);
-        expiries = new Expiries(primaryRoles, roleTable, rows, data.writes(), clock, config);
+        expiries =
+                new Expiries(primaryRoles, roleTable, rows, data.writes(), clock, config, memory);
         clients = new ClientServices(
                 config,
                 ports,
@@ -252,17 +257,7 @@ final class NodeParts {
                 clock);
         scriptKill =
                 new ScriptKill(network, peers, data.longOperations(), transactions::killScript);
-        scans = new Scans(
-                config,
-                network,
-                views,
-                peers,
-                primaryRoles,
-                roleTable,
-                rows,
-                data,
-                clock,
-                ports.random());
+        scans = new Scans(config, ports, views, peers, primaryRoles, roleTable, rows, data, clock);
         pageCollector = new PageCollector(primaryRoles, rows, data.writes(), config);
         evictions = new Evictions(
                 config,
@@ -300,7 +295,8 @@ final class NodeParts {
                         pageCollector,
                         clients,
                         transactions,
-                        gossip));
+                        gossip,
+                        memory.budget()::addStats));
         HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());
@@ -319,8 +315,8 @@ final class NodeParts {
                 clock,
                 ports.random(),
                 users::users);
-        subscriptions = new Subscriptions(
-                config, network, views, peers, primaryRoles, roleTable, rows, data, ports.random());
+        subscriptions =
+                new Subscriptions(config, ports, views, peers, primaryRoles, roleTable, rows, data);
         coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());
         status = new NodeStatus(config, views, peers, coordinator);
         coordinator.whenAdmitted(suspectSlots::admitted);

@@ -14,10 +14,9 @@ import java.util.concurrent.Executors;
 final class BackgroundThreads implements Background, AutoCloseable {
     private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
-    /** The memory that a script may hold with its rows, and the heap that a node needs for everything else. */
-    private static final long SCRIPT_BYTES = 96L << 20;
+    /** In a smaller part of the budget, large operations would mostly restart each other. */
+    private static final long BYTES_PER_THREAD = 96L << 20;
 
-    private static final long OTHER_BYTES = 192L << 20;
     private static final int CONCURRENCY_MAX = 4;
 
     private final ServerLoop loop;
@@ -28,11 +27,11 @@ final class BackgroundThreads implements Background, AutoCloseable {
         return thread;
     });
 
-    /** @param heapBytes the heap excluding a memory store; a small heap allows one script at a time */
-    BackgroundThreads(ServerLoop loop, long heapBytes) {
+    BackgroundThreads(ServerLoop loop) {
         this.loop = loop;
-        this.concurrency = (int)
-                Math.max(1, Math.min(CONCURRENCY_MAX, (heapBytes - OTHER_BYTES) / SCRIPT_BYTES));
+        this.concurrency = (int) Math.max(
+                1,
+                Math.min(CONCURRENCY_MAX, loop.memory().budget().totalBytes() / BYTES_PER_THREAD));
     }
 
     @Override

@@ -30,6 +30,7 @@ final class NodeHttp {
                 tls,
                 loop.boundPort(),
                 settings.limits().valueBytesMax(),
+                loop.memory(),
                 new HealthEndpoint(loop, Request.of(Verb.STATS), new Readiness()::problem),
                 List.of(
                         new LoopMetrics("node", loop),

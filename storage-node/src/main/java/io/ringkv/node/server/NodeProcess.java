@@ -4,8 +4,10 @@ import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
+import io.ringkv.node.shared.SharedSubscriptions;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.ShardGroup;
 import io.ringkv.runtime.process.Address;
@@ -38,14 +40,18 @@ public final class NodeProcess implements ServerCommand.Running {
     private final HistorySampler history;
 
     /** Opens the ports. */
-    private NodeProcess(NodeSettings settings, OpenStore openStore, Consumer<Throwable> onFailure)
+    private NodeProcess(
+            NodeSettings settings,
+            MemoryBudget memory,
+            OpenStore openStore,
+            Consumer<Throwable> onFailure)
             throws IOException {
         this.settings = settings;
         this.openStore = openStore;
         ListenOptions.Listen listen = settings.listen();
         ShardDirectories directories = new ShardDirectories(listen.dataDir());
         count = ShardCount.choose(settings, directories, openStore.directory().isNew());
-        ShardGroup group = new ShardGroup(count.running());
+        ShardGroup group = new ShardGroup(memory);
         Shard.Opened first =
                 Shard.Opened.of(settings, group, 0, openStore, listen.dataDir(), onFailure);
         loop = first.loop();
@@ -65,6 +71,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 listen.advertisedAddress(loop.boundPort()),
                 redisPorts.cluster(),
                 new SecureRandom().nextLong(1, 1L << 62),
+                new SharedSubscriptions(memory),
                 event -> {
                     JOURNAL.info(event);
                     loop.activity().addEvent(event);
@@ -79,9 +86,15 @@ public final class NodeProcess implements ServerCommand.Running {
     /** Starts the node. It listens before it joins, so that a coordinator never gets an address that does not respond. */
     public static NodeProcess start(NodeSettings settings, Consumer<Throwable> onFailure)
             throws IOException {
+        return start(settings, settings.newMemoryBudget(), onFailure);
+    }
 
+    /** Starts a node that shares its memory budget with a coordinator. */
+    public static NodeProcess start(
+            NodeSettings settings, MemoryBudget memory, Consumer<Throwable> onFailure)
+            throws IOException {
         try {
-            NodeProcess process = listen(settings, OpenStore.open(settings), onFailure);
+            NodeProcess process = listen(settings, memory, OpenStore.open(settings), onFailure);
             process.startShards();
             OpenStore store = process.openStore;
             if (!store.newlyCreated().isEmpty()) {
@@ -107,10 +120,13 @@ public final class NodeProcess implements ServerCommand.Running {
     }
 
     private static NodeProcess listen(
-            NodeSettings settings, OpenStore openStore, Consumer<Throwable> onFailure)
+            NodeSettings settings,
+            MemoryBudget memory,
+            OpenStore openStore,
+            Consumer<Throwable> onFailure)
             throws IOException {
         try {
-            return new NodeProcess(settings, openStore, onFailure);
+            return new NodeProcess(settings, memory, openStore, onFailure);
         } catch (IOException | ServerMain.OperatorError e) {
             // Nothing has been written yet, so a power cut can lose nothing.
             openStore.closeCleanly();

@@ -8,6 +8,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 
 import org.jspecify.annotations.Nullable;
@@ -61,14 +62,13 @@ public record NodeSettings(
         return storeLimit.bytesMax() == Long.MAX_VALUE;
     }
 
-    /** Returns the heap for each of these shards, excluding a memory store. */
-    long heapBytes(int running) {
-        return (heap.bytes() - (inMemory() ? storeLimit.bytesMax() : 0)) / running;
+    public MemoryBudget newMemoryBudget() {
+        return new MemoryBudget(bounds().memoryBytes());
     }
 
-    NodeBounds bounds(int running) {
-        NodeBounds bounds =
-                NodeBounds.DEFAULT.scaledTo(limits, heapBytes(running)).withPageBytes(pageBytes);
+    NodeBounds bounds() {
+        long heapBytes = heap.bytes() - (inMemory() ? storeLimit.bytesMax() : 0);
+        NodeBounds bounds = NodeBounds.of(limits, heapBytes).withPageBytes(pageBytes);
         return inMemory() ? bounds.withStoreInMemory(storeReserveBytes()) : bounds;
     }
 }

@@ -12,6 +12,7 @@ import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.StoreException;
+import io.ringkv.node.shared.SharedSubscriptions;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -41,6 +42,7 @@ final class Shard {
             Address advertised,
             int clusterPort,
             long incarnation,
+            SharedSubscriptions subscriptions,
             Journal journal) {}
 
     /**
@@ -92,7 +94,7 @@ final class Shard {
                 .map(view -> ViewCodec.decode(view.bytes()))
                 .orElse(View.none());
         disk = new FileNodeDisk(store, loop, saved, onView, opened.onFailure);
-        background = new BackgroundThreads(loop, settings.heapBytes(host.count.running()));
+        background = new BackgroundThreads(loop);
         // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
         // which has another data id.
         core = store.createCore(opening -> NodeCore.create(
@@ -104,6 +106,8 @@ final class Shard {
                         System::currentTimeMillis,
                         new SplittableRandom(new SecureRandom().nextLong()),
                         background,
+                        loop.memory(),
+                        host.subscriptions,
                         host.journal)));
         config = config(host, store.directory());
         if (saved.epoch() > 0) {
@@ -144,7 +148,7 @@ final class Shard {
                 NodeTiming.of(
                         Housekeeping.DEFAULT.withScrubInterval(settings.scrubIntervalNanos()),
                         settings.gossip()),
-                settings.bounds(host.count.running()),
+                settings.bounds(),
                 settings.storeLimit(),
                 Rules.ALL);
     }

@@ -17,7 +17,7 @@ record ShardCount(int configured, int running) {
     static final String ONLY_WITHOUT_LIMIT =
             "cannot be used with a store in memory or with a size limit; give --shards=1, and run several nodes";
 
-    /** The heap that the default limits of a shard are made for. */
+    /** With this much heap for each, the state and the copies of all shards fit beside the memory budget. */
     private static final long HEAP_BYTES_PER_SHARD = 240L << 20;
 
     /** One core in eight is left to the disk threads, the garbage collector and the kernel. */

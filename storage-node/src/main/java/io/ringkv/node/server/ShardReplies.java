@@ -5,6 +5,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.stats.SlowLog;
 
 import java.util.Collections;
@@ -100,7 +101,7 @@ final class ShardReplies {
     }
 
     private static String add(String name, String one, String other) {
-        if (SAME.contains(name)) {
+        if (SAME.contains(name) || name.startsWith(MemoryBudget.STATS_PREFIX)) {
             return one;
         }
         if (!one.matches("[0-9]{1,18}") || !other.matches("[0-9]{1,18}")) {

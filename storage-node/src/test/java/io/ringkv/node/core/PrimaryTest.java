@@ -8,7 +8,6 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -216,20 +215,6 @@ class PrimaryTest {
         assertThat(node.sentTo("n2", Verb.GET)).isEmpty();
         assertThat(node.clientReplies()).extracting(Reply::errorCode).contains("UNAVAILABLE");
         assertThat(node.clientReplies()).hasSize(3);
-    }
-
-    @Test
-    void a_small_value_is_read_while_reads_of_large_values_are_refused() {
-        ScriptedPrimary primary = ScriptedPrimary.withBounds(
-                new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 100, 100, 100));
-        primary.execute("PUT {user:alice}large " + "v".repeat(1000));
-        primary.execute("PUT {user:alice}small v");
-        primary.send("GET {user:alice}large");
-        primary.send("GET {user:alice}large");
-        assertThat(primary.node.lastClientReply().errorCode()).isEqualTo("OVERLOADED");
-        primary.send("GET {user:alice}small");
-        primary.acknowledgeAndConfirm();
-        assertThat(primary.node.lastClientReply().block()).hasSize(1);
     }
 
     @Test

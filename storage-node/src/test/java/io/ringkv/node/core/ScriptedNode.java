@@ -8,6 +8,7 @@ import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.node.shared.SharedSubscriptions;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
@@ -15,6 +16,10 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -47,6 +52,7 @@ public final class ScriptedNode implements NodeDisk {
 
     public final ScriptedBackground background = new ScriptedBackground(this::turn);
 
+    public final MemoryAccount memory;
     public final NodeCore core;
     private final Deque<Runnable> diskEvents = new ArrayDeque<>();
     private long now = 1_000 * SECOND;
@@ -72,6 +78,7 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     public ScriptedNode(NodeConfig config) {
+        memory = new MemoryBudget(config.bounds().memoryBytes()).openAccount();
         core = NodeCore.create(
                 config,
                 new NodePorts(
@@ -81,6 +88,8 @@ public final class ScriptedNode implements NodeDisk {
                         () -> 1_700_000_000_000L + now / 1_000_000,
                         new SplittableRandom(1),
                         background,
+                        memory,
+                        new SharedSubscriptions(memory.budget()),
                         journal::add));
         turn(() -> core.start(now));
     }
@@ -95,6 +104,13 @@ public final class ScriptedNode implements NodeDisk {
         connectPeer("n2");
         connectPeer("n3");
         return this;
+    }
+
+    /** Takes all memory that clients can get for a purpose, as another shard might. */
+    public Reservation exhaust(Purpose purpose) {
+        Reservation all = memory.budget().openAccount().reservation(purpose);
+        all.add(memory.budget().limitAlone(purpose));
+        return all;
     }
 
     // ---- time and turns

@@ -23,7 +23,7 @@ class BackgroundThreadsTest {
     private final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final ServerLoop loop = ServerLoop.create("loop", Limits.DEFAULT, failures::add);
-    private final BackgroundThreads background = new BackgroundThreads(loop, 1L << 30);
+    private final BackgroundThreads background = new BackgroundThreads(loop);
 
     @BeforeEach
     void run() {

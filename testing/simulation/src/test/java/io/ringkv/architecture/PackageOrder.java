@@ -91,8 +91,8 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     List.of()),
             new PackageOrder(
                     "io.ringkv.node",
-                    List.of("port", "store", "directory", "core", "server"),
-                    List.of("port", "store", "core", "server")),
+                    List.of("port", "shared", "store", "directory", "core", "server"),
+                    List.of("port", "shared", "store", "core", "server")),
             new PackageOrder(
                     "io.ringkv.redis",
                     List.of(

@@ -11,6 +11,7 @@ import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,6 +26,11 @@ public final class CommandExecutor {
     private final RespWriter writer = new RespWriter();
     private final Limits limits;
     private ByteBuf buffer = Unpooled.buffer();
+
+    /** The start of the current reply, whose rest is in the buffer. */
+    private List<byte[]> chunks = new ArrayList<>();
+
+    private long chunkBytes;
 
     public CommandExecutor(Limits limits) {
         this.limits = limits;
@@ -42,16 +48,13 @@ public final class CommandExecutor {
     }
 
     byte[] execute(Args args, @Nullable Handler handler, KeyStore store, boolean resp3) {
-        // A command that was stopped has left a part of its reply.
-        run(
+        boolean unused = run(
                 args,
                 handler,
                 new Keyspace(store, args.command().event(), null),
-                store.nowMs(),
-                writer.to(buffer.clear(), resp3),
-                limits,
+                resp3,
                 limits.operationBytesMax());
-        return takeReply();
+        return takeReply(store);
     }
 
     /**
@@ -60,42 +63,83 @@ public final class CommandExecutor {
      */
     public byte @Nullable [] executeInGroup(
             Args args, KeyStore store, PageBuffer pages, boolean resp3) {
-        boolean succeeded = run(
-                args,
-                args.command().handler(),
-                new Keyspace(store, args.command().event(), pages),
-                store.nowMs(),
-                writer.to(buffer.clear(), resp3),
-                limits,
-                limits.operationBytesMax());
-        byte[] reply = takeReply();
+        Keyspace keys = new Keyspace(store, args.command().event(), pages);
+        boolean succeeded =
+                run(args, args.command().handler(), keys, resp3, limits.operationBytesMax());
+        byte[] reply = takeReply(store);
         return succeeded ? reply : null;
     }
 
     /** Executes a command whose reply is limited only by the memory of its operation, and returns that in pieces. */
     public List<byte[]> executeInChunks(Args args, KeyStore store, boolean resp3) {
-        List<byte[]> chunks = new ArrayList<>();
-        Keyspace keys = new Keyspace(store);
-        writer.to(buffer.clear(), resp3).whenFull(() -> {
+        boolean unused =
+                run(args, args.command().handler(), new Keyspace(store), resp3, Long.MAX_VALUE);
+        return takeChunks();
+    }
+
+    /** Writes a long reply in chunks, each of which counts as working memory. Returns false if the reply is an error. */
+    private boolean run(
+            Args args,
+            @Nullable Handler handler,
+            Keyspace keys,
+            boolean resp3,
+            long replyBytesMax) {
+        chunkBytes = 0;
+        // A command that was stopped has left a part of its reply.
+        writer.to(buffer.clear(), resp3).whenFull(next -> endChunk(keys, next, replyBytesMax));
+        boolean succeeded = false;
+        try {
+            succeeded = run(args, handler, keys, keys.nowMs(), writer, limits, CHUNK_BYTES);
+            return succeeded;
+        } finally {
+            if (!succeeded) {
+                chunks.clear();
+            }
+            // The action would keep the rows of a stopped operation in memory.
+            writer.to(buffer, resp3);
+        }
+    }
+
+    private void endChunk(Keyspace keys, int nextBytes, long replyBytesMax) {
+        chunkBytes += buffer.readableBytes();
+        if (chunkBytes + nextBytes > replyBytesMax) {
+            throw new RespWriter.ReplyTooLargeException();
+        }
+        if (buffer.isReadable()) {
             keys.reserve(buffer.readableBytes());
             chunks.add(ByteBufUtil.getBytes(buffer));
             buffer.clear();
-        });
-        if (!run(
-                args, args.command().handler(), keys, store.nowMs(), writer, limits, CHUNK_BYTES)) {
-            chunks.clear();
         }
-        chunks.add(takeReply());
-        return chunks;
+        writer.limit(Math.min(CHUNK_BYTES, replyBytesMax - chunkBytes));
+    }
+
+    private List<byte[]> takeChunks() {
+        List<byte[]> all = chunks;
+        chunks = new ArrayList<>();
+        all.add(takeBuffer());
+        return all;
+    }
+
+    private byte[] takeReply(KeyStore store) {
+        return chunks.isEmpty() ? takeBuffer() : join(takeChunks(), store);
+    }
+
+    /** Returns a reply in one piece. */
+    public static byte[] join(List<byte[]> chunks, KeyStore store) {
+        int bytes = chunks.stream().mapToInt(chunk -> chunk.length).sum();
+        store.requireMemory(2L * bytes);
+        ByteBuffer joined = ByteBuffer.allocate(bytes);
+        chunks.forEach(joined::put);
+        return joined.array();
     }
 
     /** Returns an error reply in RESP. */
     byte[] error(String message) {
         writer.to(buffer.clear(), false).error(message);
-        return takeReply();
+        return takeBuffer();
     }
 
-    private byte[] takeReply() {
+    private byte[] takeBuffer() {
         byte[] reply = ByteBufUtil.getBytes(buffer);
         buffer = buffer.capacity() > BUFFER_BYTES_RETAINED ? Unpooled.buffer() : buffer.clear();
         writer.to(buffer, false);

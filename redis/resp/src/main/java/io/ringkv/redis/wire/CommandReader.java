@@ -130,6 +130,11 @@ public final class CommandReader {
         return expected == 0 ? 0 : held + bulk.heldBytes();
     }
 
+    /** See {@link BlockReader#announcedBytes}. */
+    public long announcedBytes() {
+        return bulk.announcedBytes();
+    }
+
     public void close() {
         arguments = List.of();
         line = new byte[0];

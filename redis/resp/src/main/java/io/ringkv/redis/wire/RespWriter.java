@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.function.IntConsumer;
 
 /** Writes replies in RESP2 or RESP3. One instance is reused for many replies. */
 public final class RespWriter {
@@ -14,7 +15,7 @@ public final class RespWriter {
     public static final class ReplyTooLargeException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        ReplyTooLargeException() {
+        public ReplyTooLargeException() {
             super(null, null, false, false);
         }
     }
@@ -28,7 +29,7 @@ public final class RespWriter {
     private ByteBuf out = Unpooled.EMPTY_BUFFER;
     private boolean resp3;
     private long positionMax = Long.MAX_VALUE;
-    private @Nullable Runnable onFull;
+    private @Nullable IntConsumer onFull;
 
     /** Directs the following replies to a buffer. */
     public RespWriter to(ByteBuf buffer, boolean useResp3) {
@@ -54,8 +55,8 @@ public final class RespWriter {
         positionMax = position;
     }
 
-    /** Sets an action that empties the buffer when it reaches the {@link #limit}, so that the reply can go on. */
-    public RespWriter whenFull(Runnable action) {
+    /** Sets an action that empties the buffer when it reaches the {@link #limit}, so that the reply can go on. It gets the length of the next element. */
+    public RespWriter whenFull(IntConsumer action) {
         onFull = action;
         return this;
     }
@@ -146,7 +147,7 @@ public final class RespWriter {
             if (onFull == null) {
                 throw new ReplyTooLargeException();
             }
-            onFull.run();
+            onFull.accept(bytes);
         }
     }
 

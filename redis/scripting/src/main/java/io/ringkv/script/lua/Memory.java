@@ -6,19 +6,25 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * Estimates and limits the memory of a running script. Each allocation is charged before it is made. When the total
- * exceeds the limit, a marking pass measures the reachable values, and the total restarts from that size. The script
- * fails if that is over three quarters of the limit. So the limit always holds, and marking passes are rare.
+ * exceeds what the host has reserved, a marking pass measures the reachable values, the total restarts from that size, and
+ * the reservation grows to twice as much. At the limit, the script fails if over three quarters are reachable. So the limit
+ * always holds, and marking passes are rare.
  */
 public final class Memory {
     static final long REFERENCE_BYTES = 8;
     private static final long FRAME_BYTES = 150;
 
+    private static final long UNRESERVED_BYTES = 512 << 10;
+
     private final long bytesMax;
     private final Deque<Object> markStack = new ArrayDeque<>();
     private long totalBytes;
+    private long reservedBytes;
+    private LongPredicate mayHold = bytes -> true;
     /** Bytes allocated by library functions that are still running, and so not yet reachable. */
     private long libraryBytes;
 
@@ -36,6 +42,11 @@ public final class Memory {
         this.bytesMax = bytesMax;
     }
 
+    /** @param host reserves this much in total; if it has none for the reachable values, the script is stopped */
+    public void reserveFrom(LongPredicate host) {
+        mayHold = host;
+    }
+
     int nextId() {
         return ++lastId;
     }
@@ -50,6 +61,7 @@ public final class Memory {
         lastId = firstId;
         globals = globalsTable;
         totalBytes = 0;
+        reservedBytes = Math.min(UNRESERVED_BYTES, bytesMax);
         libraryBytes = 0;
         inLibrary = false;
         frame = null;
@@ -106,9 +118,16 @@ public final class Memory {
         if (inLibrary) {
             libraryBytes += bytes;
         }
-        if (totalBytes > bytesMax) {
+        if (totalBytes > reservedBytes) {
             count(bytes);
         }
+    }
+
+    private boolean tryReserve(long wanted) {
+        long bytes = Math.max(reservedBytes, Math.min(wanted, bytesMax));
+        boolean fits = mayHold.test(bytes);
+        reservedBytes = fits ? bytes : reservedBytes;
+        return fits;
     }
 
     public void chargeText(long length) {
@@ -117,8 +136,11 @@ public final class Memory {
 
     private void count(long added) {
         long liveBytes = libraryBytes + (inLibrary ? 0 : added) + reachable();
-        if (liveBytes > bytesMax - bytesMax / 4) {
+        if (totalBytes > bytesMax && liveBytes > bytesMax - bytesMax / 4) {
             throw new LuaError("not enough memory");
+        }
+        if (!tryReserve(2 * liveBytes) && !tryReserve(liveBytes + liveBytes / 3)) {
+            throw new Stop();
         }
         totalBytes = liveBytes;
     }

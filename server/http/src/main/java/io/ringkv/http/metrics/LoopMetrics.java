@@ -1,5 +1,7 @@
 package io.ringkv.http.metrics;
 
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.Version;
 import io.ringkv.runtime.stats.LoopStats;
@@ -29,7 +31,28 @@ public final class LoopMetrics implements MetricSource {
     private Metrics metrics(LoopStats stats) {
         Metrics.Points failures = new Metrics.Points();
         stats.failedLogins().forEach((reason, count) -> failures.with(count, "reason", reason));
+        MemoryBudget memory = loop.memory().budget();
+        Metrics.Points reserved = new Metrics.Points();
+        for (Purpose purpose : Purpose.values()) {
+            reserved.with(memory.used(purpose), "purpose", purpose.label());
+        }
         return new Metrics()
+                .gauge(
+                        "memory_budget_bytes",
+                        "Size of the memory budget of this process.",
+                        memory.totalBytes())
+                .gauge(
+                        "memory_reserved_bytes",
+                        "Memory that is reserved from the budget, by purpose.",
+                        reserved)
+                .counter(
+                        "memory_waits",
+                        "Times that a request has waited for memory.",
+                        memory.waits())
+                .counter(
+                        "memory_refusals",
+                        "Requests refused and connections closed for lack of memory.",
+                        memory.refusals())
                 .counter(
                         "auth_failures",
                         "Logins that failed: wrong passwords, unknown users, too many concurrent attempts.",

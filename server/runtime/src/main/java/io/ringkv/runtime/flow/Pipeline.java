@@ -74,6 +74,11 @@ public final class Pipeline {
         return parkedBytes;
     }
 
+    /** Returns the size of the requests in flight, and of the replies that wait for earlier ones. */
+    public long bytes() {
+        return budget.bytes();
+    }
+
     public long expectedReplyBytes() {
         return budget.expectedReplyBytes();
     }

@@ -41,6 +41,10 @@ final class PipelineBudget {
         return count <= countMax / 2 && estimatedBytes() <= bytesMax / 2;
     }
 
+    long bytes() {
+        return bytes;
+    }
+
     long expectedReplyBytes() {
         return expectedReplyBytes;
     }

@@ -18,6 +18,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
@@ -45,15 +47,12 @@ import java.util.TreeSet;
  */
 public final class BlockedClients implements Peers.Listener, StatsSource {
     private static final int ATTEMPTS_PER_TURN = 256;
-    private static final Reply TOO_MANY = Reply.error(
-                    ErrorCode.OVERLOADED,
-                    "blocked clients take too much of this node's memory; nothing was applied. Wait for fewer keys, or use another node")
-            .with("retry-after", "1s");
     private static final Reply INPUT_ENDED = Reply.error(
             ErrorCode.COMMAND_FAILED,
             "ERR the wait was cancelled, because the connection is closing; nothing was taken. Keep it open until the reply");
 
     private final NodeConfig config;
+    private final Reservation memory;
     private final Network network;
     private final DurableView views;
     private final Peers peers;
@@ -70,7 +69,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final Deque<Waiter> ready = new ArrayDeque<>();
     private final List<Waiter> retrying = new ArrayList<>();
     private long nextId = 1;
-    private long bytes;
+
     private long now;
 
     public BlockedClients(
@@ -83,6 +82,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
             OwnRequestIds popIds) {
         this.config = config;
         this.network = ports.network();
+        this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
         this.views = views;
         this.peers = peers;
         this.data = data;
@@ -93,20 +93,21 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
 
     public void add(long at, long connection, long sequence, Request request) {
         long size = Waiter.bytesOf(Args.of(request));
-        if (bytes + size > config.bounds().subscriptionBytes()) {
-            network.sendReply(connection, sequence, TOO_MANY);
+        // The primary, which may be this node, needs as much again.
+        if (!memory.fits(2 * size)) {
+            network.sendReply(connection, sequence, memory.refuse());
             return;
         }
         Waiter waiter;
         try {
-            waiter = new Waiter(nextId, at, connection, sequence, request);
+            waiter = new Waiter(nextId, at, connection, sequence, request, memory::tryAdd);
         } catch (RespException e) {
             network.sendReply(
                     connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
             return;
         }
         nextId += waiter.parts.size();
-        bytes += size;
+        memory.add(size);
         byId.put(waiter.id, waiter);
         byConnection.put(connection, waiter);
         byDeadline.add(waiter);
@@ -213,7 +214,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         byId.remove(waiter.id);
         byConnection.remove(waiter.connection);
         byDeadline.remove(waiter);
-        bytes -= Waiter.bytesOf(Args.of(waiter.request));
+        memory.release(Waiter.bytesOf(Args.of(waiter.request)) + waiter.foundBytes());
         for (int i = 0; i < waiter.parts.size(); i++) {
             if (waiter.parts.get(i).isQueued) {
                 leaveQueues(waiter.id + i, waiter.parts.get(i).slot);

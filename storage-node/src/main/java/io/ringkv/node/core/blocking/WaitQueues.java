@@ -2,6 +2,7 @@ package io.ringkv.node.core.blocking;
 
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.RowKeyStore;
@@ -16,6 +17,8 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Blocking;
 import io.ringkv.redis.command.Keyspace;
@@ -89,6 +92,7 @@ public final class WaitQueues implements WaiterGate {
     }
 
     private final NodeConfig config;
+    private final Reservation memory;
     private final Network network;
     private final DataRequests data;
     private final OperationReplies replies;
@@ -100,7 +104,6 @@ public final class WaitQueues implements WaiterGate {
     private final Set<Entry> reservations = new LinkedHashSet<>();
     private final Set<Key> changed = new LinkedHashSet<>();
     private long lastTicket;
-    private long bytes;
 
     /**
      * @param isOpen whether a connection is another node's current one
@@ -108,14 +111,15 @@ public final class WaitQueues implements WaiterGate {
      */
     public WaitQueues(
             NodeConfig config,
-            Network network,
+            NodePorts ports,
             DataRequests data,
             OperationReplies replies,
             ClusterClock clock,
             LongPredicate isOpen,
             LongConsumer wakeLocal) {
         this.config = config;
-        this.network = network;
+        this.network = ports.network();
+        this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
         this.data = data;
         this.replies = replies;
         this.clock = clock;
@@ -157,11 +161,8 @@ public final class WaitQueues implements WaiterGate {
             cancel(waiter.connection, waiter.id);
             return true;
         }
-        if (bytes + Waiter.bytesOf(args) > 2 * config.bounds().subscriptionBytes()) {
-            replies.overloaded(
-                    attempt,
-                    "too many clients wait for the keys of this primary; nothing was applied",
-                    "1s");
+        if (!memory.admits(Waiter.bytesOf(args))) {
+            replies.complete(attempt, memory.refuse());
             return false;
         }
         Reply queued = Reply.notFound().with("ticket", enqueue(now, waiter, attempt, wanted));
@@ -220,7 +221,7 @@ public final class WaitQueues implements WaiterGate {
             }
         }
         entries.put(waiter, entry);
-        bytes += entry.bytes;
+        memory.add(entry.bytes);
         return ticket;
     }
 
@@ -229,7 +230,7 @@ public final class WaitQueues implements WaiterGate {
         if (entry == null) {
             return;
         }
-        bytes -= entry.bytes;
+        memory.release(entry.bytes);
         if (entry.reservedIn != null) {
             reservations.remove(entry);
             entry.reservedIn.reserved--;

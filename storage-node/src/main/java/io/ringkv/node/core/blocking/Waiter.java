@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 
 /**
  * One blocking command on its client's node. It tries its slots one after the other, with at most one attempt in flight
@@ -77,6 +78,8 @@ final class Waiter {
     final Request request;
     private final Blocking blocking;
     private final List<byte[]> found = new ArrayList<>(1);
+    private final LongPredicate tryReserve;
+    private long foundBytes;
     private int current;
     private boolean hasSlept;
     private boolean isWoken;
@@ -94,8 +97,16 @@ final class Waiter {
     private @Nullable Reply cancellation;
     private @Nullable Reply result;
 
-    Waiter(long id, long now, long connection, long sequence, Request request)
+    /** @param tryReserve reserves memory for what one slot has returned, while the others are tried */
+    Waiter(
+            long id,
+            long now,
+            long connection,
+            long sequence,
+            Request request,
+            LongPredicate tryReserve)
             throws RespException {
+        this.tryReserve = tryReserve;
         this.id = id;
         this.connection = connection;
         this.sequence = sequence;
@@ -235,9 +246,18 @@ final class Waiter {
             return Next.ATTEMPT;
         }
         found.add(block);
-        boolean hasSpace =
-                found.stream().mapToLong(one -> one.length).sum() < Limits.OPERATION_BYTES_MAX;
-        return blocking.readsAllKeys() && hasSpace ? nextPart() : finish(endOfWait());
+        if (blocking.readsAllKeys()
+                && foundBytes + block.length < Limits.OPERATION_BYTES_MAX
+                && tryReserve.test(block.length)) {
+            foundBytes += block.length;
+            return nextPart();
+        }
+        return finish(endOfWait());
+    }
+
+    /** Returns the memory that is reserved for a partial result. */
+    long foundBytes() {
+        return foundBytes;
     }
 
     private Next nextPart() {

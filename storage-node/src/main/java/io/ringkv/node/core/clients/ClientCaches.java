@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.request.OperationReplies;
@@ -16,6 +17,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Assignment;
 
@@ -39,6 +42,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     private static final int INVALIDATIONS_PER_TURN = 1_000;
 
     private final NodeConfig config;
+    private final Reservation memory;
     private final Network network;
     private final DurableView views;
     private final Peers peers;
@@ -51,16 +55,16 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     private final Deque<Map<Key, Set<Long>>> stale = new ArrayDeque<>();
 
     private Map<Key, Set<Long>> readers = new LinkedHashMap<>();
-    private long bytes;
 
     public ClientCaches(
             NodeConfig config,
-            Network network,
+            NodePorts ports,
             DurableView views,
             Peers peers,
             TrackedKeys localKeys) {
         this.config = config;
-        this.network = network;
+        this.network = ports.network();
+        this.memory = ports.memory().reservation(Purpose.TRACKED_KEYS);
         this.views = views;
         this.peers = peers;
         this.localKeys = localKeys;
@@ -86,8 +90,8 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
             Key key = new Key(slot, name);
             Set<Long> known = readers.computeIfAbsent(key, any -> new LinkedHashSet<>(2));
             boolean isNew = known.isEmpty();
-            bytes += (known.add(connection) ? READER_BYTES : 0)
-                    + (isNew ? ENTRY_BYTES + name.length : 0);
+            memory.add((known.add(connection) ? READER_BYTES : 0L)
+                    + (isNew ? ENTRY_BYTES + name.length : 0));
             Assignment assignment = views.view().assignment(slot);
             Peer primary = assignment == null ? null : peers.get(assignment.primary());
             if (isNew && primary != null && primary.ready()) {
@@ -105,7 +109,16 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
                         .value(RespArray.encode(keys))
                         .tag("t")
                         .build()));
-        while (bytes > config.bounds().subscriptionBytes() && !readers.isEmpty()) {
+        shrink(TrackedKeys.DROPS_PER_KEY * names.size());
+    }
+
+    void tick() {
+        localKeys.shrink(INVALIDATIONS_PER_TURN);
+        shrink(INVALIDATIONS_PER_TURN);
+    }
+
+    private void shrink(int keysMax) {
+        for (int i = 0; i < keysMax && !readers.isEmpty() && memory.mustShrink(); i++) {
             invalidate(readers, readers.keySet().iterator().next());
         }
     }
@@ -123,7 +136,8 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     private void invalidate(Map<Key, Set<Long>> table, Key key) {
         Set<Long> connections = table.remove(key);
         if (connections != null) {
-            bytes -= ENTRY_BYTES + key.bytes().length + (long) READER_BYTES * connections.size();
+            memory.release(
+                    ENTRY_BYTES + key.bytes().length + (long) READER_BYTES * connections.size());
             Message message = Message.invalidation(key.bytes());
             connections.forEach(connection -> send(connection, message));
         }

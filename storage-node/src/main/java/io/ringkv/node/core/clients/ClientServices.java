@@ -76,11 +76,11 @@ public final class ClientServices implements StatsSource {
         this.broker = broker;
         this.expiries = expiries;
         this.waitQueues = new WaitQueues(
-                config, network, data, replies, clock, this::isCurrentPeer, this::wakeLocal);
+                config, ports, data, replies, clock, this::isCurrentPeer, this::wakeLocal);
         this.blocked =
                 new BlockedClients(config, ports, views, peers, data, waitQueues, replies.ownIds());
-        this.trackedKeys = new TrackedKeys(network, roles, config.bounds(), this::invalidateLocal);
-        this.caches = new ClientCaches(config, network, views, peers, trackedKeys);
+        this.trackedKeys = new TrackedKeys(network, roles, ports.memory(), this::invalidateLocal);
+        this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
         this.pubSub = new PubSubRequests(config, broker, network);
         this.directory = new ClientDirectory(config, network, views, peers, blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
@@ -112,7 +112,7 @@ public final class ClientServices implements StatsSource {
         if (!keyEvents.isEmpty()) {
             broker.mayHavePublished();
         }
-        if (!broker.table().all(Topic.Kind.KEY_PREFIX).isEmpty()) {
+        if (broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
             broker.publishOrReportGap(Message.invalidation(key.bytes()), () -> {});
         }
     }
@@ -260,8 +260,8 @@ public final class ClientServices implements StatsSource {
         broker.tick(now);
         waitQueues.tick(now);
         blocked.tick(now);
-        if (keyEvents.has(KeyEvents.EXPIRED)
-                || !broker.table().all(Topic.Kind.KEY_PREFIX).isEmpty()) {
+        caches.tick();
+        if (keyEvents.has(KeyEvents.EXPIRED) || broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
             expiries.expirePromptly();
         }
     }

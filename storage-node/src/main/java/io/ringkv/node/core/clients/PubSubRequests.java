@@ -29,9 +29,8 @@ import java.util.stream.Stream;
 
 /** Executes the pub/sub commands and {@code MONITOR} for this node's clients. */
 final class PubSubRequests {
-    static final Reply NO_SPACE = Reply.error(
-            ErrorCode.COMMAND_FAILED,
-            "OOM the cluster has too many subscriptions or patterns for this node's memory; nothing was subscribed. End some, or give the nodes larger heaps");
+    private static final Reply CLOSED = Reply.error(
+            ErrorCode.CONNECTION_LOST, "the connection has closed; nothing was subscribed");
 
     /** {@code PUBSUB CHANNELS} may read this many bytes of its pattern. */
     private static final long MATCH_STEPS_MAX = 50_000_000;
@@ -114,8 +113,10 @@ final class PubSubRequests {
             Consumer<Reply> respond) {
         Runnable subscribe = () -> {
             // The connection may have closed while this waited for the broker.
-            if (network.client(connection) == null || !broker.table().hasSpaceFor(topics)) {
-                respond.accept(NO_SPACE);
+            Reply refusal =
+                    network.client(connection) == null ? CLOSED : broker.table().refusal(topics);
+            if (refusal != null) {
+                respond.accept(refusal);
                 return;
             }
             List<Topic> added = new ArrayList<>();
@@ -204,7 +205,8 @@ final class PubSubRequests {
     }
 
     private Stream<byte[]> names(Topic.Kind kind, Predicate<String> members) {
-        return broker.table().all(kind).stream()
+        return broker.table()
+                .all(kind)
                 .filter(each -> each.count(members) > 0)
                 .map(each -> each.topic().bytes());
     }

@@ -1,13 +1,15 @@
 package io.ringkv.node.core.clients;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,25 +23,30 @@ import java.util.function.LongPredicate;
  * changes. A read that follows the invalidation waits for the commit, so the invalidation need not.
  */
 public final class TrackedKeys {
+    /** Enough short keys to make space for a long one. */
+    static final int DROPS_PER_KEY = 8;
+
     private static final int ENTRY_BYTES = 256;
 
     private record Readers(int database, Set<Long> connections) {}
 
     private final Network network;
     private final RoleTable roles;
-    private final long bytesMax;
+    private final Reservation memory;
     private final Consumer<Push> invalidateLocal;
     private final Set<PrimaryRole> usedRoles = new LinkedHashSet<>();
     private final Set<Long> connections = new LinkedHashSet<>();
     private Map<Key, Readers> byKey = new LinkedHashMap<>();
-    private long bytes;
 
     /** @param invalidateLocal takes the pushes for this node's own clients */
     public TrackedKeys(
-            Network network, RoleTable roles, NodeBounds bounds, Consumer<Push> invalidateLocal) {
+            Network network,
+            RoleTable roles,
+            MemoryAccount account,
+            Consumer<Push> invalidateLocal) {
         this.network = network;
         this.roles = roles;
-        this.bytesMax = bounds.subscriptionBytes();
+        this.memory = account.reservation(Purpose.TRACKED_KEYS);
         this.invalidateLocal = invalidateLocal;
     }
 
@@ -53,12 +60,17 @@ public final class TrackedKeys {
         usedRoles.add(role);
         connections.add(connection);
         byKey.computeIfAbsent(new Key(slot, name), any -> {
-                    bytes += ENTRY_BYTES + name.length;
+                    memory.add(ENTRY_BYTES + name.length);
                     return new Readers(database, new LinkedHashSet<>(2));
                 })
                 .connections
                 .add(connection);
-        while (bytes > bytesMax) {
+        shrink(DROPS_PER_KEY);
+    }
+
+    /** Invalidates up to this many of the oldest keys, while the memory budget needs their memory. */
+    void shrink(int keysMax) {
+        for (int i = 0; i < keysMax && memory.mustShrink(); i++) {
             keyChanged(byKey.keySet().iterator().next());
         }
     }
@@ -66,7 +78,7 @@ public final class TrackedKeys {
     public void keyChanged(Key key) {
         Readers readers = byKey.isEmpty() ? null : byKey.remove(key);
         if (readers != null) {
-            bytes -= ENTRY_BYTES + key.bytes().length;
+            memory.release(ENTRY_BYTES + key.bytes().length);
             readers.connections.forEach(
                     connection -> send(connection, invalidation(readers.database, key.bytes())));
         }
@@ -91,7 +103,7 @@ public final class TrackedKeys {
             connections.clear();
             usedRoles.clear();
             byKey = new LinkedHashMap<>();
-            bytes = 0;
+            memory.releaseAll();
         }
     }
 

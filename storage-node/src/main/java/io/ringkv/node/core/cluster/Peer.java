@@ -6,6 +6,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.view.Disk;
 
@@ -65,6 +66,7 @@ public final class Peer {
 
     private final Network network;
     private final String id;
+    private final Reservation backlogMemory;
     private long connection = -1;
     private boolean ready;
     private boolean hasFailed;
@@ -78,6 +80,11 @@ public final class Peer {
     private long inFlightBytes;
     private long transferBytes;
     private int transferChunks;
+
+    /** The end of the stream at {@link #lagMarkedAt}. */
+    private long lagMark;
+
+    private long lagMarkedAt;
     private byte[] records = new byte[RECORD_BUFFER_INITIAL_BYTES];
     private int recordsLength;
     private int recordsCount;
@@ -92,7 +99,9 @@ public final class Peer {
     @SuppressWarnings("UnusedVariable")
     private long prefetchSink;
 
-    public Peer(Network network, String id) {
+    /** @param backlogMemory takes the unacknowledged bytes, of this peer and of others */
+    public Peer(Network network, String id, Reservation backlogMemory) {
+        this.backlogMemory = backlogMemory;
         this.network = network;
         this.id = id;
     }
@@ -126,7 +135,8 @@ public final class Peer {
         storeOverLimit.forget();
         inFlight.clear();
         firstInFlight = 0;
-        inFlightBytes = 0;
+        addInFlight(-inFlightBytes);
+        lagMark = 0;
         transferBytes = 0;
         transferChunks = 0;
         recordsLength = 0;
@@ -239,6 +249,20 @@ public final class Peer {
         return inFlightBytes;
     }
 
+    private void addInFlight(long bytes) {
+        inFlightBytes += bytes;
+        backlogMemory.add(bytes);
+    }
+
+    /** Returns how long some entry has been waiting for its acknowledgement, at least. Call it in every tick. */
+    long measureLag(long now) {
+        if (firstInFlight >= lagMark) {
+            lagMark = nextPosition();
+            lagMarkedAt = now;
+        }
+        return now - lagMarkedAt;
+    }
+
     /** Returns the unacknowledged bytes of slot transfers. */
     public long transferBytes() {
         return transferBytes;
@@ -268,7 +292,7 @@ public final class Peer {
         recordsLength = record.encode(records, recordsLength);
         recordsCount++;
         inFlight.add(new Sent(entry, bytes));
-        inFlightBytes += bytes;
+        addInFlight(bytes);
     }
 
     /** Sends a message that takes one position of the stream, such as a chunk of a slot transfer. */
@@ -276,7 +300,7 @@ public final class Peer {
         flush();
         sendOneWay(request.tag(STREAM_TAG).option(Option.POS, nextPosition()).build());
         inFlight.add(new Sent(entry, bytes));
-        inFlightBytes += bytes;
+        addInFlight(bytes);
         transferBytes += entry.isTransferChunk() ? bytes : 0;
         transferChunks += entry.isTransferChunk() ? 1 : 0;
     }
@@ -326,7 +350,7 @@ public final class Peer {
         }
         while (firstInFlight < position) {
             Sent sent = inFlight.remove();
-            inFlightBytes -= sent.bytes;
+            addInFlight(-sent.bytes);
             transferBytes -= sent.entry.isTransferChunk() ? sent.bytes : 0;
             transferChunks -= sent.entry.isTransferChunk() ? 1 : 0;
             long at = firstInFlight++;

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.cluster;
 
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.Option;
@@ -9,6 +10,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.RepeatedLogFilter;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
@@ -37,7 +40,13 @@ public final class Peers implements DurableView.Listener, StatsSource {
 
     private static final int UNCONNECTED_CHARS_MAX = 4_000;
 
+    /** When the backlogs of all peers exceed the budget, those that are this late and this large are dropped. */
+    private static final long LATE_NANOS = 2_000_000_000L;
+
+    private static final long LATE_BYTES = 1 << 20;
+
     private final NodeConfig config;
+    private final Reservation backlogMemory;
     private final SilenceTimeout silence;
     private final Network network;
     private final DurableView views;
@@ -48,18 +57,19 @@ public final class Peers implements DurableView.Listener, StatsSource {
     private final Journal journal;
     private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
 
-    public Peers(NodeConfig config, Network network, DurableView views, Journal journal) {
-        this.journal = journal;
+    public Peers(NodeConfig config, NodePorts ports, DurableView views) {
+        this.journal = ports.journal();
+        this.backlogMemory = ports.memory().reservation(Purpose.REPLICATION);
         this.config = config;
         this.silence = new SilenceTimeout(config.timing().peerSilenceNanos());
-        this.network = network;
+        this.network = ports.network();
         this.views = views;
     }
 
     @Override
     public Reply addStats(Reply stats) {
-        long bytes = peers.values().stream().mapToLong(Peer::inFlightBytes).sum();
-        return stats.withItem(StatsSource.count("unacknowledged-bytes", bytes));
+
+        return stats.withItem(StatsSource.count("unacknowledged-bytes", backlogMemory.bytes()));
     }
 
     public void listen(Listener listener) {
@@ -76,7 +86,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
 
     /** Returns the peer and creates it if necessary, because a role may name a node before it is connected. */
     public Peer of(String id) {
-        return peers.computeIfAbsent(id, name -> new Peer(network, name));
+        return peers.computeIfAbsent(id, name -> new Peer(network, name, backlogMemory));
     }
 
     /** Returns the member if another incarnation of it responds at its address; otherwise null. */
@@ -216,7 +226,9 @@ public final class Peers implements DurableView.Listener, StatsSource {
         silence.tick(now);
         for (Peer peer : List.copyOf(peers.values())) {
             boolean silent = peer.connection() >= 0 && silence.hasExpired(peer.lastReceivedAt());
-            boolean slow = peer.inFlightBytes() > config.bounds().peerBacklogBytes();
+            boolean late = peer.measureLag(now) > LATE_NANOS && peer.inFlightBytes() > LATE_BYTES;
+            boolean slow = peer.inFlightBytes() > config.bounds().peerBacklogBytes()
+                    || late && backlogMemory.mustShrink();
             if (silent || slow) {
                 drop(now, peer);
             }

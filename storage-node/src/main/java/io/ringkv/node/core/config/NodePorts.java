@@ -4,8 +4,10 @@ import io.ringkv.node.port.Background;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
+import io.ringkv.node.shared.SharedSubscriptions;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.protocol.memory.MemoryAccount;
 
 import java.util.random.RandomGenerator;
 
@@ -17,4 +19,6 @@ public record NodePorts(
         WallClock clock,
         RandomGenerator random,
         Background background,
+        MemoryAccount memory,
+        SharedSubscriptions subscriptions,
         Journal journal) {}

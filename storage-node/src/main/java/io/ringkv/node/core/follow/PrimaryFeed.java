@@ -10,6 +10,9 @@ import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
@@ -76,7 +79,7 @@ final class PrimaryFeed {
      */
     private final BitSet awaitingCommit = new BitSet(SlotSet.SLOTS);
 
-    private int readBytes;
+    private final Reservation memory;
     private int gaps;
     private @Nullable ChangeScan scan;
     private boolean budgetExhausted;
@@ -85,7 +88,14 @@ final class PrimaryFeed {
     private long polledAt;
 
     PrimaryFeed(
-            Rules rules, RoleTable roles, Rows rows, WrittenKeys written, Scope scope, long now) {
+            Rules rules,
+            RoleTable roles,
+            Rows rows,
+            WrittenKeys written,
+            Scope scope,
+            MemoryAccount account,
+            long now) {
+        this.memory = account.reservation(Purpose.CHANGE_FEEDS);
         this.rules = rules;
         this.roles = roles;
         this.rows = rows;
@@ -130,6 +140,7 @@ final class PrimaryFeed {
 
     /** Closes the feed, and fails a pending poll. */
     void end() {
+        memory.releaseAll();
         if (pendingPoll != null) {
             Consumer<Reply> onReply = pendingPoll;
             pendingPoll = null;
@@ -167,7 +178,7 @@ final class PrimaryFeed {
                 all.remove();
                 awaitingCommit.clear(item.slot());
                 bytes += item.bytes();
-                readBytes -= item.bytes();
+                memory.release(item.bytes());
                 gaps -= item.isAfterGap() ? 1 : 0;
                 ready.add(item);
             }
@@ -208,7 +219,7 @@ final class PrimaryFeed {
     private void read(long now) {
         nextReadAt = now + PAUSE_NANOS;
         int rowBudget = ROWS_PER_TURN;
-        int bytesMax = Math.min(readBytes + BYTES_MAX, WAITING_BYTES_MAX);
+        long bytesMax = Math.min(memory.bytes() + BYTES_MAX, WAITING_BYTES_MAX);
         for (Iterator<Map.Entry<Integer, Version>> all = unread.entrySet().iterator();
                 rowBudget > 0 && hasCapacity(bytesMax) && all.hasNext(); ) {
             Map.Entry<Integer, Version> next = all.next();
@@ -237,8 +248,8 @@ final class PrimaryFeed {
         budgetExhausted = rowBudget <= 0;
     }
 
-    private boolean hasCapacity(int bytesMax) {
-        return readBytes < bytesMax && gaps < GAPS_MAX;
+    private boolean hasCapacity(long bytesMax) {
+        return memory.bytes() < bytesMax && memory.fits(BYTES_MAX) && gaps < GAPS_MAX;
     }
 
     /** Whether the slot's term is recovered, and all changes that were read from it earlier have been sent. */
@@ -251,7 +262,7 @@ final class PrimaryFeed {
     private void add(SlotChangeBatch changes) {
         read.add(changes);
         awaitingCommit.set(changes.slot());
-        readBytes += changes.bytes();
+        memory.add(changes.bytes());
         gaps += changes.isAfterGap() ? 1 : 0;
     }
 

@@ -14,6 +14,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 
@@ -46,6 +47,7 @@ final class PrimaryFeeds implements AppendListener {
     private static final long IDLE_TIMEOUT_NANOS = 10_000_000_000L;
 
     private final NodeConfig config;
+    private final MemoryAccount memory;
     private final DurableView views;
     private final PrimaryRoles roles;
     private final RoleTable table;
@@ -61,12 +63,14 @@ final class PrimaryFeeds implements AppendListener {
 
     PrimaryFeeds(
             NodeConfig config,
+            MemoryAccount memory,
             DurableView views,
             PrimaryRoles roles,
             RoleTable table,
             Rows rows,
             DataRequests data) {
         this.config = config;
+        this.memory = memory;
         this.views = views;
         this.roles = roles;
         this.table = table;
@@ -144,12 +148,12 @@ final class PrimaryFeeds implements AppendListener {
         }
         WrittenKeys recentKeys = written;
         if (recentKeys == null) {
-            recentKeys = new WrittenKeys(roles.all());
+            recentKeys = new WrittenKeys(roles.all(), memory);
             written = recentKeys;
             data.writes().setAppendListener(this);
         }
-        PrimaryFeed feed =
-                new PrimaryFeed(config.rules(), table, rows, recentKeys, scopeOf(request), now);
+        PrimaryFeed feed = new PrimaryFeed(
+                config.rules(), table, rows, recentKeys, scopeOf(request), memory, now);
         open.put(id, feed);
         return feed;
     }
@@ -181,6 +185,7 @@ final class PrimaryFeeds implements AppendListener {
             }
         }
         if (written != null && open.isEmpty() && now - usedAt > IDLE_TIMEOUT_NANOS) {
+            written.close();
             written = null;
             data.writes().setAppendListener(null);
         }

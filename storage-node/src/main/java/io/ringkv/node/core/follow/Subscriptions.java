@@ -3,6 +3,7 @@ package io.ringkv.node.core.follow;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
@@ -79,19 +80,19 @@ public final class Subscriptions {
 
     public Subscriptions(
             NodeConfig config,
-            Network network,
+            NodePorts ports,
             DurableView views,
             Peers peers,
             PrimaryRoles roles,
             RoleTable roleTable,
             Rows rows,
-            DataRequests data,
-            RandomGenerator random) {
-        this.network = network;
+            DataRequests data) {
+        this.network = ports.network();
         this.views = views;
         this.data = data;
-        this.random = random;
-        primaryFeeds = new PrimaryFeeds(config, views, roles, roleTable, rows, data);
+        this.random = ports.random();
+        primaryFeeds =
+                new PrimaryFeeds(config, ports.memory(), views, roles, roleTable, rows, data);
         primaries = new Primaries(config, views, peers, primaryFeeds::request);
     }
 

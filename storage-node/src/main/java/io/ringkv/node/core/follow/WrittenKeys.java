@@ -2,6 +2,9 @@ package io.ringkv.node.core.follow;
 
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
@@ -43,10 +46,11 @@ final class WrittenKeys {
     /** The slot of each write, oldest first. */
     private final Deque<SlotWrites> order = new ArrayDeque<>();
 
-    private long bytes;
+    private final Reservation memory;
 
     /** Starts tracking. Earlier writes of these roles are unknown. */
-    WrittenKeys(List<PrimaryRole> roles) {
+    WrittenKeys(List<PrimaryRole> roles, MemoryAccount account) {
+        this.memory = account.reservation(Purpose.CHANGE_FEEDS);
         for (PrimaryRole role : roles) {
             bySlot[role.slot().number()] = new SlotWrites(role.term(), role.lastSequence());
         }
@@ -62,13 +66,17 @@ final class WrittenKeys {
         KeyWrite write = new KeyWrite(sequence, key);
         slotWrites.writes.add(write);
         order.add(slotWrites);
-        bytes += write.bytes();
-        while (bytes > BYTES_MAX) {
+        memory.add(write.bytes());
+        while (memory.bytes() > BYTES_MAX || memory.mustShrink()) {
             SlotWrites oldest = order.remove();
             KeyWrite evicted = oldest.writes.remove();
             oldest.since = evicted.sequence;
-            bytes -= evicted.bytes();
+            memory.release(evicted.bytes());
         }
+    }
+
+    void close() {
+        memory.releaseAll();
     }
 
     /**

@@ -39,6 +39,8 @@ public final class FrameReceiver {
         final List<Long> frames = new ArrayList<>();
     }
 
+    private static final int HEADER_BYTES_MAX = 128;
+
     private final Network network;
     private final Map<Long, Outbox> outboxes = new LinkedHashMap<>();
 
@@ -99,6 +101,11 @@ public final class FrameReceiver {
     public void reply(long connection, long sequence, Reply reply) {
         Outbox outbox = outboxes.get(connection);
         if (outbox != null) {
+            if (reply.blockBytes() >= Frames.BYTES_MAX) {
+                // The buffer would otherwise grow by several copies, and far beyond the reply.
+                outbox.replies.capacity(
+                        outbox.replies.writerIndex() + (int) reply.blockBytes() + HEADER_BYTES_MAX);
+            }
             Frames.writeReply(~sequence, reply, outbox.replies);
             if (outbox.replies.readableBytes() >= Frames.BYTES_MAX) {
                 flush(connection, outbox);

@@ -13,6 +13,7 @@ import io.ringkv.node.core.write.Writes;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 
@@ -68,10 +69,11 @@ public final class Expiries implements StatsSource {
             Rows rows,
             Writes writes,
             ClusterClock clock,
-            NodeConfig config) {
+            NodeConfig config,
+            MemoryAccount memory) {
         this.roles = roles;
         this.roleTable = roleTable;
-        this.queue = new ExpiryQueue(config.bounds().subscriptionBytes());
+        this.queue = new ExpiryQueue(memory);
         this.lookAheadMs = 2 * config.timing().housekeeping().purgeIntervalNanos() / 1_000_000;
         this.passes = new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roles);
@@ -112,6 +114,7 @@ public final class Expiries implements StatsSource {
     public void tick(long now) {
         tickMs = clock.millis(now);
         isQueueDue = isPrompt;
+        queue.shrink();
         for (PrimaryRole role : passes.due(now)) {
             if (role.slot().counts().firstExpiryMs() <= tickMs + (isPrompt ? lookAheadMs : 0)) {
                 due.add(role);

@@ -1,6 +1,9 @@
 package io.ringkv.node.core.maintenance;
 
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,18 +16,18 @@ import java.util.TreeSet;
 /** The keys that expire next, so that they can be deleted on time. If there are too many, those that expire last are left out. */
 final class ExpiryQueue {
     private static final int ENTRY_BYTES = 160;
+    private static final int DROPS_MAX = 1_000;
 
     record Entry(long expiryMs, long number, int slot, Key key) {}
 
     private final NavigableSet<Entry> byTime = new TreeSet<>(
             Comparator.comparingLong(Entry::expiryMs).thenComparingLong(Entry::number));
     private final Map<Key, Entry> byKey = new LinkedHashMap<>();
-    private final long bytesMax;
-    private long bytes;
+    private final Reservation memory;
     private long lastNumber;
 
-    ExpiryQueue(long bytesMax) {
-        this.bytesMax = bytesMax;
+    ExpiryQueue(MemoryAccount account) {
+        this.memory = account.reservation(Purpose.EXPIRIES);
     }
 
     void put(int slot, Key key, long expiryMs) {
@@ -32,8 +35,13 @@ final class ExpiryQueue {
         Entry entry = new Entry(expiryMs, ++lastNumber, slot, key);
         byKey.put(key, entry);
         byTime.add(entry);
-        bytes += ENTRY_BYTES + key.bytes().length;
-        while (bytes > bytesMax) {
+        memory.add(ENTRY_BYTES + key.bytes().length);
+        shrink();
+    }
+
+    /** Drops some entries if the memory budget needs their memory. */
+    void shrink() {
+        for (int i = 0; i < DROPS_MAX && memory.mustShrink(); i++) {
             remove(byTime.last().key);
         }
     }
@@ -42,7 +50,7 @@ final class ExpiryQueue {
         Entry entry = byKey.remove(key);
         if (entry != null) {
             byTime.remove(entry);
-            bytes -= ENTRY_BYTES + key.bytes().length;
+            memory.release(ENTRY_BYTES + key.bytes().length);
         }
     }
 

@@ -7,24 +7,34 @@ import io.ringkv.protocol.Limits;
  * The limits for one evaluation of an operation.
  *
  * @param memoryBytes for changed pages and intermediate results
+ * @param memory for those, and for everything else that the evaluation holds
  * @param inBackground whether the operation has locked its slot and is evaluated outside the event loop
  */
 public record OperationLimits(
-        Limits protocol, int pageBytes, long memoryBytes, boolean inBackground) {
-    /** An operation that needs more is restarted in the background, where few run at the same time. */
+        Limits protocol,
+        int pageBytes,
+        long memoryBytes,
+        WorkingMemory memory,
+        boolean inBackground) {
+    /** An operation that needs more is restarted in the background, where it reserves from the memory budget. */
     private static final long EVENT_LOOP_MEMORY_BYTES = 4 << 20;
 
-    public static OperationLimits onEventLoop(NodeBounds bounds) {
-        return new OperationLimits(
-                bounds.limits(), bounds.pageBytes(), EVENT_LOOP_MEMORY_BYTES, false);
-    }
+    /** So that a command on one string, which holds the old and the new value, always stays on the event loop. */
+    private static final int EVENT_LOOP_VALUES = 2;
 
-    /** @param heldBytes the memory that the replies of earlier operations still take */
-    public static OperationLimits inBackground(NodeBounds bounds, long heldBytes) {
+    public static OperationLimits onEventLoop(NodeBounds bounds) {
+        long allBytes = EVENT_LOOP_MEMORY_BYTES
+                + (long) EVENT_LOOP_VALUES * bounds.limits().valueBytesMax();
         return new OperationLimits(
                 bounds.limits(),
                 bounds.pageBytes(),
-                Math.max(EVENT_LOOP_MEMORY_BYTES, bounds.commandBytes() - heldBytes),
-                true);
+                EVENT_LOOP_MEMORY_BYTES,
+                WorkingMemory.onEventLoop(allBytes),
+                false);
+    }
+
+    public static OperationLimits inBackground(NodeBounds bounds, WorkingMemory memory) {
+        return new OperationLimits(
+                bounds.limits(), bounds.pageBytes(), bounds.commandBytes(), memory, true);
     }
 }

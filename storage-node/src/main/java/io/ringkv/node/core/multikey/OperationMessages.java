@@ -108,6 +108,10 @@ public final class OperationMessages {
         return first.messages;
     }
 
+    public long bytes() {
+        return bytes;
+    }
+
     public List<Message> all() {
         return messages;
     }

@@ -73,6 +73,7 @@ public final class OperationRows {
     private long bytes;
     private long bytesProduced;
     private long bytesRead;
+    private long peakBytes;
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
     public OperationRows(
@@ -251,10 +252,20 @@ public final class OperationRows {
         return version;
     }
 
+    /** Reserves the working memory for what the operation holds in this slot, plus this much. */
+    void requireMemory(long more) {
+        long needed = more + bytes + bytesRead + pages.bytes() + messages.bytes();
+        if (needed > peakBytes) {
+            limits.memory().require(needed - peakBytes);
+            peakBytes = needed;
+        }
+    }
+
     private void write(Entry entry, StoredValue value, long expiryMs) {
         Row row = Row.withValue(
                 position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
         replace(entry, row);
+        requireMemory(0);
         if (row.hasExpiredAt(nowMs)) {
             // The expiry is already in the past, so the rest of the operation must not see the
             // value.

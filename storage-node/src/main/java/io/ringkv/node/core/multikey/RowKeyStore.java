@@ -98,9 +98,9 @@ public final class RowKeyStore implements OperationStore {
         return rows;
     }
 
-    /** Whether the operation was stopped because it needs more than {@link OperationLimits#memoryBytes}. */
+    /** Whether the operation was stopped because it needs more memory than one operation may have. */
     public boolean isOutOfMemory() {
-        return isOutOfMemory;
+        return isOutOfMemory || limits.memory().isExceeded();
     }
 
     @Override
@@ -167,6 +167,7 @@ public final class RowKeyStore implements OperationStore {
     @Override
     public long publish(Message message) throws RespException {
         spend(rows.messages().matchCost(message) / COMPARED_BYTES_PER_STEP);
+        rows.requireMemory(message.bytes());
         return rows.messages().publish(message, limits.protocol().transactionBytesMax());
     }
 
@@ -223,5 +224,6 @@ public final class RowKeyStore implements OperationStore {
             isOutOfMemory = true;
             throw new StoppedException();
         }
+        rows.requireMemory(bytes);
     }
 }

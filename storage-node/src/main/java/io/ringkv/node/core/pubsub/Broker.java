@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.protocol.ErrorClass;
@@ -12,6 +13,8 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.message.Topic;
 
@@ -34,6 +37,9 @@ public final class Broker implements Peers.Listener, StatsSource {
 
     private static final long MATCH_COST_PER_TURN = 4_000_000;
 
+    /** What one node may leave unacknowledged. */
+    private static final long STREAM_BYTES_MAX = 8 << 20;
+
     private static final Reply NOT_READY = Reply.error(
             ErrorCode.UNAVAILABLE,
             "this node cannot exchange messages with all other nodes; nothing was applied. See: kv status");
@@ -54,7 +60,8 @@ public final class Broker implements Peers.Listener, StatsSource {
     private final MessageLinks links;
     private final LocalSubscribers subscribers;
     private final Deque<Queued> queue = new ArrayDeque<>();
-    private long queuedBytes;
+    private final Reservation queueMemory;
+    private final Reservation streamMemory;
     private long matchCost;
     private boolean isOverBudget;
     private long published;
@@ -63,13 +70,15 @@ public final class Broker implements Peers.Listener, StatsSource {
 
     public Broker(
             NodeConfig config,
-            Network network,
+            NodePorts ports,
             DurableView views,
             Peers peers,
             Predicate<String> isSuspected) {
         this.config = config;
-        this.network = network;
-        this.table = new SubscriptionTable(config.bounds().subscriptionBytes());
+        this.network = ports.network();
+        this.queueMemory = ports.memory().reservation(Purpose.MESSAGES);
+        this.streamMemory = ports.memory().reservation(Purpose.MESSAGES);
+        this.table = new SubscriptionTable(config.id(), ports.subscriptions(), ports.memory());
         this.subscribers = new LocalSubscribers(network, table, this::announce);
         this.links = new MessageLinks(config, views, peers, isSuspected, table, subscribers);
     }
@@ -131,7 +140,7 @@ public final class Broker implements Peers.Listener, StatsSource {
             return;
         }
         for (SubscriptionTable.Subscribers missed : table.matching(dropped)) {
-            missed.countsByNode.keySet().forEach(links::reportGap);
+            missed.otherMembers().forEach(links::reportGap);
             subscribers.disconnect(missed.connections, MISSED);
         }
     }
@@ -139,11 +148,15 @@ public final class Broker implements Peers.Listener, StatsSource {
     private void submit(BooleanSupplier tryRun, Consumer<Reply> fail, long bytes) {
         if (links.isCutOff()) {
             fail.accept(NOT_READY);
-        } else if (queuedBytes > 2 * config.bounds().messageBytes()) {
-            fail.accept(OVERLOADED);
-        } else if (!queue.isEmpty() || !links.isReady() || !tryRun.getAsBoolean()) {
+            return;
+        }
+        if (queue.isEmpty() && links.isReady() && tryRun.getAsBoolean()) {
+            return;
+        }
+        if (queueMemory.tryAdd(bytes)) {
             queue.add(new Queued(tryRun, fail, bytes, now + config.timing().requestTimeoutNanos()));
-            queuedBytes += bytes;
+        } else {
+            fail.accept(queueMemory.refuse());
         }
     }
 
@@ -168,9 +181,9 @@ public final class Broker implements Peers.Listener, StatsSource {
         long receivers = 0;
         for (SubscriptionTable.Subscribers each : matching) {
             receivers += each.count(member -> true);
-            for (String node : each.countsByNode.keySet()) {
+            for (String node : each.otherMembers()) {
                 MessageStream stream = links.to(node);
-                if (stream != null && stream.bytes() > config.bounds().messageBytes()) {
+                if (stream != null && isTooFarBehind(stream, message)) {
                     return false;
                 } else if (stream != null) {
                     streams.add(stream);
@@ -178,6 +191,7 @@ public final class Broker implements Peers.Listener, StatsSource {
             }
         }
         published++;
+        streamMemory.add(message.bytes() * streams.size());
         links.published();
         long count = receivers;
         Delivery delivery = new Delivery(
@@ -189,6 +203,12 @@ public final class Broker implements Peers.Listener, StatsSource {
         subscribers.deliver(message, matching, false);
         delivery.done(true);
         return true;
+    }
+
+    /** An idle stream takes any message, or a full queue would never drain. */
+    private boolean isTooFarBehind(MessageStream stream, Message message) {
+        return stream.bytes() > STREAM_BYTES_MAX
+                || stream.bytes() > 0 && !streamMemory.admits(message.bytes());
     }
 
     /** Takes a frame from another node. Throws IllegalArgumentException or IndexOutOfBoundsException if it is malformed. */
@@ -207,7 +227,8 @@ public final class Broker implements Peers.Listener, StatsSource {
     @Override
     public void lost(long at, Peer peer) {
         // The peer may have committed writes whose invalidations it could not send any more.
-        for (SubscriptionTable.Subscribers prefix : List.copyOf(table.all(Topic.Kind.KEY_PREFIX))) {
+        for (SubscriptionTable.Subscribers prefix :
+                table.all(Topic.Kind.KEY_PREFIX).toList()) {
             subscribers.disconnect(
                     prefix.connections, "it may have missed invalidations from " + peer.id());
         }
@@ -226,7 +247,7 @@ public final class Broker implements Peers.Listener, StatsSource {
                 break;
             }
             queue.remove();
-            queuedBytes -= first.bytes;
+            queueMemory.release(first.bytes);
             if (!hasRun) {
                 first.fail.accept(links.isReady() ? OVERLOADED : NOT_READY);
             }
@@ -234,11 +255,11 @@ public final class Broker implements Peers.Listener, StatsSource {
         isOverBudget = matchCost > MATCH_COST_PER_TURN && !queue.isEmpty();
         matchCost = 0;
         updateMonitor();
-        links.forEachStream(stream -> stream.flush(at));
+        streamMemory.resize(links.flush(at));
     }
 
     private void updateMonitor() {
-        if (isMonitored == table.all(Topic.Kind.MONITOR).isEmpty()) {
+        if (isMonitored == (table.count(Topic.Kind.MONITOR) == 0)) {
             isMonitored = !isMonitored;
             network.monitor(
                     isMonitored
@@ -250,12 +271,10 @@ public final class Broker implements Peers.Listener, StatsSource {
     @Override
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("subscribers", subscribers.count()))
-                .withItem(StatsSource.count(
-                        "channels", table.all(Topic.Kind.CHANNEL).size()))
-                .withItem(StatsSource.count(
-                        "patterns", table.all(Topic.Kind.PATTERN).size()))
-                .withItem(StatsSource.count(
-                        "shard-channels", table.all(Topic.Kind.SHARD_CHANNEL).size()))
+                .withItem(StatsSource.count("channels", table.count(Topic.Kind.CHANNEL)))
+                .withItem(StatsSource.count("patterns", table.count(Topic.Kind.PATTERN)))
+                .withItem(
+                        StatsSource.count("shard-channels", table.count(Topic.Kind.SHARD_CHANNEL)))
                 .withItem(StatsSource.count("published", published));
     }
 }

@@ -83,7 +83,7 @@ final class MessageLinks {
 
         @Override
         public void subscription(Topic topic, int count) {
-            table.setRemote(topic, peer.id(), count);
+            table.set(topic, peer.id(), count);
         }
 
         @Override
@@ -98,7 +98,7 @@ final class MessageLinks {
 
         /** Returns whether the peer needed invalidations, which this node will no longer create. */
         boolean forgetInbound() {
-            boolean hadAny = inStream != 0 && table.removeNode(peer.id());
+            boolean hadAny = inStream != 0 && table.removeMember(peer.id());
             inStream = 0;
             hasSubscriptions = false;
             return hadAny;
@@ -162,6 +162,17 @@ final class MessageLinks {
 
     void forEachStream(Consumer<MessageStream> action) {
         living.forEach(link -> action.accept(Objects.requireNonNull(link.out)));
+    }
+
+    /** Sends what the streams have collected. Returns their unacknowledged bytes. */
+    long flush(long now) {
+        long bytes = 0;
+        for (Link link : living) {
+            MessageStream stream = Objects.requireNonNull(link.out);
+            stream.flush(now);
+            bytes += stream.bytes();
+        }
+        return bytes;
     }
 
     /** Takes a frame from another node. */
@@ -280,13 +291,9 @@ final class MessageLinks {
         MessageStream stream =
                 new MessageStream(link.peer, ++lastStreamId, link.hasGap, link.inStream == 0);
         link.hasGap = false;
-        for (Topic.Kind kind : Topic.Kind.values()) {
-            for (SubscriptionTable.Subscribers subscribers : table.all(kind)) {
-                if (!subscribers.connections.isEmpty()) {
-                    stream.addSubscription(now, subscribers.topic, subscribers.connections.size());
-                }
-            }
-        }
+        table.local()
+                .forEach((topic, connections) ->
+                        stream.addSubscription(now, topic, connections.size()));
         stream.addComplete(now);
         return stream;
     }

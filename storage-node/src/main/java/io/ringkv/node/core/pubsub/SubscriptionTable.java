@@ -1,6 +1,13 @@
 package io.ringkv.node.core.pubsub;
 
+import io.ringkv.hashing.Shards;
+import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.Glob;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.message.Topic;
 
@@ -9,179 +16,170 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.EnumMap;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The subscriptions of the whole cluster: for each topic, this node's connections and the other nodes' counts. */
+/** This shard's view of the {@link SharedSubscriptions}, and its own connections for each topic. */
 public final class SubscriptionTable {
-    /** Every message is matched against all patterns, so their number and their total length are limited. */
-    private static final int PATTERNS_MAX = 10_000;
+    private static final int LOCAL_TOPIC_BYTES = 160;
+    private static final int SUBSCRIBER_BYTES = 160;
 
-    private static final int PATTERN_BYTES_MAX = 256 << 10;
-
-    /** What follows a pattern's first star may be compared at every position of a channel. */
-    private static final int BACKTRACKING_BYTES_MAX = 16 << 10;
-
-    private static final int ENTRY_BYTES = 320;
-    private static final int SUBSCRIBER_BYTES = 128;
     private static final byte[] EVENT_PREFIX = "__key".getBytes(StandardCharsets.US_ASCII);
 
-    /** The subscribers of one topic. */
-    public static final class Subscribers {
-        final Topic topic;
-        final Set<Long> connections = new LinkedHashSet<>(2);
-        final Map<String, Integer> countsByNode = new TreeMap<>();
+    private static final Reply NO_MEMORY = Reply.error(
+            ErrorCode.COMMAND_FAILED,
+            "OOM this node's memory budget has no space for more subscriptions; nothing was subscribed. End some, or give the nodes larger heaps");
+    private static final Reply TOO_SLOW_TO_MATCH = Reply.error(
+            ErrorCode.COMMAND_FAILED,
+            "OOM the cluster has too many patterns that must be tried for every message; nothing was subscribed. Use shorter patterns with distinctive literal text");
 
-        Subscribers(Topic topic) {
-            this.topic = topic;
+    /** The subscribers of one topic. */
+    public final class Subscribers {
+        final Topic topic;
+        final Set<Long> connections;
+        private final List<SharedSubscriptions.Count> counts;
+
+        private Subscribers(SharedSubscriptions.Entry entry) {
+            this.topic = entry.topic();
+            this.counts = entry.counts();
+            this.connections = local.getOrDefault(topic, Collections.emptySet());
         }
 
         public Topic topic() {
             return topic;
         }
 
-        /** Returns the number of subscribers here and on these other members. */
+        /** Returns the number of subscribers on these members. */
         public long count(Predicate<String> members) {
-            long count = connections.size();
-            for (Map.Entry<String, Integer> remote : countsByNode.entrySet()) {
-                count += members.test(remote.getKey()) ? remote.getValue() : 0;
+            long sum = 0;
+            for (SharedSubscriptions.Count count : counts) {
+                sum += count.isKnownTo(shard) && members.test(count.member())
+                        ? count.subscribers()
+                        : 0;
             }
-            return count;
+            return sum;
+        }
+
+        /** Returns the other members that have subscribers. */
+        List<String> otherMembers() {
+            List<String> members = new ArrayList<>(counts.size());
+            for (SharedSubscriptions.Count count : counts) {
+                if (count.isKnownTo(shard) && !count.member().equals(self)) {
+                    members.add(count.member());
+                }
+            }
+            return members;
         }
     }
 
-    private final Map<Topic.Kind, Map<Topic, Subscribers>> byKind = new EnumMap<>(Topic.Kind.class);
-    private final long bytesMax;
-    private long bytes;
-    private long patternBytes;
-    private long backtrackingBytes;
+    private final String self;
+    private final int shard;
+    private final SharedSubscriptions shared;
+    private final Reservation memory;
+    private final Map<Topic, Set<Long>> local = new LinkedHashMap<>();
+    private final int[] topicsByKind = new int[Topic.Kind.values().length];
     private int eventChannels;
 
-    SubscriptionTable(long bytesMax) {
-        this.bytesMax = bytesMax;
-        for (Topic.Kind kind : Topic.Kind.values()) {
-            byKind.put(kind, new LinkedHashMap<>());
-        }
+    SubscriptionTable(String self, SharedSubscriptions shared, MemoryAccount account) {
+        this.self = self;
+        this.shard = Shards.indexOf(self);
+        this.shared = shared;
+        this.memory = account.reservation(Purpose.SUBSCRIPTIONS);
     }
 
-    private Map<Topic, Subscribers> map(Topic.Kind kind) {
-        return Objects.requireNonNull(byKind.get(kind));
+    /** Returns the number of topics of a kind. */
+    public int count(Topic.Kind kind) {
+        return topicsByKind[kind.ordinal()];
     }
 
-    public Collection<Subscribers> all(Topic.Kind kind) {
-        return map(kind).values();
+    public Stream<Subscribers> all(Topic.Kind kind) {
+        return shared.all(kind).stream()
+                .filter(entry -> entry.isKnownTo(shard))
+                .map(Subscribers::new);
+    }
+
+    /** Returns this shard's connections by topic. */
+    Map<Topic, Set<Long>> local() {
+        return local;
     }
 
     public @Nullable Subscribers find(Topic topic) {
-        return map(topic.kind()).get(topic);
+        SharedSubscriptions.Entry entry = shared.find(topic);
+        return entry != null && entry.isKnownTo(shard) ? new Subscribers(entry) : null;
     }
 
     /** Whether a keyspace notification could have a receiver. */
     public boolean mayReceiveEvents() {
-        return eventChannels > 0 || !map(Topic.Kind.PATTERN).isEmpty();
+        return eventChannels > 0 || count(Topic.Kind.PATTERN) > 0;
     }
 
-    /** Whether one connection may subscribe to these topics. */
-    public boolean hasSpaceFor(List<Topic> topics) {
-        long patterns = (long) map(Topic.Kind.PATTERN).size()
-                + map(Topic.Kind.KEY_PREFIX).size();
-        long patternTotal = patternBytes;
-        long backtracking = backtrackingBytes;
-        long total = bytes;
-        for (Topic topic : topics) {
-            boolean isNew = find(topic) == null;
-            total += SUBSCRIBER_BYTES + topic.bytes().length + (isNew ? ENTRY_BYTES : 0);
-            backtracking += isNew ? backtrackingBytes(topic) : 0;
-            patterns += isNew && isScanned(topic) ? 1 : 0;
-            patternTotal += isNew && isScanned(topic) ? topic.bytes().length : 0;
+    /** Returns null if one connection may subscribe to these topics. */
+    public @Nullable Reply refusal(List<Topic> topics) {
+        List<Topic> unknown =
+                topics.stream().filter(topic -> shared.find(topic) == null).toList();
+        long bytes = unknown.stream().mapToLong(SharedSubscriptions::bytesOf).sum()
+                + topics.stream()
+                        .mapToLong(topic -> LOCAL_TOPIC_BYTES + subscriberBytes(topic))
+                        .sum();
+        if (!memory.fits(bytes)) {
+            memory.budget().countRefusal();
+            return NO_MEMORY;
         }
-        return total <= bytesMax
-                && patterns <= PATTERNS_MAX
-                && patternTotal <= PATTERN_BYTES_MAX
-                && backtracking <= BACKTRACKING_BYTES_MAX;
+        return shared.patterns().admits(unknown) ? null : TOO_SLOW_TO_MATCH;
     }
 
-    private static int backtrackingBytes(Topic topic) {
-        byte[] name = topic.bytes();
-        for (int i = 0; topic.kind() == Topic.Kind.PATTERN && i < name.length; i++) {
-            if (name[i] == '*') {
-                return name.length - i - 1;
-            }
-        }
-        return 0;
+    private static long subscriberBytes(Topic topic) {
+        return (long) SUBSCRIBER_BYTES + topic.bytes().length;
     }
 
     /** Returns at most how many bytes are compared to find the receivers of a message. */
     public long matchCost(Message message) {
-        return patternBytes
-                + (map(Topic.Kind.PATTERN).size() + backtrackingBytes) * message.channel().length;
+        return shared.patterns().matchCost(message.channel());
     }
 
-    private static boolean isScanned(Topic topic) {
-        return topic.kind() == Topic.Kind.PATTERN || topic.kind() == Topic.Kind.KEY_PREFIX;
-    }
-
-    /** Adds or removes a connection of this node. Returns the topic's new number of such connections. */
+    /** Adds or removes a connection of this shard. Returns the topic's new number of such connections. */
     int setLocal(Topic topic, long connection, boolean isSubscribed) {
-        Subscribers subscribers = entry(topic);
-        if (isSubscribed
-                ? subscribers.connections.add(connection)
-                : subscribers.connections.remove(connection)) {
-            bytes += (isSubscribed ? 1L : -1L) * (SUBSCRIBER_BYTES + topic.bytes().length);
+        int topicsBefore = local.size();
+        Set<Long> connections = local.computeIfAbsent(topic, any -> new LinkedHashSet<>(2));
+        if (isSubscribed ? connections.add(connection) : connections.remove(connection)) {
+            memory.add((isSubscribed ? 1 : -1) * subscriberBytes(topic));
         }
-        removeIfUnused(subscribers);
-        return subscribers.connections.size();
+        if (connections.isEmpty()) {
+            local.remove(topic);
+        }
+        memory.add((long) LOCAL_TOPIC_BYTES * (local.size() - topicsBefore));
+        set(topic, self, connections.size());
+        return connections.size();
     }
 
-    void setRemote(Topic topic, String node, int count) {
-        Subscribers subscribers = entry(topic);
-        subscribers.countsByNode.compute(node, (any, old) -> count == 0 ? null : count);
-        removeIfUnused(subscribers);
+    void set(Topic topic, String member, int count) {
+        int change = shared.set(shard, topic, member, count);
+        topicsByKind[topic.kind().ordinal()] += change;
+        if (topic.kind() == Topic.Kind.CHANNEL && startsWith(topic.bytes(), EVENT_PREFIX)) {
+            eventChannels += change;
+        }
     }
 
-    /** Returns whether the node had subscriptions to key prefixes. */
-    boolean removeNode(String node) {
+    /** Returns whether the member had subscriptions to key prefixes. */
+    boolean removeMember(String member) {
         boolean hadAny = false;
         for (Topic.Kind kind : Topic.Kind.values()) {
-            for (Subscribers subscribers : List.copyOf(all(kind))) {
-                hadAny |= subscribers.countsByNode.remove(node) != null
-                        && kind == Topic.Kind.KEY_PREFIX;
-                removeIfUnused(subscribers);
+            for (SharedSubscriptions.Entry entry : shared.all(kind)) {
+                for (SharedSubscriptions.Count count : entry.counts()) {
+                    if (count.isKnownTo(shard) && count.member().equals(member)) {
+                        hadAny |= kind == Topic.Kind.KEY_PREFIX;
+                        set(entry.topic(), member, 0);
+                    }
+                }
             }
         }
         return hadAny;
-    }
-
-    private Subscribers entry(Topic topic) {
-        return map(topic.kind()).computeIfAbsent(topic, any -> {
-            count(topic, 1);
-            return new Subscribers(topic);
-        });
-    }
-
-    private void removeIfUnused(Subscribers subscribers) {
-        if (subscribers.connections.isEmpty() && subscribers.countsByNode.isEmpty()) {
-            map(subscribers.topic.kind()).remove(subscribers.topic);
-            count(subscribers.topic, -1);
-        }
-    }
-
-    private void count(Topic topic, int change) {
-        bytes += (long) change * (ENTRY_BYTES + topic.bytes().length);
-        backtrackingBytes += (long) change * backtrackingBytes(topic);
-        patternBytes += isScanned(topic) ? (long) change * topic.bytes().length : 0;
-        eventChannels +=
-                topic.kind() == Topic.Kind.CHANNEL && startsWith(topic.bytes(), EVENT_PREFIX)
-                        ? change
-                        : 0;
     }
 
     private static boolean startsWith(byte[] name, byte[] prefix) {
@@ -193,28 +191,34 @@ public final class SubscriptionTable {
     List<Subscribers> matching(Message message) {
         byte[] channel = message.channel();
         List<Subscribers> found = new ArrayList<>(2);
-        Subscribers exact = switch (message.kind()) {
-            case PUBLISHED, KEY_EVENT -> find(new Topic(Topic.Kind.CHANNEL, channel));
-            case SHARD_PUBLISHED -> find(new Topic(Topic.Kind.SHARD_CHANNEL, channel));
-            case MONITORED -> find(Topic.MONITOR);
-            case INVALIDATION -> null;
-        };
-        if (exact != null) {
-            found.add(exact);
-        }
-        boolean isInvalidation = message.kind() == Message.Kind.INVALIDATION;
-        if (isInvalidation
-                || message.kind() == Message.Kind.PUBLISHED
-                || message.kind() == Message.Kind.KEY_EVENT) {
-            for (Subscribers each :
-                    all(isInvalidation ? Topic.Kind.KEY_PREFIX : Topic.Kind.PATTERN)) {
-                byte[] name = each.topic.bytes();
-                if (isInvalidation ? startsWith(channel, name) : new Glob(name).matches(channel)) {
-                    found.add(each);
-                }
+        switch (message.kind()) {
+            case PUBLISHED, KEY_EVENT -> {
+                addIfKnown(new Topic(Topic.Kind.CHANNEL, channel), found);
+                addMatching(Topic.Kind.PATTERN, channel, found);
             }
+            case SHARD_PUBLISHED -> addIfKnown(new Topic(Topic.Kind.SHARD_CHANNEL, channel), found);
+            case MONITORED -> addIfKnown(Topic.MONITOR, found);
+            case INVALIDATION -> addMatching(Topic.Kind.KEY_PREFIX, channel, found);
         }
         return found;
+    }
+
+    private void addMatching(Topic.Kind kind, byte[] channel, List<Subscribers> found) {
+        for (Topic topic : shared.patterns().candidates(channel)) {
+            if (topic.kind() == kind
+                    && (kind == Topic.Kind.PATTERN
+                            ? new Glob(topic.bytes()).matches(channel)
+                            : startsWith(channel, topic.bytes()))) {
+                addIfKnown(topic, found);
+            }
+        }
+    }
+
+    private void addIfKnown(Topic topic, List<Subscribers> found) {
+        Subscribers subscribers = find(topic);
+        if (subscribers != null) {
+            found.add(subscribers);
+        }
     }
 
     /** Returns the number of subscriptions in the cluster that match the message. */

@@ -29,13 +29,10 @@ import java.util.function.LongSupplier;
  * small CONFIRM serves all reads of an event loop turn ({@link ConfirmRounds}).
  */
 public final class ReadConfirmation {
-    /** A value of this size takes no more memory than its request, so the limit on open requests bounds it. */
-    private static final int SMALL_VALUE_BYTES = 256;
-
     private static final class Read {
         final Operation operation;
         final Reply reply;
-        final long bytes;
+
         PrimaryRole role;
         long sequence;
         private long lastWrite;
@@ -48,7 +45,6 @@ public final class ReadConfirmation {
             this.sequence = sequence;
             this.lastWrite = role.lastSequence();
             this.reply = reply;
-            this.bytes = bytesToHold(reply);
         }
 
         /**
@@ -96,8 +92,6 @@ public final class ReadConfirmation {
 
     private boolean dirty;
 
-    private long heldBytes;
-
     /** @param restart receives reads whose term ended before their confirmation; no reply was sent, so they restart */
     public ReadConfirmation(
             Peers peers,
@@ -130,7 +124,7 @@ public final class ReadConfirmation {
             Read read = new Read(operation, role, sequence, reply);
             currentReads.add(read);
             role.readStarted();
-            heldBytes += read.bytes;
+            replies.hold(reply);
         }
     }
 
@@ -163,16 +157,6 @@ public final class ReadConfirmation {
                 ? null
                 : "only " + up + " of the key's replicas can be reached and " + need
                         + " are needed; nothing was written. Bring its nodes back, then try again";
-    }
-
-    /** Returns what a reply adds to {@link #heldBytes}. */
-    public static long bytesToHold(Reply reply) {
-        return reply.blockBytes() > SMALL_VALUE_BYTES ? reply.blockBytes() : 0;
-    }
-
-    /** Returns the bytes of the large values in unconfirmed replies. */
-    public long heldBytes() {
-        return heldBytes;
     }
 
     /**
@@ -292,7 +276,7 @@ public final class ReadConfirmation {
 
     private boolean releaseIf(Read read, boolean ended) {
         if (ended) {
-            heldBytes -= read.bytes;
+            replies.release(read.reply);
             read.role.readFinished();
         }
         return ended;

@@ -1,9 +1,11 @@
 package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +16,9 @@ import java.util.Map;
 
 /**
  * Requests from other nodes that refer to a view which has not arrived here yet. For each connection and verb only the
- * newest request waits, because it supersedes the earlier ones. The total size is bounded.
+ * newest request waits, because it supersedes the earlier ones.
  */
 final class EarlyRequests {
-    static final long BYTES_MAX = NodeBounds.EARLY_REQUEST_BYTES;
 
     /** The estimated size of a request besides its block. */
     private static final long REQUEST_OVERHEAD_BYTES = 256;
@@ -37,11 +38,15 @@ final class EarlyRequests {
     private record RequestKey(long connection, Verb verb) {}
 
     private final Map<RequestKey, EarlyRequest> waiting = new LinkedHashMap<>();
-    private long bytes;
+    private final Reservation memory;
+
+    EarlyRequests(MemoryAccount account) {
+        this.memory = account.reservation(Purpose.REPLICATION);
+    }
 
     /**
      * Defers a request. Returns the requests to reply to now: the one that it replaces, and the request itself if the
-     * buffer is full.
+     * waiting ones would exceed the reserve of the memory budget.
      */
     List<EarlyRequest> defer(EarlyRequest early) {
         List<EarlyRequest> due = new ArrayList<>(2);
@@ -49,10 +54,10 @@ final class EarlyRequests {
         if (before != null) {
             due.add(before);
         }
-        if (bytes + early.bytes() > BYTES_MAX) {
+        if (memory.bytes() + early.bytes() > memory.budget().reserveBytes()) {
             due.add(early);
         } else {
-            bytes += early.bytes();
+            memory.add(early.bytes());
             waiting.put(early.key(), early);
         }
         return due;
@@ -62,25 +67,21 @@ final class EarlyRequests {
     @Nullable
     EarlyRequest takeReplaced(EarlyRequest early) {
         EarlyRequest before = waiting.remove(early.key());
-        bytes -= before == null ? 0 : before.bytes();
+        memory.release(before == null ? 0 : before.bytes());
         return before;
     }
 
     List<EarlyRequest> takeAll() {
         List<EarlyRequest> all = List.copyOf(waiting.values());
         waiting.clear();
-        bytes = 0;
+        memory.releaseAll();
         return all;
-    }
-
-    long bytes() {
-        return bytes;
     }
 
     void forget(long connection) {
         waiting.values().removeIf(early -> {
             boolean closed = early.from().connection() == connection;
-            bytes -= closed ? early.bytes() : 0;
+            memory.release(closed ? early.bytes() : 0);
             return closed;
         });
     }

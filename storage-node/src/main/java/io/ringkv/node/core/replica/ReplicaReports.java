@@ -3,6 +3,7 @@ package io.ringkv.node.core.replica;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.cluster.PeerSyncs;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotTable;
@@ -31,7 +32,7 @@ public final class ReplicaReports {
     private final DurableEffects durableEffects;
     private final StoreCapacity capacity;
     private final Network network;
-    private final EarlyRequests early = new EarlyRequests();
+    private final EarlyRequests early;
 
     public ReplicaReports(
             SlotTable slots,
@@ -41,7 +42,8 @@ public final class ReplicaReports {
             RowDigests rowDigests,
             DurableEffects durableEffects,
             StoreCapacity capacity,
-            Network network) {
+            NodePorts ports) {
+        this.early = new EarlyRequests(ports.memory());
         this.slots = slots;
         this.fence = fence;
         this.leases = leases;
@@ -49,7 +51,7 @@ public final class ReplicaReports {
         this.rowDigests = rowDigests;
         this.durableEffects = durableEffects;
         this.capacity = capacity;
-        this.network = network;
+        this.network = ports.network();
     }
 
     /** Handles {@code TAKE_OVER}: waits for the view of the term, then promises and reports. */
@@ -127,10 +129,6 @@ public final class ReplicaReports {
                             ? List.of()
                             : SlotTerms.decode(pending.request().requiredValue()));
         }
-    }
-
-    public long earlyBytes() {
-        return early.bytes();
     }
 
     public void tick() {

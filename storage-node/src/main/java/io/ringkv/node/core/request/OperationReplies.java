@@ -4,10 +4,14 @@ import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +46,12 @@ public final class OperationReplies {
             "the connection to the key's primary broke; the write may have taken effect."
                     + " Read the key, or repeat the request with the same --request-id");
 
+    /** The objects of a request in flight, and a reply of up to {@link #SMALL_REPLY_BYTES}. */
+    private static final int REQUEST_BYTES = 512;
+
+    private static final int SMALL_REPLY_BYTES = 256;
+    private static final int WORD_BYTES = 24;
+
     private record Address(long connection, long sequence) {
         Address(Operation operation) {
             this(operation.connection(), operation.sequence());
@@ -54,14 +64,20 @@ public final class OperationReplies {
     private final Network network;
     private final FrameReceiver frames;
     private final Traces traces;
+    private final Reservation requestMemory;
+    private final Reservation replyMemory;
     private @Nullable ObjLongConsumer<Reply> localReceiver;
     private long epoch;
     private long inFlight;
-    private long inFlightBytes;
-    private long heldBytes;
 
     public OperationReplies(
-            Network network, FrameReceiver frames, Traces traces, OwnRequestIds ownIds) {
+            Network network,
+            FrameReceiver frames,
+            Traces traces,
+            OwnRequestIds ownIds,
+            MemoryAccount memory) {
+        this.requestMemory = memory.reservation(Purpose.REQUESTS);
+        this.replyMemory = memory.reservation(Purpose.REPLIES);
         this.ownIds = ownIds;
         this.frames = frames;
         this.network = network;
@@ -77,10 +93,35 @@ public final class OperationReplies {
         epoch = newEpoch;
     }
 
-    public void admitted(Operation operation) {
+    /** Counts a new operation. Returns false if there is no memory for it, in which case it has been refused. */
+    public boolean tryAdmit(Operation operation) {
+        long bytes = bytesOf(operation.request());
+        boolean fits = requestMemory.admits(bytes);
         inFlight++;
-        inFlightBytes += operation.request().valueBytes();
+        requestMemory.add(bytes);
         traces.received(operation);
+        if (!fits) {
+            complete(operation, requestMemory.refuse());
+        }
+        return fits;
+    }
+
+    private static long bytesOf(Request request) {
+        long words = wordsOf(request);
+        for (int i = 0; i < request.parts().size(); i++) {
+            words += wordsOf(request.parts().get(i));
+        }
+        return REQUEST_BYTES + request.valueBytes() + WORD_BYTES * words;
+    }
+
+    private static int wordsOf(Request request) {
+        Invocation command = request.invocation();
+        return command == null ? request.argumentCount() : command.words().size();
+    }
+
+    private static long bytesOf(Reply reply) {
+        long bytes = reply.blockBytes();
+        return bytes > SMALL_REPLY_BYTES ? bytes : 0;
     }
 
     /** Returns the number of admitted operations that have no reply yet. */
@@ -88,22 +129,30 @@ public final class OperationReplies {
         return inFlight;
     }
 
-    /** Returns the total size of the values of the operations in flight. */
-    public long inFlightBytes() {
-        return inFlightBytes;
+    public boolean canHold(long replyBytes) {
+        return replyBytes <= SMALL_REPLY_BYTES || replyMemory.admits(replyBytes);
     }
 
-    /** Accounts for the memory of the values in a write's reply, while the write waits for its replicas. */
-    public void hold(Reply success) {
-        heldBytes += success.blockBytes();
+    /** Refuses an operation that has had no effect yet, unless a reply of this size can wait for the replicas. */
+    public boolean refuseIfCannotHold(Operation operation, long replyBytes) {
+        boolean fits = canHold(replyBytes);
+        if (!fits) {
+            complete(operation, replyMemory.refuse());
+        }
+        return !fits;
     }
 
-    public void release(Reply success) {
-        heldBytes -= success.blockBytes();
+    /** Reserves the memory of a reply while it waits for the replicas. */
+    public void hold(Reply reply) {
+        replyMemory.add(bytesOf(reply));
+    }
+
+    public void release(Reply reply) {
+        replyMemory.release(bytesOf(reply));
     }
 
     public long heldBytes() {
-        return heldBytes;
+        return replyMemory.bytes();
     }
 
     public OwnRequestIds ownIds() {
@@ -168,7 +217,7 @@ public final class OperationReplies {
             return;
         }
         inFlight--;
-        inFlightBytes -= operation.request().valueBytes();
+        requestMemory.release(bytesOf(operation.request()));
         InvariantViolation.require(inFlight >= 0, "every operation is answered once");
         Reply withEpoch = repeatable.isEmpty() ? reply : finishRepeatable(operation, reply);
         if (operation.request().has(Option.EPOCH)

@@ -1,19 +1,23 @@
 package io.ringkv.node.core.rows;
 
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * A cache of the rows that were written or read last, as bytes in a ring of blocks. New rows go into the newest block,
  * and reusing the oldest block forgets its rows. The garbage collector sees only a few long-lived arrays. With one
  * object for each row, the collector copied rows repeatedly, and old rows filled the heap. Under full load the node
  * then paused for 20 ms every two seconds, and sometimes for a quarter of a second.
+ *
+ * <p>The ring grows while the memory budget has space for caches, and drops its oldest blocks when others need that.
  *
  * <p>Format of a row: {@code hash of the key 8 | spare bytes 2 | length of the key 2 | length of the row 4 | key | row |
  * spare}.
@@ -41,24 +45,44 @@ final class RowCache {
     /** The index has more buckets than the cache has rows, as long as rows have at least this size. */
     private static final int ROW_BYTES_MIN = 128;
 
+    /** A cache that followed every change of the load would fill the old generation with dropped blocks. */
+    private static final long REGROW_NANOS = 5_000_000_000L;
+
+    private static final int DROPS_PER_TURN = 16;
+    private static final byte[] NO_BLOCK = {};
+
+    private final MemoryAccount account;
+    private final Reservation memory;
     private final int blockBytes;
-    private final List<byte[]> blocks = new ArrayList<>();
+
+    /** The ring has a place for each block of the largest cache. The blocks in use end at {@link #newest}. */
+    private final byte[][] blocks;
+
     /** The bytes used of each block of the ring. */
     private final int[] filled;
 
     private int newest = -1;
+    private int blockCount;
+
+    /** A row that is read in a block of at least this age moves to the newest block. */
+    private int oldAge;
+
+    private long regrowAt = Long.MIN_VALUE;
+    private boolean mayGrow = true;
 
     /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free bucket. */
-    private final long[] index;
+    private long[] index = new long[PROBES];
 
-    /** @param bytesMax the capacity for rows; the index takes another 1/16 to 1/8 of that */
-    RowCache(long bytesMax) {
+    /** @param bytesMax the largest capacity for rows; the index takes another 1/16 to 1/8 of the capacity */
+    RowCache(long bytesMax, MemoryAccount account) {
         // A position is an int.
         int bytes = (int) Math.min(bytesMax, Integer.MAX_VALUE);
+        this.account = account;
+        this.memory = account.reservation(Purpose.ROW_CACHE);
         this.blockBytes = Math.min(bytes / BLOCKS_MIN, BLOCK_BYTES_MAX);
         this.filled = new int[Math.max(BLOCKS_MIN, bytes / BLOCK_BYTES_MAX)];
-        int rowsMax = filled.length * blockBytes / ROW_BYTES_MIN;
-        this.index = new long[Math.max(PROBES, 2 * Integer.highestOneBit(rowsMax))];
+        this.blocks = new byte[filled.length][];
+        Arrays.fill(blocks, NO_BLOCK);
     }
 
     @Nullable
@@ -68,7 +92,7 @@ final class RowCache {
             return null;
         }
         int position = position(index[bucket]);
-        byte[] block = blocks.get(position / blockBytes);
+        byte[] block = blocks[position / blockBytes];
         int at = position % blockBytes;
         int from = at + HEADER_BYTES + key.bytes().length;
         Row row = Row.of(Arrays.copyOfRange(block, from, from + Bytes.getInt(block, at + 12)));
@@ -86,7 +110,7 @@ final class RowCache {
             return null;
         }
         int position = position(index[bucket]);
-        byte[] block = blocks.get(position / blockBytes);
+        byte[] block = blocks[position / blockBytes];
         int at = position % blockBytes;
         return Row.copyWithoutValue(
                 block, at + HEADER_BYTES + key.bytes().length, Bytes.getInt(block, at + 12));
@@ -101,7 +125,7 @@ final class RowCache {
         for (int i = 0; i < PROBES; i++) {
             long entry = index[bucket(key.hash(), i)];
             if (entry != 0 && entry >>> 32 == key.hash() >>> 32) {
-                byte[] block = blocks.get(position(entry) / blockBytes);
+                byte[] block = blocks[position(entry) / blockBytes];
                 int at = position(entry) % blockBytes;
                 int last = blockBytes - 1;
                 return block[at]
@@ -141,10 +165,13 @@ final class RowCache {
                 && overwrite(position(index[existingBucket]), keyBytes.length, rowBytes)) {
             return;
         }
-        if (newest < 0 || filled[newest] + length > blockBytes) {
-            beginBlock();
+        if (existingBucket >= 0) {
+            index[existingBucket] = 0;
         }
-        byte[] block = blocks.get(newest);
+        if ((blockCount == 0 || filled[newest] + length > blockBytes) && !beginBlock()) {
+            return;
+        }
+        byte[] block = blocks[newest];
         int at = filled[newest];
         Bytes.putLong(block, at, key.hash());
         Bytes.putInt(block, at + 8, spare << Short.SIZE | keyBytes.length);
@@ -152,13 +179,12 @@ final class RowCache {
         System.arraycopy(keyBytes, 0, block, at + HEADER_BYTES, keyBytes.length);
         System.arraycopy(rowBytes, 0, block, at + HEADER_BYTES + keyBytes.length, rowBytes.length);
         filled[newest] += length;
-        index[existingBucket < 0 ? freeBucket(key.hash()) : existingBucket] =
-                entry(key.hash(), newest * blockBytes + at);
+        index[freeBucket(key.hash())] = entry(key.hash(), newest * blockBytes + at);
     }
 
     /** Overwrites a recent row of about the same length in place, so that frequently written keys do not evict others. */
     private boolean overwrite(int position, int keyLength, byte[] row) {
-        byte[] block = blocks.get(position / blockBytes);
+        byte[] block = blocks[position / blockBytes];
         int at = position % blockBytes;
         int spare = Bytes.getInt(block, at + 12) + spareBytes(block, at) - row.length;
         boolean fits = !isOld(position / blockBytes) && spare >= 0 && spare <= SPARE_BYTES_MAX;
@@ -185,16 +211,72 @@ final class RowCache {
         }
     }
 
-    private void beginBlock() {
-        newest = (newest + 1) % filled.length;
-        if (newest == blocks.size()) {
-            blocks.add(new byte[blockBytes]);
+    /** Drops the oldest blocks while the memory budget needs their memory. */
+    void shrink(long now) {
+        for (int i = 0; i < DROPS_PER_TURN && memory.mustShrink(); i++) {
+            byte[] unused = removeOldest();
+            memory.resize(bytesFor(blockCount));
+            regrowAt = now + REGROW_NANOS;
         }
-        byte[] block = blocks.get(newest);
+        resizeIndex();
+        mayGrow = now >= regrowAt;
+    }
+
+    /** Adds a block, or else reuses the oldest. Returns false if the cache cannot have any. */
+    private boolean beginBlock() {
+        boolean grows =
+                mayGrow && blockCount < blocks.length && tryReserve(bytesFor(blockCount + 1));
+        if (!grows && blockCount == 0) {
+            return false;
+        }
+        byte[] block = grows ? new byte[blockBytes] : removeOldest();
+        newest = (newest + 1) % blocks.length;
+        blocks[newest] = block;
+        blockCount++;
+        oldAge = Math.max(1, (grows ? blocks.length : blockCount) / 2);
+        resizeIndex();
+        return true;
+    }
+
+    /** A shard may use what the others do not. If it has less than its fair share, they give memory back. */
+    private boolean tryReserve(long bytes) {
+        MemoryBudget budget = account.budget();
+        long more = bytes - memory.bytes();
+        boolean fits = budget.used(Purpose.ROW_CACHE) + more <= budget.limit(Purpose.ROW_CACHE)
+                || bytes <= account.fairShare(Purpose.ROW_CACHE) && budget.fitsIntoReserve(more);
+        memory.add(fits ? more : 0);
+        return fits;
+    }
+
+    private long bytesFor(int count) {
+        return count == 0 ? 0 : (long) count * blockBytes + (long) Long.BYTES * bucketsFor(count);
+    }
+
+    private int bucketsFor(int count) {
+        return Math.max(PROBES, 2 * Integer.highestOneBit(count * blockBytes / ROW_BYTES_MIN));
+    }
+
+    private void resizeIndex() {
+        if (index.length != bucketsFor(blockCount)) {
+            long[] old = index;
+            index = new long[bucketsFor(blockCount)];
+            for (long entry : old) {
+                if (entry != 0) {
+                    index[freeBucket(entry)] = entry;
+                }
+            }
+        }
+    }
+
+    /** Forgets the rows of the oldest block, and returns its array. */
+    private byte[] removeOldest() {
+        blockCount--;
+        int oldest = Math.floorMod(newest - blockCount, blocks.length);
+        byte[] block = blocks[oldest];
         int at = 0;
-        while (at < filled[newest]) {
+        while (at < filled[oldest]) {
             long hash = Bytes.getLong(block, at);
-            long entry = entry(hash, newest * blockBytes + at);
+            long entry = entry(hash, oldest * blockBytes + at);
             for (int i = 0; i < PROBES; i++) {
                 if (index[bucket(hash, i)] == entry) {
                     index[bucket(hash, i)] = 0;
@@ -205,12 +287,13 @@ final class RowCache {
                     + Bytes.getInt(block, at + 12)
                     + spareBytes(block, at);
         }
-        filled[newest] = 0;
+        filled[oldest] = 0;
+        blocks[oldest] = NO_BLOCK;
+        return block;
     }
 
-    /** Whether the block is in the older half of the ring. A row that is read there moves to the newest block. */
     private boolean isOld(int block) {
-        return Math.floorMod(newest - block, filled.length) >= filled.length / 2;
+        return Math.floorMod(newest - block, blocks.length) >= oldAge;
     }
 
     private int bucketOf(Key key) {
@@ -225,7 +308,7 @@ final class RowCache {
     }
 
     private boolean hasKeyAt(Key key, int position) {
-        byte[] block = blocks.get(position / blockBytes);
+        byte[] block = blocks[position / blockBytes];
         int at = position % blockBytes;
         int length = key.bytes().length;
         int from = at + HEADER_BYTES;
@@ -241,8 +324,9 @@ final class RowCache {
         return bucket(hash, i);
     }
 
+    /** Uses the half of the hash that an entry has too, so that the index can be resized without reading rows. */
     private int bucket(long hash, int i) {
-        return (int) (hash + i) & index.length - 1;
+        return (int) (hash >>> 32) + i & index.length - 1;
     }
 
     private static long entry(long hash, int position) {

@@ -7,6 +7,8 @@ import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
@@ -32,6 +34,8 @@ public final class Rows {
     /** The key of a slot's metadata (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
     private static final byte[] METADATA_KEY = {'l'};
 
+    private static final int BATCH_BYTES_MAX = 2 << 20;
+
     private final KeyValueStore store;
     private final StoreBatch batch;
     private final RowCache cache;
@@ -50,10 +54,20 @@ public final class Rows {
 
     private long batches;
 
+    /** For use outside a running node, with a cache that no other memory competes with. */
     public Rows(KeyValueStore store, long cacheBytesMax) {
+        this(store, cacheBytesMax, new MemoryBudget(Long.MAX_VALUE).openAccount());
+    }
+
+    public Rows(KeyValueStore store, long cacheBytesMax, MemoryAccount memory) {
         this.store = store;
         this.batch = store.newBatch();
-        this.cache = new RowCache(cacheBytesMax);
+        this.cache = new RowCache(cacheBytesMax, memory);
+    }
+
+    /** Gives memory of the cache back if the budget needs it. */
+    public void shrinkCache(long now) {
+        cache.shrink(now);
     }
 
     /**
@@ -283,6 +297,13 @@ public final class Rows {
             onlyInBatch.clear();
         }
         return batches;
+    }
+
+    /** Bounds the batch, since many short commands can each write a long row. Call it only between operations. */
+    public void flushIfLarge() {
+        if (batch.bytes() > BATCH_BYTES_MAX) {
+            flush();
+        }
     }
 
     /** Lets the store do a small step of maintenance. */

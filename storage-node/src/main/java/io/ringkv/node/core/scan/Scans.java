@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
@@ -14,6 +15,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -31,6 +34,7 @@ public final class Scans {
     private record PendingScan(long connection, long sequence, ScatterGatherRequest request) {}
 
     private final NodeConfig config;
+    private final Reservation memory;
     private final Network network;
     private final DataRequests data;
     private final RandomGenerator random;
@@ -42,19 +46,19 @@ public final class Scans {
 
     public Scans(
             NodeConfig config,
-            Network network,
+            NodePorts ports,
             DurableView views,
             Peers peers,
             PrimaryRoles roles,
             RoleTable roleTable,
             Rows rows,
             DataRequests data,
-            ClusterClock clock,
-            RandomGenerator random) {
+            ClusterClock clock) {
         this.config = config;
         this.data = data;
-        this.random = random;
-        this.network = network;
+        this.random = ports.random();
+        this.network = ports.network();
+        this.memory = ports.memory().reservation(Purpose.SCANS);
         readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
         LocalKeyReader keys = new LocalKeyReader(roleTable, rows, data.writes(), clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
@@ -101,27 +105,35 @@ public final class Scans {
     }
 
     public void tick(long now) {
-        pending.forEach(scan -> scan.request.tick(now));
+        for (int i = 0; i < pending.size(); i++) {
+            ScatterGatherRequest request = pending.get(i).request;
+            request.tick(
+                    now,
+                    request.isReady() && !mayStartRound(i)
+                            ? memory::refuse
+                            : request::timeoutError);
+        }
     }
 
     /** Starts the next rounds. They may write, so call this before everything else at the end of an event loop turn. */
     public void beginTurnEnd(long now) {
-        long held = heldBytes();
+        memory.resize(heldBytes());
         for (int i = 0; i < pending.size(); i++) {
             ScatterGatherRequest request = pending.get(i).request;
-            if (mayStartRound(i, held)) {
-                held -= request.heldBytes();
+            if (mayStartRound(i)) {
+                long before = request.heldBytes();
                 request.startRound(now);
-                held += request.heldBytes();
+                memory.add(request.heldBytes() - before);
             }
         }
     }
 
     /** While memory is short, only the oldest request proceeds, and its completion frees memory. */
-    private boolean mayStartRound(int i, long held) {
+    private boolean mayStartRound(int i) {
         ScatterGatherRequest request = pending.get(i).request;
         return request.isReady()
-                && (i == 0 || request.partBytes() == 0 || held < config.bounds().scanBytes());
+                && (memory.fits(request.partBytes())
+                        || i == 0 && memory.budget().fitsIntoReserve(request.partBytes()));
     }
 
     private long heldBytes() {
@@ -143,13 +155,14 @@ public final class Scans {
                 network.sendReply(scan.connection, scan.sequence, result);
             }
         }
+        memory.resize(heldBytes());
     }
 
     /** Whether a round can start immediately. */
     public boolean hasPendingWork() {
-        long held = heldBytes();
+
         return !pending.isEmpty()
-                && IntStream.range(0, pending.size()).anyMatch(i -> mayStartRound(i, held));
+                && IntStream.range(0, pending.size()).anyMatch(this::mayStartRound);
     }
 
     /** Cancels the scans and counts of a closed connection. Deletes continue. */

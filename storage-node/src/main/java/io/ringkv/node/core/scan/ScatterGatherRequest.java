@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A client's request about the keys of all slots, from its arrival to its reply. It queries the primaries in rounds. A
@@ -86,19 +87,21 @@ abstract class ScatterGatherRequest {
     }
 
     /** Retries a failed round, or completes the request if its deadline has passed. */
-    final void tick(long now) {
+    final void tick(long now, Supplier<Reply> onTimeout) {
         if (now >= deadline && state != State.ENDED) {
             Reply last = resultOnTimeout();
-            finish(last != null ? last : error != null ? error : timeoutError());
+            finish(last != null ? last : onTimeout.get());
         } else if (state == State.WAITING) {
             state = State.READY;
         }
     }
 
-    private static Reply timeoutError() {
-        return Reply.error(
-                ErrorCode.UNAVAILABLE,
-                "the primaries did not answer in time; see the nodes with: kv status");
+    final Reply timeoutError() {
+        return error != null
+                ? error
+                : Reply.error(
+                        ErrorCode.UNAVAILABLE,
+                        "the primaries did not answer in time; see the nodes with: kv status");
     }
 
     final void startRound(long now) {

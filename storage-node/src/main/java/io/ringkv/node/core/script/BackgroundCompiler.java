@@ -1,9 +1,13 @@
 package io.ringkv.node.core.script;
 
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.multikey.WorkingMemory;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.script.ScriptException;
 import io.ringkv.script.StoppedException;
 
@@ -31,11 +35,13 @@ final class BackgroundCompiler {
 
     private final Background background;
     private final NodeBounds bounds;
+    private final MemoryAccount account;
     private final Deque<Compilation<?>> waiting = new ArrayDeque<>();
     private boolean compiling;
 
-    BackgroundCompiler(Background background, NodeBounds bounds) {
-        this.background = background;
+    BackgroundCompiler(NodePorts ports, NodeBounds bounds) {
+        this.background = ports.background();
+        this.account = ports.memory();
         this.bounds = bounds;
     }
 
@@ -55,6 +61,19 @@ final class BackgroundCompiler {
         }
     }
 
+    private record Budget(Background.CoreAccess core, WorkingMemory memory)
+            implements ScriptBudget {
+        @Override
+        public boolean isExhausted() {
+            return core.isCancelled();
+        }
+
+        @Override
+        public boolean mayHold(long bytes) {
+            return memory.tryHoldForScript(bytes);
+        }
+    }
+
     private final class Compilation<T> implements Background.Work {
         private final BiFunction<Scripts, ScriptBudget, T> task;
         private final CompileCallback<T> callback;
@@ -68,13 +87,20 @@ final class BackgroundCompiler {
 
         @Override
         public void run(Background.CoreAccess core) {
+            Scripts scripts = new Scripts(bounds, account);
+            WorkingMemory memory = WorkingMemory.reservedFrom(account);
             try {
-                compiled = task.apply(new Scripts(bounds), core::isCancelled);
+                compiled = task.apply(scripts, new Budget(core, memory));
             } catch (ScriptException e) {
                 failure = ScriptTable.compileError(e);
             } catch (StoppedException e) {
                 failure = TOO_LONG;
             }
+            if (memory.wantedBytes() > 0) {
+                failure = account.budget().refuse(Purpose.COMMANDS);
+            }
+            memory.release();
+            scripts.clearCache();
         }
 
         @Override

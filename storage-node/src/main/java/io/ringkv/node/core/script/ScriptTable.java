@@ -3,12 +3,14 @@ package io.ringkv.node.core.script;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.port.Background;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.Script;
@@ -38,7 +40,7 @@ public final class ScriptTable implements Peers.Listener {
     /** Marks a script of SCRIPT LOAD between nodes. Earlier releases ignore it. */
     private static final String LOADED = "LOADED";
 
-    private static final long BYTES_MAX = 4 << 20;
+    private static final int ENTRY_BYTES = 256;
 
     private final Peers peers;
     private final Scripts scripts;
@@ -53,12 +55,15 @@ public final class ScriptTable implements Peers.Listener {
     /** The digests of the scripts that only EVAL has sent, oldest first. */
     private final Set<String> evaluated = new LinkedHashSet<>();
 
-    private long bytes;
+    private final Reservation memory;
+    private final long bytesMax;
 
-    public ScriptTable(Peers peers, Scripts scripts, Background background, NodeBounds bounds) {
+    public ScriptTable(Peers peers, Scripts scripts, NodePorts ports, NodeBounds bounds) {
+        this.memory = ports.memory().reservation(Purpose.SCRIPTS);
+        this.bytesMax = bounds.scriptSourceBytes();
         this.peers = peers;
         this.scripts = scripts;
-        this.compiler = new BackgroundCompiler(background, bounds);
+        this.compiler = new BackgroundCompiler(ports, bounds);
         this.functions = new Functions(compiler);
     }
 
@@ -177,16 +182,16 @@ public final class ScriptTable implements Peers.Listener {
 
     /** Returns whether the cache has changed. */
     private boolean cache(byte[] source, boolean isLoaded) {
-        if (source.length > BYTES_MAX) {
+        if (ENTRY_BYTES + source.length > bytesMax) {
             return false;
         }
         if (!cached.add(new Source(source))) {
             return isLoaded && evaluated.remove(Script.digest(source));
         }
-        bytes += source.length;
+        memory.add(ENTRY_BYTES + source.length);
         // The new script always stays, because a client that got NOSCRIPT has sent it for its next
         // EVALSHA.
-        while (bytes > BYTES_MAX) {
+        while (memory.bytes() > bytesMax) {
             evict((evaluated.isEmpty() ? sources.keySet() : evaluated)
                     .iterator()
                     .next());
@@ -204,7 +209,7 @@ public final class ScriptTable implements Peers.Listener {
         byte[] source = sources.remove(digest);
         if (source != null) {
             cached.remove(new Source(source));
-            bytes -= source.length;
+            memory.release(ENTRY_BYTES + source.length);
         }
     }
 
@@ -222,7 +227,7 @@ public final class ScriptTable implements Peers.Listener {
         sources.clear();
         cached.clear();
         evaluated.clear();
-        bytes = 0;
+        memory.releaseAll();
         if (request.arguments().size() == 1) {
             broadcast(request.toBuilder().tag(null).argument(PEER_SUBCOMMAND).build());
         }

@@ -8,6 +8,9 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
@@ -36,7 +39,10 @@ import java.util.Objects;
  */
 public final class Scripts {
     /** A compiled script uses about ten times the memory of its source. */
-    private static final long SOURCES_BYTES_MAX = 1 << 20;
+    private static final int BYTES_PER_SOURCE_BYTE = 10;
+
+    private static final int ENTRY_BYTES = 1_000;
+    private static final long CACHE_BYTES_MAX = 10 << 20;
 
     private static final Reply NO_SCRIPT =
             Reply.error(ErrorCode.NO_SCRIPT, "no script has this digest; send the script itself");
@@ -46,11 +52,12 @@ public final class Scripts {
     /** The compiled scripts by source, least recently used first. */
     private final Map<Source, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
-    private long sourceBytes;
+    private final Reservation cacheMemory;
     private @Nullable Script newest;
     private @Nullable ScriptEngine engine;
 
-    public Scripts(NodeBounds bounds) {
+    public Scripts(NodeBounds bounds, MemoryAccount memory) {
+        cacheMemory = memory.reservation(Purpose.SCRIPTS);
         executor = new CommandExecutor(bounds.limits());
         bytesMax = bounds.scriptBytes();
     }
@@ -69,7 +76,7 @@ public final class Scripts {
         return new Library(
                 Objects.requireNonNull(script.library()),
                 source,
-                engine().functions(script).stream()
+                engine().withMemory(budget::mayHold, () -> engine().functions(script)).stream()
                         .map(function -> new Library.Function(
                                 function.name(), function.description(), function.flags()))
                         .toList());
@@ -79,9 +86,11 @@ public final class Scripts {
         Script known = compiled.get(new Source(source));
         // No source is valid as both kinds, so the other kind fails to compile.
         if (known == null || isLibrary != (known.library() != null)) {
-            known = isLibrary
-                    ? engine().compileLibrary(source, budget::isExhausted)
-                    : engine().compile(source, budget::isExhausted);
+            known = engine().withMemory(
+                            budget::mayHold,
+                            () -> isLibrary
+                                    ? engine().compileLibrary(source, budget::isExhausted)
+                                    : engine().compile(source, budget::isExhausted));
             cache(source, known);
             newest = known;
         }
@@ -98,7 +107,7 @@ public final class Scripts {
         if (script != null
                 && !compiled.containsKey(new Source(script.source()))
                 && idle.compiled.remove(new Source(script.source())) != null) {
-            idle.sourceBytes -= script.source().length;
+            idle.cacheMemory.release(bytesOf(script.source()));
             adopt(script);
         }
     }
@@ -113,12 +122,27 @@ public final class Scripts {
 
     private void cache(byte[] source, Script script) {
         compiled.put(new Source(source), script);
-        sourceBytes += source.length;
+        cacheMemory.add(bytesOf(source));
+        shrinkCache();
+    }
+
+    private static long bytesOf(byte[] source) {
+        return ENTRY_BYTES + (long) BYTES_PER_SOURCE_BYTE * source.length;
+    }
+
+    /** Drops the least recently used scripts, except the last, while the cache is too large for the memory budget. */
+    public void shrinkCache() {
         Iterator<Source> oldest = compiled.keySet().iterator();
-        while (sourceBytes > SOURCES_BYTES_MAX && compiled.size() > 1) {
-            sourceBytes -= oldest.next().bytes().length;
+        while (compiled.size() > 1
+                && (cacheMemory.bytes() > CACHE_BYTES_MAX || cacheMemory.mustShrink())) {
+            cacheMemory.release(bytesOf(oldest.next().bytes()));
             oldest.remove();
         }
+    }
+
+    void clearCache() {
+        compiled.clear();
+        cacheMemory.releaseAll();
     }
 
     /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
@@ -172,22 +196,24 @@ public final class Scripts {
             CommandBridge bridge = new CommandBridge(
                     new ScriptExecutor(RedisCommands.TABLE, executor, store, readOnly, user),
                     budget);
-            byte[] reply = function != null
-                    ? engine().call(
-                                    script,
-                                    function,
-                                    call.keys(),
-                                    call.arguments(),
-                                    bridge,
-                                    budget::isExhausted,
-                                    isResp3(request))
-                    : engine().run(
-                                    script,
-                                    call.keys(),
-                                    call.arguments(),
-                                    bridge,
-                                    budget::isExhausted,
-                                    isResp3(request));
+            byte[] reply = engine().withMemory(
+                            budget::mayHold,
+                            () -> function != null
+                                    ? engine().call(
+                                                    script,
+                                                    function,
+                                                    call.keys(),
+                                                    call.arguments(),
+                                                    bridge,
+                                                    budget::isExhausted,
+                                                    isResp3(request))
+                                    : engine().run(
+                                                    script,
+                                                    call.keys(),
+                                                    call.arguments(),
+                                                    bridge,
+                                                    budget::isExhausted,
+                                                    isResp3(request)));
             return Reply.ok().withBlock(reply);
         } catch (ScriptException e) {
             return Reply.ok().withBlock(error(String.valueOf(e.getMessage())));

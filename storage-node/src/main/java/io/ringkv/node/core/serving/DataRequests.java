@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -22,7 +23,6 @@ import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.LongOperations;
 import io.ringkv.node.core.write.UncommittedMessages;
 import io.ringkv.node.core.write.Writes;
-import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -43,6 +43,8 @@ import java.util.function.Consumer;
 public final class DataRequests implements StatsSource {
     private final NodeConfig config;
     private final RoleTable roles;
+    private final Rows rows;
+    private final Scripts scripts;
     private final AccessTimes accessTimes;
     private final DurableView views;
     private final Peers peers;
@@ -70,7 +72,7 @@ public final class DataRequests implements StatsSource {
     /** @param readRepairQueue collects the slots of reads at level {@code all}, for read repair */
     public DataRequests(
             NodeConfig config,
-            Background background,
+            NodePorts ports,
             SlotTable slots,
             RoleTable roles,
             Rows rows,
@@ -90,14 +92,15 @@ public final class DataRequests implements StatsSource {
         this.peers = peers;
         this.arrivals = new PrefetchBatch(roles, rows);
         this.held = new HeldSlots();
-        Scripts scripts = new Scripts(config.bounds());
-        this.scriptTable = new ScriptTable(peers, scripts, background, config.bounds());
+        this.rows = rows;
+        this.scripts = new Scripts(config.bounds(), ports.memory());
+        this.scriptTable = new ScriptTable(peers, scripts, ports, config.bounds());
         this.forwarding =
                 new Forwarding(replies, frames, refused -> held.addFirst(lastRetryAt, refused));
         this.reads =
                 new ReadConfirmation(peers, replies, config, views::epoch, restartedReads::add);
         this.longOperations = new LongOperations(
-                background, config.bounds(), rows, views, replies, new LongOperationListener());
+                ports, config.bounds(), rows, views, replies, new LongOperationListener());
         this.writes = new Writes(
                 rows,
                 reads,
@@ -106,6 +109,7 @@ public final class DataRequests implements StatsSource {
                 clock,
                 capacity,
                 config.bounds(),
+                ports.memory(),
                 scripts,
                 longOperations,
                 accessTimes,
@@ -113,8 +117,8 @@ public final class DataRequests implements StatsSource {
         longOperations.writeWith(writes.multiKey());
         this.redirects = new Redirects(config, views, replies);
         this.admission = new RequestAdmission(config, views, replies, scriptTable, redirects);
-        this.localReads = new LocalReads(
-                config, rows, writes, reads, replies, admission, readRepairQueue, clock);
+        this.localReads =
+                new LocalReads(config, rows, writes, reads, replies, readRepairQueue, clock);
         this.replicaReads = new ReplicaReads(
                 config, slots, localReads, views, peers, replies, restartedReads::add);
         this.waitTimeouts = new WaitTimeouts(views, roles, longOperations, replies);
@@ -211,6 +215,7 @@ public final class DataRequests implements StatsSource {
 
     /** Returns how many of the writes were executed; none unless {@link #route} would execute the first one now. */
     private int executeGroup(long now, List<Operation> group) {
+        rows.flushIfLarge();
         int slot = group.get(0).slot();
         PrimaryRole role = roles.of(slot);
         Assignment assignment = views.accepting() ? views.view().assignment(slot) : null;
@@ -322,6 +327,7 @@ public final class DataRequests implements StatsSource {
     private void execute(long now, Operation operation, PrimaryRole role) {
         accessTimes.recordAccess(now, operation.key());
         if (operation.isWrite()) {
+            rows.flushIfLarge();
             writes.execute(now, operation, role);
         } else {
             localReads.readAsPrimary(now, operation, role);
@@ -386,6 +392,7 @@ public final class DataRequests implements StatsSource {
     /** Fails the reads and waiting requests that have timed out. */
     public void expire(long now) {
         reads.expire(now);
+        scripts.shrinkCache();
         writes.multiKey().largeReplies().tick(now);
         longOperations.checkPending(now);
         retryWaiting(now);

@@ -25,7 +25,7 @@ final class LocalReads {
     private final Writes writes;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
-    private final RequestAdmission admission;
+
     private final ReadRepairQueue readRepairQueue;
     private final ClusterClock clock;
     private long count;
@@ -37,7 +37,6 @@ final class LocalReads {
             Writes writes,
             ReadConfirmation reads,
             OperationReplies replies,
-            RequestAdmission admission,
             ReadRepairQueue readRepairQueue,
             ClusterClock clock) {
         this.config = config;
@@ -45,7 +44,7 @@ final class LocalReads {
         this.writes = writes;
         this.reads = reads;
         this.replies = replies;
-        this.admission = admission;
+
         this.readRepairQueue = readRepairQueue;
         this.clock = clock;
     }
@@ -86,11 +85,6 @@ final class LocalReads {
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
     void readAsPrimary(long now, Operation operation, PrimaryRole role) {
         Row row = writes.newest(now, operation, role);
-        if (reads.heldBytes() > config.bounds().heldValuesBytes()
-                && mayReturnLargeValue(now, operation, row)) {
-            admission.overloaded(operation, "too many large values are being read on this node");
-            return;
-        }
         count++;
         if (operation.level() == Operation.Level.ALL) {
             readRepairQueue.request(operation.slot());
@@ -101,19 +95,11 @@ final class LocalReads {
         } else if (operation.verb() == Verb.CALL) {
             writes.multiKey().execute(now, operation, role);
         } else {
-            reads.add(
-                    operation,
-                    role,
-                    Writes.sequenceToAwait(role, row),
-                    readReply(now, operation, row));
+            Reply reply = readReply(now, operation, row);
+            if (!replies.refuseIfCannotHold(operation, reply.blockBytes())) {
+                reads.add(operation, role, Writes.sequenceToAwait(role, row), reply);
+            }
         }
-    }
-
-    /** The size of a command's reply is not known before it runs. */
-    private boolean mayReturnLargeValue(long now, Operation operation, @Nullable Row row) {
-        return operation.verb() == Verb.CALL
-                || (operation.verb() != Verb.WATCH
-                        && ReadConfirmation.bytesToHold(readReply(now, operation, row)) > 0);
     }
 
     /** Replies with the slot's last log position, once that position is committed (rule G7). */

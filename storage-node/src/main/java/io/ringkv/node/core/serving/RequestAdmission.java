@@ -93,7 +93,9 @@ final class RequestAdmission {
                 now,
                 now + timeout,
                 request.has(Option.FORWARDED) && request.has(Option.EPOCH));
-        replies.admitted(operation);
+        if (!replies.tryAdmit(operation)) {
+            return null;
+        }
         if (!admitting) {
             redirects.refuseWhileStopping(operation);
             return null;
@@ -117,13 +119,10 @@ final class RequestAdmission {
             return null;
         }
         if (replies.inFlight() > config.bounds().openOperationsMax()) {
-            overloaded(operation, "too many requests are in flight on this node");
-            return null;
-        }
-        if (request.writes()
-                && request.valueBytes() > 0
-                && replies.inFlightBytes() > config.bounds().openValuesBytes()) {
-            overloaded(operation, "too many values are waiting to be written on this node");
+            replies.overloaded(
+                    operation,
+                    "too many requests are in flight on this node; nothing was applied. Slow down and try again",
+                    "50ms");
             return null;
         }
         return operation;
@@ -154,10 +153,5 @@ final class RequestAdmission {
     /** Refuses every request from now on. */
     void stop() {
         admitting = false;
-    }
-
-    void overloaded(Operation operation, String reason) {
-        replies.overloaded(
-                operation, reason + "; nothing was applied. Slow down and try again", "50ms");
     }
 }

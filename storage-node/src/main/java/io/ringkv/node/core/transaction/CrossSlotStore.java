@@ -38,6 +38,7 @@ final class CrossSlotStore implements OperationStore {
         private final List<OperationRows> allRows = new ArrayList<>();
         private final LockedSlots slots;
         private final Evaluation.Settings settings;
+        private final OperationLimits limits;
         private final Audience audience;
         private final BooleanSupplier isCancelled;
         private final long seed;
@@ -51,12 +52,14 @@ final class CrossSlotStore implements OperationStore {
         Run(
                 LockedSlots slots,
                 Evaluation.Settings settings,
+                OperationLimits limits,
                 Audience audience,
                 BooleanSupplier isCancelled,
                 long seed,
                 boolean followsGuess) {
             this.slots = slots;
             this.settings = settings;
+            this.limits = limits;
             this.audience = audience;
             this.isCancelled = isCancelled;
             this.seed = seed;
@@ -80,7 +83,7 @@ final class CrossSlotStore implements OperationStore {
                         key -> find(slot, key),
                         slot.position(settings.rules()),
                         settings.nowMs(),
-                        settings.limits(),
+                        limits,
                         audience);
                 store = new RowKeyStore(rows, this::mustStop, seed);
                 stores.put(slot, store);

@@ -1,10 +1,13 @@
 package io.ringkv.node.core.transaction;
 
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.multikey.Audience;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.RowKeyStore;
+import io.ringkv.node.core.multikey.WorkingMemory;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.write.BackgroundAudience;
@@ -13,6 +16,8 @@ import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.StoredRequestId;
@@ -24,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * One pass over the transactions of a batch that have no result yet, on a background thread. Each runs on top of those
@@ -31,8 +37,17 @@ import java.util.Set;
  * the rows that they need. The event loop leaves the batch alone until the pass has finished.
  */
 final class Evaluation implements Background.Work {
-    /** @param nowMs the time at which the transactions take effect (rule G6) */
-    record Settings(Rules rules, OperationLimits limits, long nowMs) {}
+    /**
+     * What the transactions of a pass have in common.
+     *
+     * @param resultMemory takes the changes and replies that the batch keeps
+     * @param nowMs the time at which the transactions take effect (rule G6)
+     */
+    record Settings(NodeConfig config, MemoryAccount memory, Reservation resultMemory, long nowMs) {
+        Rules rules() {
+            return config.rules();
+        }
+    }
 
     /** A batch takes no more transactions once its changes and replies have this size. */
     static final long BATCH_BYTES_MAX = 1 << 20;
@@ -45,7 +60,7 @@ final class Evaluation implements Background.Work {
     private final KeyEvents keyEvents;
     private final Set<Transaction.Stream> blocked;
 
-    /** The transactions that need an unavailable slot, or come after such a one of their connection. */
+    /** The transactions that need an unavailable slot or more memory, or come after such a one of their connection. */
     final List<Transaction> setAside = new ArrayList<>();
 
     /** The transaction that was running when the pass was cancelled or timed out. */
@@ -93,28 +108,42 @@ final class Evaluation implements Background.Work {
             if (blocked.contains(transaction.stream)) {
                 setAside.add(transaction);
             } else {
-                guessedBytes += run(transaction, audience, core);
+                WorkingMemory memory = WorkingMemory.reservedFrom(settings.memory);
+                guessedBytes +=
+                        run(transaction, memory, () -> newRun(transaction, memory, audience, core));
+                memory.release();
             }
         }
         slots.all().forEach(slot -> slot.guessedRows.clear());
     }
 
     private CrossSlotStore.Run newRun(
-            Transaction transaction, Audience audience, Background.CoreAccess core) {
+            Transaction transaction,
+            WorkingMemory memory,
+            Audience audience,
+            Background.CoreAccess core) {
+        NodeBounds bounds = settings.config.bounds();
+        OperationLimits limits = new OperationLimits(
+                bounds.limits(), bounds.pageBytes(), bounds.commandBytes(), memory, false);
         return new CrossSlotStore.Run(
-                slots, settings, audience, core::isCancelled, transaction.seed, hasGuessed);
+                slots, settings, limits, audience, core::isCancelled, transaction.seed, hasGuessed);
     }
 
     /** Returns the bytes that the transaction has written on a guess. */
-    private long run(Transaction transaction, Audience audience, Background.CoreAccess core) {
-        CrossSlotStore.Run run = newRun(transaction, audience, core);
+    private long run(
+            Transaction transaction, WorkingMemory memory, Supplier<CrossSlotStore.Run> newRun) {
+        CrossSlotStore.Run run = newRun.get();
         CrossSlotStore store =
                 new CrossSlotStore(run, transaction.request.database(), transaction.firstSlot);
         Reply earlier = earlierReply(transaction);
         Reply reply = earlier != null || needsUnavailableSlot(run)
                 ? earlier
                 : evaluate(transaction, run, store);
-        if (needsUnavailableSlot(run)) {
+        transaction.wantedBytes = reply == null && !run.hasGuessed() ? memory.wantedBytes() : 0;
+        if (transaction.wantedBytes > 0) {
+            settings.memory.budget().countWait();
+        }
+        if (needsUnavailableSlot(run) || transaction.wantedBytes > 0) {
             blocked.add(transaction.stream);
             setAside.add(transaction);
         } else if (run.hasGuessed() && settings.rules().isEnabled(Rule.X7)) {
@@ -125,10 +154,10 @@ final class Evaluation implements Background.Work {
         } else {
             run.stores.keySet().forEach(slot -> transaction.slots.add(slot.number));
             TransactionResult result = new TransactionResult(transaction, slots, run);
-            transaction.reply = earlier != null
-                    ? earlier
-                    : result.keep(reply, () -> newRun(transaction, audience, core));
+            transaction.reply = earlier != null ? earlier : result.keep(reply, newRun);
             bytes += result.bytes() + reply.blockBytes();
+            memory.release();
+            settings.resultMemory.add(2 * result.bytes() + reply.blockBytes());
         }
         return 0;
     }
@@ -160,11 +189,19 @@ final class Evaluation implements Background.Work {
             scripts.seedRandom(transaction.seed);
         }
         try {
-            return MultiKeyEvaluator.evaluate(request, store, scripts, run::mustStop);
+            Reply reply = MultiKeyEvaluator.evaluate(request, store, scripts, run::mustStop);
+            // The intents are a second copy of the changes.
+            long changedBytes = store.allRows().stream()
+                    .mapToLong(rows -> rows.bytes() + rows.pages().bytes())
+                    .sum();
+            store.limits()
+                    .memory()
+                    .require(reply.isOk() && changedBytes <= slots.bytesMax() ? changedBytes : 0);
+            return reply;
         } catch (StoppedException | Background.WorkCancelledException e) {
             boolean isOutOfMemory =
                     run.stores.values().stream().anyMatch(RowKeyStore::isOutOfMemory);
-            return isOutOfMemory ? MultiKeyEvaluator.outOfMemory(settings.limits()) : null;
+            return isOutOfMemory ? MultiKeyEvaluator.outOfMemory(store.limits()) : null;
         }
     }
 }

@@ -17,6 +17,9 @@ final class LockedSlots {
 
     private static final int ROW_OVERHEAD_BYTES = 200;
 
+    /** Most batches need less. Each further pass may fetch three times what the earlier ones have. */
+    static final long FIRST_FETCH_BYTES = 1 << 20;
+
     private final Map<Integer, LockedSlot> slots = new LinkedHashMap<>();
     private final long bytesMax;
     private long bytes;
@@ -56,8 +59,13 @@ final class LockedSlots {
         return bytesMax;
     }
 
-    long bytesLeft() {
-        return Math.max(0, bytesMax - bytes);
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns the limit for the rows of the next pass. */
+    long nextFetchBytes() {
+        return Math.max(0, Math.min(bytesMax - bytes, Math.max(FIRST_FETCH_BYTES, 3 * bytes)));
     }
 
     boolean exceedsLimits() {

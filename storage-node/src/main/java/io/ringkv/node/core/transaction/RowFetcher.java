@@ -56,12 +56,13 @@ final class RowFetcher {
                         .add(request(slot, idsBySlot.getOrDefault(slot.number, List.of())));
             }
         }
+        long bytesMax = slots.nextFetchBytes();
         byNode.forEach((node, requests) -> participants.call(
                 now,
                 node,
                 Step.LOCK
                         .request(batch, LockRequest.encode(requests))
-                        .option(Option.COUNT, slots.bytesLeft() / byNode.size())
+                        .option(Option.COUNT, bytesMax / byNode.size())
                         .build(),
                 block -> {
                     Map<Integer, LockReply> replies = new LinkedHashMap<>();

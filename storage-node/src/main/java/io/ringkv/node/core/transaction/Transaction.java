@@ -41,6 +41,9 @@ final class Transaction {
 
     boolean isInBatch;
 
+    /** What it needed when it last ran out of memory. */
+    long wantedBytes;
+
     /** The stored result of an earlier attempt, or the error for the request id; null if the transaction is new. */
     @Nullable
     Reply earlierReply;

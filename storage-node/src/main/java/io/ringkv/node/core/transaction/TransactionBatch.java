@@ -2,11 +2,9 @@ package io.ringkv.node.core.transaction;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.ClusterClock;
-import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Audience;
-import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.script.Scripts;
@@ -14,6 +12,9 @@ import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Version;
 
@@ -40,6 +41,7 @@ final class TransactionBatch {
             Participants participants,
             RowFetcher fetcher,
             Background background,
+            MemoryAccount memory,
             Scripts scripts,
             Audience audience,
             ClusterClock clock) {}
@@ -68,6 +70,8 @@ final class TransactionBatch {
     private final PrimaryRole role;
     private final Version id;
     private final LockedSlots slots;
+    private final Reservation rowMemory;
+    private final Reservation resultMemory;
     private final List<Transaction> all;
     private final List<Transaction> pending;
     private final List<Transaction> evaluated = new ArrayList<>();
@@ -90,6 +94,8 @@ final class TransactionBatch {
         this.role = role;
         this.id = services.log.openBatch();
         this.slots = new LockedSlots(services.config.bounds().crossSlotBytes());
+        this.rowMemory = services.memory.reservation(Purpose.COMMANDS);
+        this.resultMemory = services.memory.reservation(Purpose.COMMANDS);
         this.all = transactions;
         this.pending = new ArrayList<>(transactions);
         for (Transaction transaction : transactions) {
@@ -102,6 +108,8 @@ final class TransactionBatch {
                 }
             }
         }
+
+        rowMemory.add(slots.nextFetchBytes());
         services.fetcher.fetch(
                 now,
                 id,
@@ -173,6 +181,7 @@ final class TransactionBatch {
     }
 
     private void evaluate(long now) {
+        rowMemory.resize(slots.bytes());
         if (slots.exceedsLimits()) {
             if (evaluated.isEmpty() && all.size() == 1) {
                 all.get(0).reply = slots.tooLarge();
@@ -182,11 +191,8 @@ final class TransactionBatch {
             prepare(now);
             return;
         }
-        NodeBounds bounds = services.config.bounds();
-        OperationLimits limits = new OperationLimits(
-                bounds.limits(), bounds.pageBytes(), bounds.commandBytes(), false);
         Evaluation.Settings settings = new Evaluation.Settings(
-                services.config.rules(), limits, services.clock.millis(now));
+                services.config, services.memory, resultMemory, services.clock.millis(now));
         evaluation = new Evaluation(
                 List.copyOf(pending),
                 slots,
@@ -221,10 +227,25 @@ final class TransactionBatch {
                 && (passes >= PASSES_MAX || bytes > Evaluation.BATCH_BYTES_MAX);
         if (pending.isEmpty() || isFull || isCancelled || stopped != null || hasTimedOut(now)) {
             prepare(now);
-        } else {
+        } else if (tryReserveNextFetch()) {
             phase = Phase.FETCHING;
             services.fetcher.fetch(now, id, slots, List.of());
+        } else {
+            services.memory.budget().countWait();
+            Transaction first = pending.get(0);
+            // Only a transaction that runs alone is known to need these rows.
+            first.wantedBytes = all.size() == 1 ? slots.bytes() + slots.nextFetchBytes() : 0;
+            first.runsAlone = true;
+            prepare(now);
         }
+    }
+
+    /** One batch runs at a time, so the reserve covers a small one. */
+    private boolean tryReserveNextFetch() {
+        long more = slots.nextFetchBytes();
+        boolean fits = more <= LockedSlots.FIRST_FETCH_BYTES || rowMemory.fits(more);
+        rowMemory.add(fits ? more : 0);
+        return fits;
     }
 
     private boolean hasTimedOut(long now) {
@@ -281,6 +302,8 @@ final class TransactionBatch {
     /** @param outcome null if it is unknown */
     private void end(long now, @Nullable Step outcome) {
         phase = Phase.ENDED;
+        rowMemory.releaseAll();
+        resultMemory.releaseAll();
         services.participants.abandon();
         if (decision != null) {
             decision.abandon();

@@ -6,6 +6,7 @@ import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Majority;
 
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -94,9 +96,13 @@ final class TransactionManager implements StatsSource {
     }
 
     private void replyIf(Predicate<Transaction> condition, Reply reply) {
+        replyIf(condition, each -> reply);
+    }
+
+    private void replyIf(Predicate<Transaction> condition, Function<Transaction, Reply> reply) {
         for (Transaction each : queue.stream().filter(condition).toList()) {
             queue.remove(each);
-            each.respond.accept(reply);
+            each.respond.accept(reply.apply(each));
         }
     }
 
@@ -107,7 +113,14 @@ final class TransactionManager implements StatsSource {
     void tick(long now) {
         recent.update(now, completed, waitedNanos);
         hasChanged = true;
-        replyIf(each -> !each.isInBatch && each.deadline <= now, TIMED_OUT);
+        if (batch == null) {
+            services.scripts().shrinkCache();
+        }
+        replyIf(
+                each -> !each.isInBatch && each.deadline <= now,
+                each -> each.wantedBytes > 0
+                        ? services.memory().budget().refuse(Purpose.COMMANDS)
+                        : TIMED_OUT);
         if (batch != null && batch.isDeciding()) {
             Set<Transaction> deciding = new LinkedHashSet<>(batch.evaluated());
             replyIf(each -> each.deadline <= now && deciding.contains(each), UNDECIDED);
@@ -172,6 +185,7 @@ final class TransactionManager implements StatsSource {
             if (each.notBefore > now
                     || each.deadline <= now
                     || each.epoch() > views.epoch()
+                    || !services.memory().budget().fitsInSteps(Purpose.COMMANDS, each.wantedBytes)
                     || blocked.contains(each.stream)) {
                 blocked.add(each.stream);
                 continue;

@@ -67,7 +67,8 @@ public final class Transactions implements StatsSource {
                         participants,
                         new RowFetcher(participants, data.writes().requestIds()),
                         ports.background(),
-                        new Scripts(config.bounds()),
+                        ports.memory(),
+                        new Scripts(config.bounds(), ports.memory()),
                         data.writes().messages(),
                         clock),
                 views);

@@ -4,6 +4,9 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.command.Args;
 
 import java.util.ArrayDeque;
@@ -47,13 +50,16 @@ public final class LargeReplies {
     /** By the cursor of their next chunk. */
     private final Map<String, Stored> replies = new LinkedHashMap<>();
 
-    long bytes() {
-        return replies.values().stream().mapToLong(Stored::bytes).sum();
+    private final Reservation memory;
+
+    LargeReplies(MemoryAccount account) {
+        this.memory = account.reservation(Purpose.COMMANDS);
     }
 
-    /** Keeps the chunks, and returns the reply for the request. */
+    /** Keeps the chunks in the memory that their evaluation has just released, and returns the reply for the request. */
     Reply store(long now, Operation operation, List<byte[]> chunks) {
         Stored reply = new Stored(Args.of(operation.request()), chunks, now);
+        memory.add(reply.bytes());
         return withCursor(
                 Reply.error(
                         ErrorCode.TOO_LARGE,
@@ -75,6 +81,7 @@ public final class LargeReplies {
         reply.usedAt = now;
         reply.isStarted = true;
         Reply chunk = Reply.ok().withBlock(reply.chunks.remove());
+        memory.release(chunk.blockBytes());
         return reply.chunks.isEmpty() ? chunk : withCursor(chunk, operation, reply);
     }
 
@@ -89,5 +96,6 @@ public final class LargeReplies {
         replies.values()
                 .removeIf(reply ->
                         now - reply.usedAt > (reply.isStarted ? IDLE_NANOS_MAX : UNREAD_NANOS_MAX));
+        memory.resize(replies.values().stream().mapToLong(Stored::bytes).sum());
     }
 }

@@ -2,11 +2,13 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.multikey.SlotLogPosition;
+import io.ringkv.node.core.multikey.WorkingMemory;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
@@ -16,6 +18,8 @@ import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.script.StoppedException;
 
@@ -47,6 +51,9 @@ public final class LongOperations {
 
     private static final int LOCKED_SLOTS_MAX = 64;
 
+    /** The other requests of its slot wait too, and should not time out. */
+    private static final long MEMORY_WAIT_NANOS_MAX = 2_000_000_000L;
+
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the script did not finish in time; nothing was written. Do less work per script");
@@ -54,14 +61,15 @@ public final class LongOperations {
     private static final Reply COMMAND_TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the command did not finish in time; nothing was written. Split it");
-    private static final Reply MEMORY_IN_USE = Reply.error(
+    private static final Reply DELAYED = Reply.error(
                     ErrorCode.OVERLOADED,
-                    "long replies take the memory that this operation needs; nothing was applied. Try again")
+                    "other long scripts or commands have delayed this one; nothing was applied. Try again")
             .with("retry-after", "1s");
     private static final Reply KILLED = Reply.error(
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
     private final Background background;
+    private final MemoryAccount account;
     private final NodeBounds bounds;
     private final Rows rows;
     private final DurableView views;
@@ -80,13 +88,14 @@ public final class LongOperations {
     private @Nullable MultiKeyWrites writes;
 
     public LongOperations(
-            Background background,
+            NodePorts ports,
             NodeBounds bounds,
             Rows rows,
             DurableView views,
             OperationReplies replies,
             Listener listener) {
-        this.background = background;
+        this.background = ports.background();
+        this.account = ports.memory();
         this.bounds = bounds;
         this.rows = rows;
         this.views = views;
@@ -94,12 +103,20 @@ public final class LongOperations {
         this.listener = listener;
     }
 
-    /** An operation that has locked its slot. Its attempt is delayed while too many others are running. */
+    /** An operation that has locked its slot. Its attempt is delayed while too many others are running, or memory is short. */
     private static final class SlotLock {
         final Operation operation;
         final PrimaryRole role;
         final long nowMs;
         SlotLogPosition position;
+
+        /** What the last attempt needed when it ran out of memory. */
+        long wantedBytes;
+
+        long memoryDeadline = Long.MAX_VALUE;
+
+        /** Until when the operation has waited for its slot or for a thread. */
+        long waitedUntil;
 
         /** Set once the operation is evaluated, if it has too many pages to be written at once. */
         @Nullable
@@ -108,11 +125,16 @@ public final class LongOperations {
         @Nullable
         Attempt attempt;
 
-        SlotLock(Operation operation, PrimaryRole role, long nowMs) {
+        SlotLock(long now, Operation operation, PrimaryRole role, long nowMs) {
+            this.waitedUntil = now;
             this.operation = operation;
             this.role = role;
             this.position = SlotLogPosition.of(role);
             this.nowMs = nowMs;
+        }
+
+        boolean hasTimedOut(long now) {
+            return operation.deadline() <= now || attempt == null && memoryDeadline <= now;
         }
 
         void cancelAttempt() {
@@ -128,18 +150,18 @@ public final class LongOperations {
         private final SlotLock slotLock;
         private final Scripts scripts;
         private final boolean mayLeaveSlot;
-        private final long heldBytes =
-                Objects.requireNonNull(writes).largeReplies().bytes();
+        private final WorkingMemory memory = WorkingMemory.reservedFrom(account);
         private final KeyEvents keyEvents =
                 Objects.requireNonNull(writes).audience().keyEvents();
         private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
+        private boolean isFinished;
 
         Attempt(SlotLock slotLock) {
             Scripts idleEngine = idleEngines.poll();
             this.slotLock = slotLock;
             this.mayLeaveSlot = Objects.requireNonNull(writes).mayLeaveSlot(slotLock.operation);
-            this.scripts = idleEngine == null ? new Scripts(bounds) : idleEngine;
+            this.scripts = idleEngine == null ? new Scripts(bounds, account) : idleEngine;
         }
 
         void begin() {
@@ -148,7 +170,9 @@ public final class LongOperations {
         }
 
         void cancel() {
-            if (handle != null) {
+            if (isFinished) {
+                memory.release();
+            } else if (handle != null) {
                 handle.cancel();
             }
         }
@@ -160,7 +184,7 @@ public final class LongOperations {
                     reader,
                     slotLock.position,
                     slotLock.nowMs,
-                    OperationLimits.inBackground(bounds, heldBytes),
+                    OperationLimits.inBackground(bounds, memory),
                     new BackgroundAudience(
                             keyEvents, Objects.requireNonNull(writes).audience(), core));
             try {
@@ -170,9 +194,6 @@ public final class LongOperations {
                         operationRows,
                         scripts,
                         core::isCancelled);
-                if (heldBytes > 0 && decision.isOutOfMemory()) {
-                    decision = new MultiKeyEvaluator.Decision(operationRows, MEMORY_IN_USE);
-                }
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
@@ -184,16 +205,28 @@ public final class LongOperations {
             running--;
             Objects.requireNonNull(writes).scripts().takeNewestFrom(scripts);
             idleEngines.push(scripts);
-            if (slotLock.attempt == this) {
-                if (decision != null
-                        && !decision.isRefused()
-                        && PageStaging.isNeeded(decision.rows())) {
-                    slotLock.staging = new PageStaging(decision);
-                } else {
-                    finish(now, slotLock, decision);
-                }
+            isFinished = true;
+            if (slotLock.attempt != this) {
+                memory.release();
+            } else if (decision == null && memory.wantedBytes() > 0) {
+                waitForMemory(now);
+            } else if (decision != null
+                    && !decision.isRefused()
+                    && PageStaging.isNeeded(decision.rows())) {
+                slotLock.staging = new PageStaging(decision);
+            } else {
+                finish(now, slotLock, decision);
             }
             startNext();
+        }
+
+        /** An operation that waits holds nothing, so two cannot wait for each other. */
+        private void waitForMemory(long now) {
+            account.budget().countWait();
+            slotLock.wantedBytes = memory.wantedBytes();
+            slotLock.memoryDeadline =
+                    Math.min(slotLock.memoryDeadline, now + MEMORY_WAIT_NANOS_MAX);
+            slotLock.cancelAttempt();
         }
     }
 
@@ -212,11 +245,11 @@ public final class LongOperations {
      *
      * @param nowMs the single timestamp at which the whole operation happens (rule G6)
      */
-    boolean tryLock(Operation operation, PrimaryRole role, long nowMs) {
+    boolean tryLock(long now, Operation operation, PrimaryRole role, long nowMs) {
         if (locks.size() >= LOCKED_SLOTS_MAX) {
             return false;
         }
-        locks.put(operation.slot(), new SlotLock(operation, role, nowMs));
+        locks.put(operation.slot(), new SlotLock(now, operation, role, nowMs));
         startNext();
         return true;
     }
@@ -229,9 +262,11 @@ public final class LongOperations {
             if (stopping || running + staging >= background.concurrency()) {
                 return;
             }
-            if (each.attempt == null) {
+            if (each.attempt == null
+                    && account.budget().fitsInSteps(Purpose.COMMANDS, each.wantedBytes)) {
                 Attempt attempt = new Attempt(each);
                 each.attempt = attempt;
+
                 // Counts as a pending read, which delays a handoff of the slot unless that is
                 // urgent.
                 each.role.readStarted();
@@ -250,7 +285,7 @@ public final class LongOperations {
         if (!isStillValid(lock)) {
             listener.restart(now, lock.operation);
         } else if (decision == null) {
-            replies.complete(lock.operation, tooLong(lock));
+            replies.complete(lock.operation, timeoutError(lock));
         } else {
             List<PageWrite> alsoWritten =
                     lock.staging == null ? List.of() : lock.staging.completion();
@@ -260,7 +295,14 @@ public final class LongOperations {
         listener.slotUnlocked(now);
     }
 
-    private static Reply tooLong(SlotLock lock) {
+    private Reply timeoutError(SlotLock lock) {
+        if (lock.wantedBytes > 0) {
+            return account.budget().refuse(Purpose.COMMANDS);
+        }
+        if (lock.waitedUntil - lock.operation.arrivedAt()
+                > lock.operation.deadline() - lock.waitedUntil) {
+            return DELAYED;
+        }
         return lock.operation.verb() == Verb.CALL ? COMMAND_TOO_LONG : TOO_LONG;
     }
 
@@ -304,10 +346,12 @@ public final class LongOperations {
 
     /** Fails the operations that have timed out, and restarts those whose slot has changed. */
     public void checkPending(long now) {
-        for (SlotLock lock :
-                releaseIf(each -> each.operation.deadline() <= now || !isStillValid(each))) {
-            if (lock.operation.deadline() <= now) {
-                replies.complete(lock.operation, tooLong(lock));
+        idleEngines.forEach(Scripts::shrinkCache);
+        locks.values()
+                .forEach(each -> each.waitedUntil = each.attempt == null ? now : each.waitedUntil);
+        for (SlotLock lock : releaseIf(each -> each.hasTimedOut(now) || !isStillValid(each))) {
+            if (lock.hasTimedOut(now)) {
+                replies.complete(lock.operation, timeoutError(lock));
             } else {
                 listener.restart(now, lock.operation);
             }

@@ -18,11 +18,11 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,10 +53,6 @@ public final class MultiKeyEvaluator {
     public record Decision(OperationRows rows, Reply reply, List<byte[]> chunks) {
         Decision(OperationRows rows, Reply reply) {
             this(rows, reply, List.of());
-        }
-
-        boolean isOutOfMemory() {
-            return reply.field(MEMORY_FIELD) != null;
         }
 
         /** Whether the operation has to run as a cross-slot transaction instead. */
@@ -100,7 +96,7 @@ public final class MultiKeyEvaluator {
         }
         try {
             if (operationRows.limits().inBackground() && mayReplyInChunks(request)) {
-                return joinedIfShort(operationRows, scripts.callInChunks(request, store));
+                return joinedIfShort(store, scripts.callInChunks(request, store));
             }
             Reply reply = evaluate(request, store, scripts, budget);
             boolean versionsShift = PageStaging.isNeeded(operationRows) && reportsVersions(request);
@@ -149,14 +145,13 @@ public final class MultiKeyEvaluator {
                 && Args.of(request).command().merge() == null;
     }
 
-    private static Decision joinedIfShort(OperationRows operationRows, List<byte[]> chunks) {
+    private static Decision joinedIfShort(RowKeyStore store, List<byte[]> chunks) {
         long bytes = chunks.stream().mapToLong(chunk -> chunk.length).sum();
-        if (bytes > operationRows.limits().protocol().transactionBytesMax()) {
-            return new Decision(operationRows, Reply.ok(), chunks);
-        }
-        ByteBuffer joined = ByteBuffer.allocate((int) bytes);
-        chunks.forEach(joined::put);
-        return new Decision(operationRows, Reply.ok().withBlock(joined.array()));
+        OperationLimits limits = store.limits();
+        return bytes > Math.min(limits.protocol().transactionBytesMax(), limits.memoryBytes() / 2)
+                ? new Decision(store.rows(), Reply.ok(), chunks)
+                : new Decision(
+                        store.rows(), Reply.ok().withBlock(CommandExecutor.join(chunks, store)));
     }
 
     /** Staged pages take the log positions that the reply of a verb would have promised. */
@@ -191,6 +186,11 @@ public final class MultiKeyEvaluator {
         @Override
         public boolean isExhausted() {
             return budget.isExhausted();
+        }
+
+        @Override
+        public boolean mayHold(long bytes) {
+            return store.limits().memory().tryHoldForScript(bytes);
         }
 
         @Override
@@ -236,6 +236,7 @@ public final class MultiKeyEvaluator {
                                 + (store.limits().protocol().transactionBytesMax() >> 20)
                                 + " MiB together; nothing was written. Read fewer at a time");
             }
+            store.limits().memory().require(reply.blockBytes());
             String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
             if (!continuesOnFailure && commandError != null) {
                 return failedAt(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);

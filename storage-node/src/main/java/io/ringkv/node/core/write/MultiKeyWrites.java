@@ -23,6 +23,7 @@ import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -45,6 +46,9 @@ import java.util.function.BiConsumer;
  * one entry of the slot's log (rules G1 and G2).
  */
 public final class MultiKeyWrites {
+    /** The reply to a blocked client's pop is also stored and replicated. */
+    private static final int COPIES_PER_POP = 8;
+
     private final Rows rows;
     private final Writes writes;
     private final RequestIds requestIds;
@@ -54,7 +58,7 @@ public final class MultiKeyWrites {
     private final OperationReplies replies;
     private final ClusterClock clock;
     private final NodeBounds bounds;
-    private final OperationLimits limits;
+
     private final LargeReplies largeReplies;
     private final Scripts scripts;
     private final LongOperations longOperations;
@@ -71,6 +75,7 @@ public final class MultiKeyWrites {
             OperationReplies replies,
             ClusterClock clock,
             NodeBounds bounds,
+            LargeReplies largeReplies,
             Scripts scripts,
             LongOperations longOperations,
             AccessTimes accessTimes) {
@@ -83,8 +88,7 @@ public final class MultiKeyWrites {
         this.replies = replies;
         this.clock = clock;
         this.bounds = bounds;
-        this.largeReplies = new LargeReplies();
-        this.limits = OperationLimits.onEventLoop(bounds);
+        this.largeReplies = largeReplies;
         this.scripts = scripts;
         this.longOperations = longOperations;
         this.accessTimes = accessTimes;
@@ -100,7 +104,7 @@ public final class MultiKeyWrites {
                 evaluateNow(operation, SlotLogPosition.of(role), nowMs);
         if (decision != null) {
             finish(now, operation, role, decision, List.of());
-        } else if (!longOperations.tryLock(operation, role, nowMs)) {
+        } else if (!longOperations.tryLock(now, operation, role, nowMs)) {
             replies.overloaded(
                     operation,
                     "too many long scripts or commands run on this node; nothing was applied."
@@ -137,7 +141,11 @@ public final class MultiKeyWrites {
 
     private OperationRows newRows(SlotLogPosition position, long nowMs) {
         return new OperationRows(
-                key -> rows.find(position.slot(), key), position, nowMs, limits, audience());
+                key -> rows.find(position.slot(), key),
+                position,
+                nowMs,
+                OperationLimits.onEventLoop(bounds),
+                audience());
     }
 
     public LargeReplies largeReplies() {
@@ -180,6 +188,14 @@ public final class MultiKeyWrites {
             List<PageWrite> alsoWritten) {
         if (decision.hasLeftSlot()) {
             onLeftSlot.accept(operation, role);
+            return;
+        }
+        long replyBytes = decision.reply().blockBytes();
+        boolean isLargePop = replyBytes > MemoryBudget.SMALL_BYTES
+                && operation.isWrite()
+                && operation.request().has(Option.WAITER);
+        if (replies.refuseIfCannotHold(
+                operation, replyBytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0))) {
             return;
         }
         decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
@@ -281,11 +297,9 @@ public final class MultiKeyWrites {
                 && admission.refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax())) {
             return;
         }
-        if (publishes && writes.messages().isFull()) {
-            replies.overloaded(
-                    operation,
-                    "too many messages wait for their commit; nothing was applied. Slow down and try again",
-                    "50ms");
+        if (publishes
+                && writes.messages()
+                        .refuseIfCannotHold(operation, decision.rows().messages())) {
             return;
         }
         if (written.isEmpty() && id == null && !publishes) {

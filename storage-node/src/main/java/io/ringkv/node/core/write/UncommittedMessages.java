@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Audience;
 import io.ringkv.node.core.multikey.OperationMessages;
@@ -11,6 +10,9 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 
@@ -74,15 +76,14 @@ public final class UncommittedMessages implements Audience {
 
     private final Broker broker;
     private final OperationReplies replies;
-    private final long bytesMax;
+    private final Reservation memory;
     private final Map<Integer, Deque<Entry>> bySlot = new LinkedHashMap<>();
     private KeyEvents setting = KeyEvents.NONE;
-    private long bytes;
 
-    public UncommittedMessages(Broker broker, OperationReplies replies, NodeBounds bounds) {
+    public UncommittedMessages(Broker broker, OperationReplies replies, MemoryAccount account) {
         this.broker = broker;
         this.replies = replies;
-        this.bytesMax = bounds.messageBytes();
+        this.memory = account.reservation(Purpose.MESSAGES);
     }
 
     public void setKeyEvents(KeyEvents events) {
@@ -104,9 +105,13 @@ public final class UncommittedMessages implements Audience {
         return broker.table().matchCost(message);
     }
 
-    /** Whether scripts that publish must be refused for now. */
-    boolean isFull() {
-        return bytes > bytesMax;
+    /** Refuses a script that has had no effect yet, unless there is memory for what it publishes. */
+    boolean refuseIfCannotHold(Operation script, OperationMessages messages) {
+        boolean fits = memory.fits(messages.bytes());
+        if (!fits) {
+            replies.complete(script, memory.refuse());
+        }
+        return !fits;
     }
 
     /** Adds the notification for the write that was appended last. */
@@ -138,16 +143,16 @@ public final class UncommittedMessages implements Audience {
         if (messages.isEmpty()) {
             return;
         }
-        if (script == null && bytes > 2 * bytesMax) {
+        Entry entry = new Entry(role, messages);
+        if (script == null && !memory.admits(entry.bytes)) {
             messages.forEach(broker::reportGap);
             return;
         }
-        Entry entry = new Entry(role, messages);
         entry.script = script;
         if (script != null) {
             replies.defer(script, reply -> entry.reply = reply);
         }
-        bytes += entry.bytes;
+        memory.add(entry.bytes);
         bySlot.computeIfAbsent(role.slotNumber(), any -> new ArrayDeque<>(2)).add(entry);
     }
 
@@ -159,7 +164,7 @@ public final class UncommittedMessages implements Audience {
         for (Deque<Entry> entries : bySlot.values()) {
             while (!entries.isEmpty() && isCommitted(entries.element())) {
                 Entry entry = entries.remove();
-                bytes -= entry.bytes;
+                memory.release(entry.bytes);
                 publish(entry);
             }
             if (!entries.isEmpty()
@@ -180,7 +185,7 @@ public final class UncommittedMessages implements Audience {
         if (entry.followTerm()) {
             return false;
         }
-        bytes -= entry.bytes;
+        memory.release(entry.bytes);
         entry.releaseReply();
         return true;
     }

@@ -13,6 +13,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
 
@@ -25,13 +26,12 @@ public final class WriteAdmission {
             ErrorCode.DISK_FULL,
             "the store of one of the key's nodes is full; nothing was written. Delete keys or add space");
 
-    private static final int COPIES_PER_POP = 8;
-
     private final Rows rows;
     private final StoreCapacity capacity;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
     private final NodeBounds bounds;
+    private final MemoryBudget memory;
     private boolean diskFull;
 
     public WriteAdmission(
@@ -39,7 +39,9 @@ public final class WriteAdmission {
             StoreCapacity capacity,
             ReadConfirmation reads,
             OperationReplies replies,
-            NodeBounds bounds) {
+            NodeBounds bounds,
+            MemoryBudget memory) {
+        this.memory = memory;
         this.rows = rows;
         this.capacity = capacity;
         this.reads = reads;
@@ -65,21 +67,10 @@ public final class WriteAdmission {
         if (refuseIfNoSpace(operation, role)) {
             return true;
         }
-        if (!role.followersKeepUp(bounds.peerBacklogBytes() / 2)) {
+        if (!followersKeepUp(role)) {
             replies.overloaded(
                     operation,
                     "the key's replicas are lagging; nothing was written. Slow down and try again",
-                    "50ms");
-            return true;
-        }
-        // The reply of a blocked client's pop is also stored and replicated.
-        long heldBytesMax = bounds.heldValuesBytes()
-                / (operation.request().has(Option.WAITER) ? COPIES_PER_POP : 1);
-        if (replies.heldBytes() + reads.heldBytes() > heldBytesMax
-                && returnsValues(operation.request())) {
-            replies.overloaded(
-                    operation,
-                    "too many large values are being read on this node; nothing was written. Slow down and try again",
                     "50ms");
             return true;
         }
@@ -96,7 +87,7 @@ public final class WriteAdmission {
         return hasSpace(role)
                 && hasSpaceForIds(role)
                 && canReplicate(now, role)
-                && replies.heldBytes() + reads.heldBytes() <= bounds.heldValuesBytes();
+                && replies.canHold(WriteGroups.BYTES_MAX);
     }
 
     /** Whether the slot's replicas have space for more values. */
@@ -110,8 +101,14 @@ public final class WriteAdmission {
 
     /** Whether a majority can be reached and keeps up. */
     public boolean canReplicate(long now, PrimaryRole role) {
-        return role.followersKeepUp(bounds.peerBacklogBytes() / 2)
+        return followersKeepUp(role)
                 && reads.unreachableReason(now, Operation.Level.QUORUM, role) == null;
+    }
+
+    /** Once replication has used up the reserve of the memory budget, its backlog must stay short. */
+    private boolean followersKeepUp(PrimaryRole role) {
+        return role.followersKeepUp(bounds.peerBacklogBytes() / 64)
+                || memory.fitsIntoReserve(0) && role.followersKeepUp(bounds.peerBacklogBytes() / 2);
     }
 
     /** Like {@link #refuseIfFull}, but lets operations pass that only delete. */
@@ -124,10 +121,6 @@ public final class WriteAdmission {
         return diskFull || isOverLimit(role)
                 ? refuseAsFull(operation)
                 : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
-    }
-
-    private static boolean returnsValues(Request request) {
-        return request.has(Option.GET) || Operation.isMultiKey(request);
     }
 
     /** Whether the request may need more space. All requests may, except reads and deletes. */

@@ -27,7 +27,7 @@ import java.util.List;
  */
 public final class WriteGroups {
     /** A group ends once its replies and the new rows of its keys have this size. Its time slice bounds its pages. */
-    private static final int BYTES_MAX = 256 << 10;
+    static final int BYTES_MAX = 256 << 10;
 
     private final Writes writes;
     private final MultiKeyWrites multiKey;

@@ -28,6 +28,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
@@ -75,6 +76,7 @@ public final class Writes {
             ClusterClock clock,
             StoreCapacity capacity,
             NodeBounds bounds,
+            MemoryAccount memory,
             Scripts scripts,
             LongOperations longOperations,
             AccessTimes accessTimes,
@@ -86,7 +88,8 @@ public final class Writes {
         this.slotLog = new SlotLog(rows, views, requestIds);
         this.replies = replies;
         this.clock = clock;
-        this.admission = new WriteAdmission(rows, capacity, reads, replies, bounds);
+        this.admission =
+                new WriteAdmission(rows, capacity, reads, replies, bounds, memory.budget());
         this.noOps = new NoOpWrites(this, requestIds, slotLog, admission, reads, replies);
         this.longOperations = longOperations;
         this.multiKey = new MultiKeyWrites(
@@ -98,6 +101,7 @@ public final class Writes {
                 replies,
                 clock,
                 bounds,
+                new LargeReplies(memory),
                 scripts,
                 longOperations,
                 accessTimes);
@@ -267,6 +271,11 @@ public final class Writes {
             multiKey.execute(now, operation, role);
             return;
         }
+        if (previous != null
+                && request.has(Option.GET)
+                && replies.refuseIfCannotHold(operation, previous.length())) {
+            return;
+        }
         if (!Condition.holds(request.option(Option.IF), previous)) {
             noOps.replyConflict(operation, role, previous, id);
             return;
@@ -274,6 +283,7 @@ public final class Writes {
         Row live = previous == null || previous.isTombstone() ? null : previous;
         long nowMs = request.has(Option.TTL) ? clock.millis(now) : 0;
         Change change = Change.of(request, live, nowMs, bounds.limits().valueBytesMax());
+
         if (change.effect() == Change.Effect.NOTHING) {
             RequestResult result = request.verb() == Verb.DELETE
                     ? RequestResult.NOTHING_TO_DELETE

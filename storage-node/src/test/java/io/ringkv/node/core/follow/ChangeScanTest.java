@@ -23,6 +23,7 @@ import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.slot.StoredBytes;
 import io.ringkv.node.core.slot.WatermarkCleanup;
 import io.ringkv.node.store.MemoryStore;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
@@ -53,9 +54,8 @@ class ChangeScanTest {
                     new FrameReceiver(new ScriptedNetwork()),
                     new Traces(what -> {}),
                     new OwnRequestIds(
-                            new ClusterClock(() -> 0),
-                            new SplittableRandom(1),
-                            NodeTiming.DEFAULT)),
+                            new ClusterClock(() -> 0), new SplittableRandom(1), NodeTiming.DEFAULT),
+                    new MemoryBudget(1 << 20).openAccount()),
             Rules.ALL,
             busy -> {});
 

@@ -48,6 +48,7 @@ class OperationRowsTest {
                         Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES),
                         1_024,
                         VALUE_BYTES,
+                        WorkingMemory.onEventLoop(Long.MAX_VALUE),
                         false),
                 NOBODY);
         Request.Builder request = Request.builder(verb).argument("key");

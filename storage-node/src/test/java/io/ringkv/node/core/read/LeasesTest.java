@@ -15,6 +15,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotTerms;
@@ -118,7 +120,10 @@ class LeasesTest {
         boolean[] handingOff = {false};
         Leases leases = new Leases(TestConfigs.readingByLeases());
         leases.suspendWhile(() -> handingOff[0]);
-        Peer peer = new Peer(new ScriptedNetwork(), "n2");
+        Peer peer = new Peer(
+                new ScriptedNetwork(),
+                "n2",
+                new MemoryBudget(1 << 20).openAccount().reservation(Purpose.REPLICATION));
         assertThat(leases.onConfirmSent(100)).isTrue();
         assertThat(leases.onConfirmSent(200)).isTrue();
         peer.acceptLease(new Peer.Lease(100, 5));

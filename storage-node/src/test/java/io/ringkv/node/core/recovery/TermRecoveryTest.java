@@ -15,6 +15,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.Purpose;
 
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +69,7 @@ class TermRecoveryTest {
     @Test
     void the_values_of_waiting_writes_are_bounded() {
         byte[] value = new byte[1 << 20];
-        for (int i = 0; i < 65; i++) {
+        for (int i = 0; i <= node.memory.budget().limitAlone(Purpose.REQUESTS) >> 20; i++) {
             node.client(Request.builder(Verb.PUT).argument(ScriptedNode.KEY).value(value));
         }
         assertThat(node.clientReplies())

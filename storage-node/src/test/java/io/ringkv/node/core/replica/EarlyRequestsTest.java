@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryBudget;
 
 import org.junit.jupiter.api.Test;
 
 class EarlyRequestsTest {
-    private final EarlyRequests early = new EarlyRequests();
+    private final MemoryBudget budget = new MemoryBudget(128 << 20);
+    private final EarlyRequests early = new EarlyRequests(budget.openAccount());
 
     private static EarlyRequests.EarlyRequest earlyRequest(long connection, Verb verb, int bytes) {
         return new EarlyRequests.EarlyRequest(
@@ -37,7 +39,7 @@ class EarlyRequestsTest {
         while (early.defer(earlyRequest(kept, Verb.TAKE_OVER, 1_000_000)).isEmpty()) {
             kept++;
         }
-        assertThat(kept * 1_000_000L).isLessThan(EarlyRequests.BYTES_MAX);
+        assertThat(kept * 1_000_000L).isLessThan(budget.reserveBytes());
         early.forget(0);
         assertThat(early.defer(earlyRequest(99, Verb.TAKE_OVER, 1_000_000))).isEmpty();
         assertThat(early.takeAll()).hasSize(kept);
@@ -48,7 +50,7 @@ class EarlyRequestsTest {
     void a_request_that_does_not_fit_is_returned_with_the_one_that_it_replaces() {
         EarlyRequests.EarlyRequest small = earlyRequest(1, Verb.TAKE_OVER, 10);
         EarlyRequests.EarlyRequest large =
-                earlyRequest(1, Verb.TAKE_OVER, (int) EarlyRequests.BYTES_MAX);
+                earlyRequest(1, Verb.TAKE_OVER, (int) budget.reserveBytes());
         assertThat(early.defer(small)).isEmpty();
         assertThat(early.defer(large)).containsExactly(small, large);
         assertThat(early.takeAll()).isEmpty();

@@ -2,6 +2,10 @@ package io.ringkv.node.core.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
@@ -17,7 +21,12 @@ import java.util.Random;
 class RowCacheTest {
     private static final int BYTES = 1 << 16;
 
-    private final RowCache cache = new RowCache(BYTES);
+    private static final long MINUTE = 60_000_000_000L;
+
+    private final MemoryBudget budget = new MemoryBudget(4 * BYTES);
+    private final MemoryAccount account = budget.openAccount();
+    private final Reservation pressure = account.reservation(Purpose.COMMANDS);
+    private final RowCache cache = new RowCache(BYTES, account);
 
     private static Key key(int number) {
         return new Key(0, ("key-" + number).getBytes(StandardCharsets.UTF_8));
@@ -39,6 +48,10 @@ class RowCacheTest {
             Map<Integer, Row> newest = new HashMap<>();
             int hits = 0;
             for (int i = 0; i < 20_000; i++) {
+                if (i % 1_000 == 0) {
+                    pressure.resize(random.nextInt(2 * BYTES));
+                    cache.shrink((seed * 20_000 + i) * MINUTE);
+                }
                 int number = random.nextInt(600);
                 Key key = key(number);
                 switch (random.nextInt(8)) {
@@ -128,7 +141,7 @@ class RowCacheTest {
     @Test
     void a_large_cache_evicts_only_a_few_megabytes_at_once() {
         int megabytes = 96;
-        RowCache large = new RowCache(megabytes << 20);
+        RowCache large = new RowCache(megabytes << 20, new MemoryBudget(1L << 30).openAccount());
         for (int i = 0; i <= megabytes; i++) {
             large.put(key(i), row(key(i), i, 1_000_000));
         }
@@ -137,9 +150,41 @@ class RowCacheTest {
         assertThat(large.find(key(3))).isNotNull();
     }
 
+    private static void fill(RowCache filled) {
+        for (int i = 0; i < 1_000; i++) {
+            filled.put(key(i), row(key(i), i, 140));
+        }
+    }
+
+    @Test
+    void it_drops_its_oldest_rows_under_pressure_and_grows_again_later() {
+        fill(cache);
+        pressure.add(3 * BYTES / 2);
+        cache.shrink(0);
+        assertThat(account.used(Purpose.ROW_CACHE)).isBetween(BYTES / 4L, BYTES / 2L);
+        assertThat(sequenceOf(800)).isNull();
+        assertThat(sequenceOf(999)).isEqualTo(999);
+
+        pressure.releaseAll();
+        cache.shrink(MINUTE);
+        fill(cache);
+        assertThat(account.used(Purpose.ROW_CACHE)).isGreaterThan(BYTES);
+    }
+
+    @Test
+    void a_shard_gets_its_share_from_one_that_came_first() {
+        fill(cache);
+        MemoryAccount second = budget.openAccount();
+        fill(new RowCache(BYTES, second));
+        cache.shrink(0);
+        assertThat(second.used(Purpose.ROW_CACHE)).isGreaterThan(BYTES * 2 / 3);
+        assertThat(budget.used(Purpose.ROW_CACHE))
+                .isLessThanOrEqualTo(budget.limit(Purpose.ROW_CACHE));
+    }
+
     @Test
     void its_capacity_may_be_zero() {
-        RowCache none = new RowCache(0);
+        RowCache none = new RowCache(0, account);
         none.put(key(1), row(key(1), 1, 1));
         assertThat(none.find(key(1))).isNull();
     }

@@ -58,7 +58,7 @@ class LargeCollectionsTest extends SharedClusterTestBase {
             Await.until("there is memory for another reply", Tool.TIMEOUT, () -> {
                 String reply = wire.call("LRANGE", "long", "0", "-1");
                 if (!reply.startsWith("*")) {
-                    assertThat(reply).contains("long replies take the memory");
+                    assertThat(reply).contains("memory budget has no space");
                 }
                 return reply.startsWith("*");
             });

@@ -14,6 +14,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A node with default options on a machine with 16 cores. */
@@ -52,7 +53,7 @@ class ManyCoresTest {
     }
 
     @Test
-    void itsShardsDoNotMultiplyTheDiskSpaceOfLittleData() throws IOException {
+    void itsShardsNeitherMultiplyTheDiskSpaceNorDivideTheLimits() throws IOException {
         try (RealCluster cluster = RealCluster.start(1, RealCluster.Options.NONE, LARGE);
                 RespWire wire = new RespWire(cluster.nodes().get(0).port())) {
             Path data = cluster.dir().resolve("n1");
@@ -70,6 +71,31 @@ class ManyCoresTest {
             }
 
             Await.until("compaction has caught up", Tool.TIMEOUT, () -> megabytesIn(data) < 700);
+
+            // This takes 196 MB, which is more than a fourteenth of the budget.
+            wire.call("MSET", "{a}1", "a".repeat(7_000), "{a}2", "a".repeat(7_000));
+            assertThat(wire.call("LCS", "{a}1", "{a}2", "LEN")).isEqualTo(":7000\r\n");
+            subscribe(wire, "SUBSCRIBE", "channel:", 100_000);
+            subscribe(wire, "PSUBSCRIBE", "__keyspace@*__:session:", 11_000);
+            try (RespWire publisher = new RespWire(cluster.nodes().get(0).port())) {
+                assertThat(publisher.call("PUBLISH", "__keyspace@0__:session:777", "set"))
+                        .isEqualTo(":1\r\n");
+            }
+            assertThat(wire.readReply()).contains("pmessage", "__keyspace@*__:session:777");
+        }
+    }
+
+    private static void subscribe(RespWire wire, String command, String prefix, int count)
+            throws IOException {
+        int batch = 1_000;
+        for (int first = 0; first < count; first += batch) {
+            wire.send(RespWire.command(Stream.concat(
+                            Stream.of(command),
+                            IntStream.range(first, first + batch).mapToObj(i -> prefix + i))
+                    .toList()));
+            for (int i = 0; i < batch; i++) {
+                assertThat(wire.readReply()).startsWith("*3");
+            }
         }
     }
 }

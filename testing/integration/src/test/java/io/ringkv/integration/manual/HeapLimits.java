@@ -4,6 +4,8 @@ import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.server.NodeOptions;
 import io.ringkv.node.server.NodeSettings;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.LogFormat;
 import io.ringkv.runtime.process.Problems;
@@ -14,7 +16,7 @@ import java.util.List;
 
 /**
  * Prints the limits of a node with default options, as lines of a name, a tab and a value. It is a program because a
- * node takes its limits from the heap of its JVM. The argument is the number of cores, which decides the shards.
+ * node takes its limits from the heap of its JVM.
  */
 public final class HeapLimits {
     private HeapLimits() {}
@@ -22,34 +24,20 @@ public final class HeapLimits {
     public static void main(String[] args) {
         NodeSettings settings = defaultSettings();
         Limits limits = settings.limits();
-        int shards = (int) Internals.call(
-                Internals.type("node.server.ShardCount"),
-                "suitedTo",
-                Integer.parseInt(args[0]),
-                settings.heap().bytes(),
-                limits.valueBytesMax());
-        NodeBounds bounds = (NodeBounds) Internals.call(settings, "bounds", shards);
-        long connectionBytes = (long)
-                Internals.call(Internals.type("runtime.OutputBudget"), "bytesMax", limits, shards);
-
-        System.out.println("Shards\t" + shards);
+        NodeBounds bounds = (NodeBounds) Internals.call(settings, "bounds");
+        MemoryBudget budget = settings.newMemoryBudget();
         print("A string, a bitmap, or an element of a collection", limits.valueBytesMax());
         print("Writes of one operation; reply of `MGET`", limits.operationBytesMax());
         print("Queued commands of a transaction; reply of `EXEC`", limits.transactionBytesMax());
         print("Reads of a cross-slot transaction; its writes", bounds.crossSlotBytes());
         print("Working memory of one command", bounds.commandBytes());
         print("Memory of one script", bounds.scriptBytes());
-        print("Row cache, per shard", bounds.rowCacheBytes());
-        print("Incomplete requests, per shard", (long) Internals.call(
-                Internals.type("runtime.InputBudget"), "bytesMax", connectionBytes, limits));
-        print("Unread replies, per shard", connectionBytes);
-        print("Replies that wait for replicas, per shard", bounds.heldValuesBytes());
-        print("Keys buffered by scans, per shard", bounds.scanBytes());
-        print("Subscriptions of the whole cluster", bounds.subscriptionBytes());
-        print("Blocked clients, per shard", bounds.subscriptionBytes());
-        print("Tracked keys, per shard", bounds.subscriptionBytes());
-        print("Queued expiries, per shard", bounds.subscriptionBytes());
-        print("Replication backlog, per shard and replica", bounds.peerBacklogBytes());
+        print("Script cache", bounds.scriptSourceBytes());
+        print("Replication backlog for one replica", bounds.peerBacklogBytes());
+        print("**Memory budget**, of which at most:", budget.totalBytes());
+        for (Purpose purpose : Purpose.values()) {
+            print("`" + purpose.label() + "`", budget.limitAlone(purpose));
+        }
     }
 
     private static NodeSettings defaultSettings() {

@@ -56,14 +56,14 @@ final class LimitTables {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + machine.heap(),
                 "-Xms16m",
+                "-XX:ActiveProcessorCount=" + machine.cores(),
                 "-XX:TieredStopAtLevel=1",
                 "-Xlog:disable",
                 // Unlike the other collectors, G1 reports the whole heap as usable.
                 "-XX:+UseG1GC",
                 "-cp",
                 System.getProperty("java.class.path"),
-                HeapLimits.class.getName(),
-                Integer.toString(machine.cores()));
+                HeapLimits.class.getName());
         assertThat(result.exitCode()).as("%s", result).isZero();
         return result.out().lines().toList();
     }
@@ -82,7 +82,6 @@ final class LimitTables {
                                         .toDays()
                                 / 365 + " years");
         table.row("All function libraries together", size(Libraries.BYTES_MAX));
-        table.row("Script cache", size(constant("node.core.script.ScriptTable", "BYTES_MAX")));
         return table.toString();
     }
 
@@ -119,15 +118,16 @@ final class LimitTables {
     }
 
     static String clients() {
-        String subscriptions = "node.core.pubsub.SubscriptionTable";
+        String subscriptions = "node.shared.PatternIndex";
         Table table = new Table("Limit", "Value");
         table.row(
                 "Client name", size(constant("redis.server.ConnectionCommands", "NAME_BYTES_MAX")));
         table.row(
-                "Subscribed patterns, per cluster", count(constant(subscriptions, "PATTERNS_MAX")));
+                "Subscribed patterns that cannot be indexed, per cluster",
+                count(constant(subscriptions, "UNINDEXED_MAX")));
         table.row(
                 "Total length of these patterns",
-                size(constant(subscriptions, "PATTERN_BYTES_MAX")));
+                size(constant(subscriptions, "UNINDEXED_BYTES_MAX")));
         table.row(
                 "Their total length after the first `*` of each",
                 size(constant(subscriptions, "BACKTRACKING_BYTES_MAX")));
@@ -139,9 +139,6 @@ final class LimitTables {
                 count(constant("node.core.follow.Subscriptions", "SUBSCRIBERS_MAX")));
         table.row(
                 "HTTP connections, per port", count(constant("http.HttpPort", "CONNECTIONS_MAX")));
-        table.row(
-                "All HTTP request bodies together (or one value of the largest size)",
-                size(constant("http.HttpPort", "BODIES_BYTES_MAX")));
         table.row("Users", count(constant("protocol.access.Users", "COUNT_MAX")));
         table.row(
                 "Passwords of one user",

@@ -16,8 +16,7 @@ final class BoundedQueues extends Invariant {
     @Override
     void turnEnded(String node, NodeBacklog backlog) {
         boolean bounded = backlog.openRequests() <= bounds.openOperationsMax()
-                && backlog.heldValueBytes() <= bounds.heldValuesBytes() + SLACK_BYTES
-                && backlog.earlyRequestBytes() <= NodeBounds.EARLY_REQUEST_BYTES
+                && backlog.reservedBytes() <= bounds.memoryBytes() + SLACK_BYTES
                 && backlog.peerBytes() <= bounds.peerBacklogBytes() + SLACK_BYTES
                 && backlog.transferBytes() <= bounds.transferInFlightBytes() + SLACK_BYTES;
         if (!bounded) {

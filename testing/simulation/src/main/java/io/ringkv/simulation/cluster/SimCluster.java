@@ -5,8 +5,10 @@ import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.node.shared.SharedSubscriptions;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -56,6 +58,7 @@ public final class SimCluster {
     private final List<SimHost> nodes = new ArrayList<>();
     private final List<SimHost> members = new ArrayList<>();
     private final Map<String, SimShard> shards = new TreeMap<>();
+    private final Map<String, MemoryBudget> budgets = new TreeMap<>();
     private final Map<String, Integer> shardCounts = new TreeMap<>();
     private final Map<String, Integer> nextShardCounts = new TreeMap<>();
     private final Map<String, Site> sites = new TreeMap<>();
@@ -166,6 +169,11 @@ public final class SimCluster {
         nextShardCounts.put(node.name(), count);
     }
 
+    /** Returns the memory budget of the node's current process. */
+    public MemoryBudget memory(SimHost node) {
+        return Objects.requireNonNull(budgets.get(node.name()));
+    }
+
     public void startNode(SimHost node, StoreHealth health) {
         int count = nextShardCounts.getOrDefault(node.name(), 1);
         shardCounts.put(node.name(), count);
@@ -173,12 +181,16 @@ public final class SimCluster {
                 .mapToObj(index -> shard(Shards.id(node.name(), index)).host())
                 .filter(host -> !members.contains(host))
                 .forEach(members::add);
+        MemoryBudget memory = new MemoryBudget(settings.cluster().bounds().memoryBytes());
+        budgets.put(node.name(), memory);
         SimShard.Start start = new SimShard.Start(
                 count,
                 incarnation(disks.of(node)),
                 sites.getOrDefault(node.name(), Site.DEFAULT),
                 node == nodes.get(0) ? settings.cluster().clockAheadMs() : 0,
-                coordinators.all());
+                coordinators.all(),
+                memory,
+                new SharedSubscriptions(memory));
         for (SimHost host : shardsOf(node)) {
             shard(host.name()).start(start, health);
             core(host).diskFull(full.contains(node.name()));

@@ -9,6 +9,8 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.NodeTiming.Housekeeping;
 import io.ringkv.node.core.coordinator.Pulse;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.simulation.settings.SimSettings;
@@ -32,7 +34,9 @@ final class SimShard {
             long incarnation,
             SimCluster.Site site,
             long clockAheadMs,
-            List<SimHost> coordinators) {}
+            List<SimHost> coordinators,
+            MemoryBudget memory,
+            SharedSubscriptions subscriptions) {}
 
     private final World world;
     private final SimSettings settings;
@@ -132,6 +136,8 @@ final class SimShard {
                 () -> world.millis() + start.clockAheadMs,
                 world.machines().split(),
                 new SimBackground(world, host),
+                start.memory.openAccount(),
+                start.subscriptions,
                 what -> trace.accept(host.name() + ": " + what));
         NodeCore core = NodeCore.create(config, ports);
         if (saved != null) {

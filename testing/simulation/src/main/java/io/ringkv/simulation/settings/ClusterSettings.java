@@ -152,7 +152,14 @@ public record ClusterSettings(
 
     /** Returns small limits, so that runs reach them. */
     public NodeBounds bounds() {
-        return new NodeBounds(1 << 12, 1 << 20, transferChunkBytes, 1 << 12, 1 << 20, 10_000, 2_000)
+        return new NodeBounds(
+                        1 << 12,
+                        1 << 20,
+                        transferChunkBytes,
+                        1 << 12,
+                        NodeBounds.DEFAULT.memoryBytes(),
+                        10_000,
+                        2_000)
                 .withSingleChunkBytes(transferChunkBytes)
                 .withPageBytes(64);
     }

@@ -15,24 +15,22 @@ class BoundedQueuesTest {
     private final BoundedQueues invariant = new BoundedQueues(BOUNDS);
 
     /** Reports a backlog that exceeds each limit by the given amount. */
-    private void reportExcess(
-            long requests, long values, long earlyRequests, long toPeer, long transfers) {
+    private void reportExcess(long requests, long reserved, long toPeer, long transfers) {
         invariant.turnEnded(
                 "n1",
                 new NodeBacklog(
                         BOUNDS.openOperationsMax() + requests,
-                        BOUNDS.heldValuesBytes() + SLACK_BYTES + values,
-                        NodeBounds.EARLY_REQUEST_BYTES + earlyRequests,
+                        BOUNDS.memoryBytes() + SLACK_BYTES + reserved,
                         BOUNDS.peerBacklogBytes() + SLACK_BYTES + toPeer,
                         BOUNDS.transferInFlightBytes() + SLACK_BYTES + transfers));
     }
 
     @ParameterizedTest
-    @CsvSource({"1,0,0,0,0", "0,1,0,0,0", "0,0,1,0,0", "0,0,0,1,0", "0,0,0,0,1"})
+    @CsvSource({"1,0,0,0", "0,1,0,0", "0,0,1,0", "0,0,0,1"})
     void each_bound_may_be_reached_but_not_exceeded(
-            long requests, long values, long earlyRequests, long toPeer, long transfers) {
-        reportExcess(0, 0, 0, 0, 0);
-        assertThatThrownBy(() -> reportExcess(requests, values, earlyRequests, toPeer, transfers))
+            long requests, long reserved, long toPeer, long transfers) {
+        reportExcess(0, 0, 0, 0);
+        assertThatThrownBy(() -> reportExcess(requests, reserved, toPeer, transfers))
                 .isInstanceOf(SafetyViolation.class)
                 .hasMessageContaining("n1 holds");
     }

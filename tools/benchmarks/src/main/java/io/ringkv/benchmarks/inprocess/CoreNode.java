@@ -14,12 +14,14 @@ import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.node.shared.SharedSubscriptions;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
@@ -46,6 +48,7 @@ final class CoreNode implements Network, NodeDisk {
     CoreNode(Cores cluster, int number, KeyValueStore store, boolean leases) {
         this.cluster = cluster;
         this.number = number;
+        MemoryBudget memory = new MemoryBudget(NodeBounds.DEFAULT.memoryBytes());
         this.core = NodeCore.create(
                 config(number, leases),
                 new NodePorts(
@@ -55,6 +58,8 @@ final class CoreNode implements Network, NodeDisk {
                         () -> START_MS + cluster.now() / 1_000_000,
                         new SplittableRandom(number),
                         new NoBackground(),
+                        memory.openAccount(),
+                        new SharedSubscriptions(memory),
                         what -> {}));
     }
 

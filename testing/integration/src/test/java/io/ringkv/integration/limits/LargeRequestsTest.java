@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
  */
 @Tag("process")
 @Tag("full")
-class MemoryBudgetTest {
+class LargeRequestsTest {
     private static final int CONNECTIONS = 40;
     private static final String LARGE = "x".repeat(1_000_000);
 
