@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * would keep them too busy to send heartbeats.
  */
 final class Formation {
-    /** Nodes and shards that are later than this get their slots by the next formation, or by moves. */
+    /** Nodes and shards that come this long after the previous one get their slots by the next formation, or by moves. */
     private static final long WAIT_NANOS_MAX = 10_000_000_000L;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -37,6 +37,7 @@ final class Formation {
 
     private long formAt = NEVER;
     private long dueSince = NEVER;
+    private long mostArrivals;
     private boolean waits;
     private boolean waitsForShards;
     private long slotsCheckedEpoch = -1;
@@ -70,7 +71,10 @@ final class Formation {
     void tick(long now) {
         View view = metadata.view();
         boolean isDue = isDue(now);
-        dueSince = isDue ? Math.min(dueSince, now) : NEVER;
+        long arrivals = view.members().size()
+                + view.members().stream().filter(Member::isUp).count();
+        dueSince = !isDue ? NEVER : arrivals > mostArrivals ? now : Math.min(dueSince, now);
+        mostArrivals = Math.max(mostArrivals, arrivals);
         boolean mayWait = isDue && now - dueSince < WAIT_NANOS_MAX;
         waitsForShards = mayWait && lacksShards(view);
         waits = waitsForShards || mayWait && (anyNodeIsJoining(view) || isRecovering());

@@ -48,6 +48,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
     private final NodeConfig config;
     private final Reservation backlogMemory;
     private final SilenceTimeout silence;
+    private final HeartbeatTargets heartbeatTargets;
     private final Network network;
     private final DurableView views;
     private final Map<String, Peer> peers = new TreeMap<>();
@@ -63,6 +64,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
         this.config = config;
         this.silence = new SilenceTimeout(config.timing().peerSilenceNanos());
         this.network = ports.network();
+        this.heartbeatTargets = new HeartbeatTargets(config);
         this.views = views;
     }
 
@@ -140,6 +142,11 @@ public final class Peers implements DurableView.Listener, StatsSource {
             retryAt.remove(member.id());
         }
         connectMissing(now);
+        heartbeatTargets.update(view, peers);
+    }
+
+    public HeartbeatTargets heartbeatTargets() {
+        return heartbeatTargets;
     }
 
     private void connectMissing(long now) {

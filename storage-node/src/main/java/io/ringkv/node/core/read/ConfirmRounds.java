@@ -1,5 +1,6 @@
 package io.ringkv.node.core.read;
 
+import io.ringkv.node.core.cluster.HeartbeatTargets;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -18,14 +19,14 @@ import java.util.function.LongSupplier;
 
 /**
  * Decides when a CONFIRM is sent, and to which peers. The reads of an event loop turn query only as many replicas as
- * their majorities need, choosing the fastest. The message goes to all peers when those are late, for leases, and as a
+ * their majorities need, choosing the fastest. The message goes to all {@link HeartbeatTargets} when those are late, for leases, and as a
  * heartbeat. The choice affects only latency: {@link ReadConfirmation} counts the replies.
  */
 final class ConfirmRounds {
     /** A replica that takes longer than this to confirm is late. */
     private static final long LATE_AFTER_NANOS = 5_000_000L;
 
-    private final Peers peers;
+    private final HeartbeatTargets targets;
     private final NodeTiming timing;
     private final Leases leases;
     private final boolean usesLeases;
@@ -37,7 +38,7 @@ final class ConfirmRounds {
     private long lastBroadcastAt;
 
     ConfirmRounds(Peers peers, NodeConfig config, Leases leases, LongSupplier epoch) {
-        this.peers = peers;
+        this.targets = peers.heartbeatTargets();
         this.timing = config.timing();
         this.leases = leases;
         this.usesLeases = config.leases();
@@ -52,7 +53,7 @@ final class ConfirmRounds {
         return Math.max(lastRound + 1, now);
     }
 
-    /** Makes this turn send a CONFIRM to all peers. */
+    /** Makes this turn send a CONFIRM to all replicas. */
     void scheduleBroadcast() {
         broadcastDue = true;
     }
@@ -96,11 +97,13 @@ final class ConfirmRounds {
                 || now - lastBroadcastAt > timing.confirmResendNanos();
     }
 
-    void endTurn(long now) {
+    /** @param isBusy whether this shard has requests in flight */
+    void endTurn(long now, boolean isBusy) {
         if (broadcastDue
+                || targets.isTestDue(now)
                 || now - lastBroadcastAt > timing.heartbeatNanos()
                 || leases.isConfirmDue(lastBroadcastAt)) {
-            send(now, peers.all());
+            send(now, targets.choose(now, isBusy));
             broadcastDue = false;
             lastBroadcastAt = now;
             lastBroadcastRound = lastRound;

@@ -169,7 +169,7 @@ public final class ReadConfirmation {
         }
     }
 
-    /** Sends a CONFIRM to all peers at the end of this turn, because a peer or the view has changed. */
+    /** Sends a CONFIRM to all replicas at the end of this turn, because a peer or the view has changed. */
     public void requestConfirmation() {
         rounds.scheduleBroadcast();
     }
@@ -210,7 +210,7 @@ public final class ReadConfirmation {
         for (Round round : pendingRounds) {
             rounds.stillPending(now, round.number);
         }
-        rounds.endTurn(now);
+        rounds.endTurn(now, replies.inFlight() > 0);
     }
 
     private void requestForCurrentReads(long now) {
