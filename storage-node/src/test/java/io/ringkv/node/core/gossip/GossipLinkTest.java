@@ -88,6 +88,17 @@ class GossipLinkTest {
     }
 
     @Test
+    void a_second_peer_is_asked_for_the_view_only_if_the_first_is_slow() {
+        Reply refusal = Reply.error(ErrorCode.STALE_EPOCH, "").with("epoch", 18);
+        node.replies("n2", node.newestTo("n2", Verb.CONFIRM), refusal);
+        node.replies("n3", node.newestTo("n3", Verb.CONFIRM), refusal);
+        assertThat(node.sentTo("n3", Verb.GET_VIEW)).isEmpty();
+        node.seconds(0.6);
+        node.replies("n3", node.newestTo("n3", Verb.CONFIRM), refusal);
+        assertThat(node.sentTo("n3", Verb.GET_VIEW)).hasSize(1);
+    }
+
+    @Test
     void a_view_of_another_cluster_is_ignored() {
         node.requestFrom("n3", gossip("n3", 18, ""));
         node.seconds(0.3);
