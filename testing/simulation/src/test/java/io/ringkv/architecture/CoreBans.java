@@ -99,13 +99,23 @@ final class CoreBans {
                                 "java\\.io\\.((ByteArray)?(In|Out)putStream|(Unchecked)?IOException)");
     }
 
+    /** The shards of a process share its memory budget. In the simulator they have one thread, so a run is still deterministic. */
+    private static boolean isBudgetCounter(JavaClass origin, Ban.Use use) {
+        return origin.getPackageName().equals("io.ringkv.protocol.memory")
+                && use.type()
+                        .matches(
+                                "java\\.util\\.concurrent\\.(atomic\\.AtomicLong(Array)?|CopyOnWriteArrayList)");
+    }
+
     private static ArchCondition<JavaClass> useNothingBanned() {
         return new ArchCondition<>("use no clock, thread, socket, file, randomness or hash order") {
             @Override
             public void check(JavaClass origin, ConditionEvents events) {
                 for (Ban.Use use : Ban.usesOf(origin)) {
                     for (Ban ban : BANS) {
-                        if (ban.matches().test(use) && !isRdbStream(origin, use)) {
+                        if (ban.matches().test(use)
+                                && !isRdbStream(origin, use)
+                                && !isBudgetCounter(origin, use)) {
                             events.add(SimpleConditionEvent.violated(origin, ban.message(use)));
                         }
                     }

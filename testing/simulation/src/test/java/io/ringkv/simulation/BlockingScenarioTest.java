@@ -138,7 +138,7 @@ class BlockingScenarioTest extends Scenario {
     void a_wait_that_would_take_too_much_memory_is_refused() {
         String keys =
                 IntStream.range(0, 500).mapToObj(i -> "k" + i + " ").collect(Collectors.joining());
-        assertThat(run("XREAD " + "COUNT 1 ".repeat(2_000) + "BLOCK 0 STREAMS " + keys
+        assertThat(run("XREAD " + "COUNT 1 ".repeat(20_000) + "BLOCK 0 STREAMS " + keys
                         + "$ ".repeat(500)))
                 .startsWith("TRYAGAIN");
     }

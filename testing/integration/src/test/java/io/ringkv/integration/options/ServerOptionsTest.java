@@ -298,19 +298,18 @@ class ServerOptionsTest {
                 .value(new byte[1 << 20])
                 .build();
         RealServer primary = cluster.primaryOf("held");
-        // Use several connections, because backpressure would pause a single one before the limit
-        // is reached.
+        // Each read has its own connection, because backpressure would pause a pipeline before the
+        // limit is reached.
         List<Wire> readers = new ArrayList<>();
-        int each = 8;
         try (Wire another = primary.wire()) {
             assertThat(another.call(put).isOk()).isTrue();
-            for (int i = 0; i < 8; i++) {
+            for (int i = 0; i < 128; i++) {
                 readers.add(primary.wire());
             }
             cluster.others(primary).forEach(RealServer::pause);
             // No read can be confirmed now, so the replies are held in memory.
             for (Wire reader : readers) {
-                reader.send("GET --timeout=60s held\n".repeat(each));
+                reader.send("GET --timeout=60s held\n");
             }
             Await.until("a further read is refused as OVERLOADED", TIMEOUT, () -> {
                 Reply reply = another.call("GET --timeout=100ms held");
@@ -319,11 +318,9 @@ class ServerOptionsTest {
             cluster.others(primary).forEach(RealServer::resume);
             int values = 0;
             for (Wire reader : readers) {
-                for (int i = 0; i < each; i++) {
-                    values += reader.reply().isError() ? 0 : 1;
-                }
+                values += reader.reply().isError() ? 0 : 1;
             }
-            assertThat(values).isBetween(16, readers.size() * each - 1);
+            assertThat(values).isBetween(16, readers.size() - 1);
         } finally {
             cluster.others(primary).forEach(RealServer::resume);
             for (Wire reader : readers) {
