@@ -1,6 +1,7 @@
 package io.ringkv.script;
 
 import io.ringkv.script.library.Library;
+import io.ringkv.script.lua.Bytes;
 import io.ringkv.script.lua.Call;
 import io.ringkv.script.lua.LuaError;
 import io.ringkv.script.lua.Numbers;
@@ -72,6 +73,7 @@ final class RedisLibrary {
         List<byte[]> command = new ArrayList<>(call.count());
         for (Object argument : call.arguments()) {
             if (argument instanceof Text text) {
+                call.memory().chargeText(text.length());
                 command.add(text.bytes().clone());
             } else if (argument instanceof Double number) {
                 command.add(Numbers.general(number, NUMBER_DIGITS)
@@ -143,14 +145,14 @@ final class RedisLibrary {
         if ((int) (double) level < 0 || (int) (double) level > LEVEL_MAX) {
             return failed(call, "Invalid debug level.", true);
         }
-        StringBuilder message = new StringBuilder();
+        Bytes message = new Bytes(call.machine());
         for (int i = 2; i <= call.count(); i++) {
             Text text = Values.asText(call.get(i));
             if (text != null) {
-                message.append(i == 2 ? "" : " ").append(text);
+                message.add(i == 2 ? "" : " ").add(text);
             }
         }
-        commands().log((int) (double) level, message.toString());
+        commands().log((int) (double) level, message.toText().toString());
         return Call.nothing();
     }
 

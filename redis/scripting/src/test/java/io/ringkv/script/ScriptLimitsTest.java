@@ -119,6 +119,8 @@ class ScriptLimitsTest {
                 "return string.rep('x',1e7):gsub('x','%0%0%0')",
                 "local t={} while true do t[#t+1]=loadstring('return '..#t) end",
                 "local t={} while true do t[#t+1]=redis.call('echo',string.rep('x',1e5)) end",
+                "local s,t=string.rep('x',1e5),{} for i=1,3000 do t[i]=s end return redis.call('del',unpack(t))",
+                "local s,t=string.rep('x',1e5),{} for i=1,3000 do t[i]=s end redis.log(0,unpack(t))",
                 "return load(function() return ' ' end)"
             })
     void a_script_over_the_memory_limit_gets_an_error(String script) {

@@ -27,6 +27,12 @@ final class Mailboxes {
     /** The memory of a message in a further mailbox. */
     private static final int REFERENCE_BYTES = 8;
 
+    /** The subscribers of each pattern get an object of their own. */
+    private static final int MATCH_BYTES = 40;
+
+    /** An entry of {@link #references}. */
+    private static final int SHARED_BYTES = 48;
+
     private static final class Shared {
         final long bytes;
         int holders;
@@ -72,12 +78,13 @@ final class Mailboxes {
                 : message.channel();
         Shared shared = references.get(content);
         if (shared == null) {
-            shared = new Shared(message.bytes());
+            shared = new Shared(SHARED_BYTES + message.bytes());
             references.put(content, shared);
             memory.add(shared.bytes);
         }
         shared.holders += change;
-        memory.add((long) change * REFERENCE_BYTES);
+        memory.add(
+                (long) change * (REFERENCE_BYTES + (message.pattern() == null ? 0 : MATCH_BYTES)));
         if (shared.holders == 0) {
             memory.release(shared.bytes);
             references.remove(content);
