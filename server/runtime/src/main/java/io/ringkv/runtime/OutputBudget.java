@@ -92,7 +92,7 @@ final class OutputBudget {
                 now - share.lastProgressAt < (share.isServer ? SERVER_STALLED_NANOS : STALLED_NANOS)
 
                         // Replies that wait for an earlier one are not the client's fault.
-                        || share.connection.pendingBytes() == 0
+                        || share.connection.pendingBytes() == 0 && !share.hasInputBehindWait()
                         || !share.responder.isEvictable() && share.readAhead == 0);
         stalled.sort(Comparator.comparingLong(share -> share.lastProgressAt));
         for (int i = 0; i < stalled.size() && isUnderPressure(); i++) {
@@ -123,10 +123,14 @@ final class OutputBudget {
             return unsent > 0 && isUnderPressure();
         }
 
+        /** A blocked client that has left must not take an element, and only the end of its input shows that. */
+        private boolean hasInputBehindWait() {
+            return responder.blocked() != null && (readAhead > 0 || !connection.watchesForClose());
+        }
+
         boolean mayReadAhead() {
-            return unsent > 0
+            return (unsent > 0 && connection.pendingBytes() > 0 || hasInputBehindWait())
                     && !isServer
-                    && connection.pendingBytes() > 0
                     && !isUnderPressure()
                     && clock.getAsLong() - lastProgressAt >= READ_AHEAD_AFTER_NANOS;
         }
@@ -196,7 +200,7 @@ final class OutputBudget {
                 return;
             }
             long sentNow = connection.sentBytes();
-            if (sentNow > sentBytes || unsent == 0) {
+            if (sentNow > sentBytes || unsent == 0 && !isWaiting) {
                 sentBytes = sentNow;
                 lastProgressAt = clock.getAsLong();
             }
@@ -204,10 +208,10 @@ final class OutputBudget {
             memory.add(unsentNow - unsent + connection.readAheadBytes() - readAhead);
             readAhead = connection.readAheadBytes();
             unsent = unsentNow;
-            if (isWaiting == unsent > 0) {
+            if (isWaiting == (unsent > 0 || hasInputBehindWait())) {
                 return;
             }
-            isWaiting = unsent > 0;
+            isWaiting = !isWaiting;
             if (isWaiting) {
                 waiting.add(this);
             } else {
@@ -219,14 +223,14 @@ final class OutputBudget {
         }
 
         private void close() {
+            String cause = hasInputBehindWait() ? "it is blocked" : "it does not read its replies";
             String pipeline = readAhead == 0
                     ? ""
                     : "; " + (readAhead >> 20)
                             + " MiB of its pipeline were not executed. Send shorter pipelines, or raise the heap";
             release();
             budget.countRefusal();
-            connection.closeNow(
-                    "it does not read its replies, and other clients need the memory" + pipeline);
+            connection.closeNow(cause + ", and other clients need the memory" + pipeline);
         }
 
         /** From now on, no reply is refused. */

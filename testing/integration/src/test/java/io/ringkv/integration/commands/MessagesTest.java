@@ -123,6 +123,21 @@ class MessagesTest extends SharedClusterTestBase {
     }
 
     @Test
+    void a_client_that_leaves_with_a_long_pipeline_behind_a_wait_takes_nothing()
+            throws IOException {
+        try (RespWire worker = connect(0);
+                RespWire producer = connect(1)) {
+            worker.send(RespWire.command(List.of("BLPOP", "behind", "0"))
+                    + RespWire.command(List.of("SET", "filler", "x".repeat(1_000)))
+                            .repeat(2_000));
+            awaitClient(producer, "flags=b .* cmd=blpop ");
+            assertThat(worker.finishSending().readToEnd()).isEmpty();
+            producer.call("RPUSH", "behind", "job");
+            assertThat(producer.call("LLEN", "behind")).isEqualTo(":1\r\n");
+        }
+    }
+
+    @Test
     void a_monitor_sees_the_commands_of_other_nodes_without_passwords() throws IOException {
         try (RespWire monitor = connect(0);
                 RespWire client = connect(1);
