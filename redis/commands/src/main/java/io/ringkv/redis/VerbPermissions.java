@@ -277,6 +277,7 @@ public final class VerbPermissions {
                     FORWARD,
                     MESSAGES,
                     CANCEL_WAIT,
+                    REPLY_CACHE,
                     TRACK,
                     CLIENTS,
                     TRANSACTION -> null;

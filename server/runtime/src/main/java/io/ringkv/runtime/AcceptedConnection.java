@@ -3,6 +3,7 @@ package io.ringkv.runtime;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
@@ -12,8 +13,8 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientInfo;
+import io.ringkv.redis.OrderingBarrier;
 import io.ringkv.redis.VerbPermissions;
-import io.ringkv.runtime.flow.OrderingBarrier;
 import io.ringkv.runtime.flow.Pipeline;
 import io.ringkv.runtime.tls.CertifiedUser;
 import io.ringkv.runtime.tls.TlsDetector;
@@ -39,6 +40,10 @@ final class AcceptedConnection extends PausableConnection {
 
     /** Netty's largest read, plus the unread remainder of the previous read. */
     private static final int READ_BYTES_MAX = 128 << 10;
+
+    private static final Reply ABANDONED = Reply.error(
+            ErrorCode.UNAVAILABLE,
+            "the connection was closed while earlier writes were waiting; nothing was applied");
 
     private final ReplyClock clock;
 
@@ -281,6 +286,9 @@ final class AcceptedConnection extends PausableConnection {
         } else if (request.verb().role() != Verb.Role.NODE) {
             responder.started(sequence, now, request);
         }
+        if (pipeline.keepsOrder() && !barrier.pushes().tryStart(sequence, request)) {
+            return;
+        }
         try {
             actor.request(now, id(), sequence, request);
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
@@ -314,6 +322,7 @@ final class AcceptedConnection extends PausableConnection {
         cancelWaitQuietly();
         turns().input(actor -> {
             if (negotiator.isResp() && responder.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
+                barrier.pushes().abandon(sequence -> sendReply(sequence, ABANDONED));
                 actor.abandoned(id());
                 // The client may have repeated the command elsewhere, and written its keys since.
                 if (hasWaitingRedisCommand()) {
@@ -352,6 +361,10 @@ final class AcceptedConnection extends PausableConnection {
             return;
         }
         responder.reply(sequence, reply);
+        barrier.pushes().replied(sequence);
+        if (barrier.pushes().hasReady()) {
+            scheduleFlush();
+        }
         if (sequence == serverHelloSequence && reply.isOk() && !isServer) {
             isServer = true;
             responder.useServerLimits();
@@ -397,6 +410,11 @@ final class AcceptedConnection extends PausableConnection {
     @Override
     protected void flushed() {
         responder.flushed();
+        if (barrier.pushes().hasReady() && !closing()) {
+            turns().input(actor -> barrier.pushes()
+                    .startReady((request, sequence) ->
+                            actor.request(System.nanoTime(), id(), sequence, request)));
+        }
         if (draining()) {
             if (pipeline.isEmpty()) {
                 close();

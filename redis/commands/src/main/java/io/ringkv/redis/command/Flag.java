@@ -29,6 +29,8 @@ public enum Flag {
 
     /** The command is refused between {@code MULTI} and {@code EXEC}. */
     NO_MULTI,
+    /** The command adds to a list or stream, where a worker may wait for it. */
+    PUSH,
     /** The arguments may contain a password. */
     SECRET;
 

@@ -4,6 +4,7 @@ import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.Flag.PUSH;
 import static io.ringkv.redis.command.KeySpec.Access.METADATA;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
@@ -34,7 +35,7 @@ public final class StreamCommands {
                             -5,
                             StreamCommands::xadd)
                     .key(1, WRITE)
-                    .flags(DENYOOM, FAST)
+                    .flags(DENYOOM, FAST, PUSH)
                     .event("")
                     .summary("Appends an entry and returns its id, which is generated for *."),
             read(

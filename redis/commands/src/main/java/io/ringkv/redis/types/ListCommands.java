@@ -4,6 +4,7 @@ import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.Flag.PUSH;
 import static io.ringkv.redis.command.KeySpec.Access.METADATA;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
@@ -61,7 +62,7 @@ public final class ListCommands {
                     .summary("Replaces the element at an index."),
             write("LINSERT key (BEFORE|AFTER) pivot element", 5, ListCommands::linsert)
                     .key(1, WRITE)
-                    .flags(DENYOOM)
+                    .flags(DENYOOM, PUSH)
                     .summary("Inserts an element next to another."),
             write("LREM key count element", 4, ListCommands::lrem)
                     .key(1, WRITE)
@@ -82,7 +83,9 @@ public final class ListCommands {
             }
             out.integer(list.size());
         };
-        return write(name + " key element...", -3, function).key(1, WRITE).flags(DENYOOM, FAST);
+        return write(name + " key element...", -3, function)
+                .key(1, WRITE)
+                .flags(DENYOOM, FAST, PUSH);
     }
 
     /** Returns -1 for an index outside the list. */

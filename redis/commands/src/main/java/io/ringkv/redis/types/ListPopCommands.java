@@ -3,6 +3,7 @@ package io.ringkv.redis.types;
 import static io.ringkv.redis.command.Declaration.write;
 import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.Flag.PUSH;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
@@ -41,7 +42,7 @@ public final class ListPopCommands {
                                     move(args, keys, out, isLeft(args, 3), isLeft(args, 4)))
                     .key(1, READ_WRITE)
                     .key(2, WRITE)
-                    .flags(DENYOOM)
+                    .flags(DENYOOM, PUSH)
                     .event("")
                     .summary("Moves an element from one list to another, and returns it."),
             write(
@@ -50,7 +51,7 @@ public final class ListPopCommands {
                             (args, keys, out) -> move(args, keys, out, false, true))
                     .key(1, READ_WRITE)
                     .key(2, WRITE)
-                    .flags(DENYOOM)
+                    .flags(DENYOOM, PUSH)
                     .event("")
                     .summary("Is the same as LMOVE with RIGHT LEFT."),
             blockingPop("BLPOP", true)

@@ -17,6 +17,7 @@ import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.OrderingBarrier;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandMonitor;
@@ -66,6 +67,7 @@ final class ConnectionEnd {
     RespCodec resp;
 
     private final Deque<Message> mailbox = new ArrayDeque<>(0);
+    private final OrderingBarrier barrier = new OrderingBarrier();
     private @Nullable ClientState client;
 
     ConnectionEnd(
@@ -184,6 +186,7 @@ final class ConnectionEnd {
             send(bytes);
         });
         if (resp != null) {
+            barrier.pushes().replied(sequence);
             sendMessages();
             // The reply may allow the codec to resume decoding, or to send the rest of a
             // transaction.
@@ -200,18 +203,29 @@ final class ConnectionEnd {
     }
 
     private void decodeResp(RespCodec codec, Actor actor) {
-        while (open && !codec.isPaused() && (mailbox.isEmpty() || !codec.isBetweenCommands())) {
-            Inbound in = codec.next(received);
+        barrier.pushes()
+                .startReady(
+                        (request, sequence) -> actor.request(owner.clock(), id, sequence, request));
+        while (open && !mustPause(codec)) {
+            Inbound in = barrier.hasWaitingRequest() ? barrier.release() : codec.next(received);
             if (in == null) {
                 return;
             }
-            long sequence = order.register(null);
-            if (in instanceof Request request) {
-                actor.request(owner.clock(), id, sequence, request);
-            } else {
-                answer(sequence, Reply.ok());
+            if (!(in instanceof Request request)) {
+                answer(order.register(null), Reply.ok());
+            } else if (barrier.tryStart(request, order.pending() > 0)) {
+                long sequence = order.register(null);
+                if (barrier.pushes().tryStart(sequence, request)) {
+                    actor.request(owner.clock(), id, sequence, request);
+                }
             }
         }
+    }
+
+    private boolean mustPause(RespCodec codec) {
+        return barrier.hasWaitingRequest()
+                ? order.pending() > 0
+                : codec.isPaused() || !mailbox.isEmpty() && codec.isBetweenCommands();
     }
 
     private void decode(Actor actor) {

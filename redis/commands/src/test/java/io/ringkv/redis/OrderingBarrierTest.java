@@ -1,4 +1,4 @@
-package io.ringkv.runtime.flow;
+package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.ringkv.runtime.flow;
+package io.ringkv.redis;
 
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -18,6 +18,12 @@ public final class OrderingBarrier {
     private @Nullable Verb inFlightVerb;
 
     private @Nullable Request waiting;
+    private final PushOrder pushes = new PushOrder();
+
+    /** Returns the order of the requests that have passed this barrier. */
+    public PushOrder pushes() {
+        return pushes;
+    }
 
     /**
      * Returns whether the request may start. If not, it is kept for {@link #release}, and no further request may be
@@ -27,7 +33,8 @@ public final class OrderingBarrier {
         Verb verb = request.has(Option.CROSS_SLOT)
                 ? Verb.TRANSACTION
                 : needsOrder(request) ? request.verb() : null;
-        if (othersInFlight && verb != inFlightVerb) {
+        if (othersInFlight && verb != inFlightVerb
+                || pushes.hasDeferred() && !PushOrder.isOrderedBySlot(request)) {
             waiting = request;
             return false;
         }

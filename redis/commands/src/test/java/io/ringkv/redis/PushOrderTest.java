@@ -1,0 +1,77 @@
+package io.ringkv.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.command.Args;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+class PushOrderTest {
+
+    private final OrderingBarrier barrier = new OrderingBarrier();
+    private final PushOrder order = barrier.pushes();
+
+    private static Request call(String line) {
+        List<byte[]> words =
+                Stream.of(line.split(" ")).map(word -> word.getBytes(UTF_8)).toList();
+        return Request.call(
+                new Args(Objects.requireNonNull(RedisCommands.TABLE.find(words)), words));
+    }
+
+    private List<Long> startedAfterReplyTo(long sequence) {
+        List<Long> started = new ArrayList<>();
+        order.replied(sequence);
+        order.startReady((request, each) -> started.add(each));
+        return started;
+    }
+
+    @Test
+    void pushes_wait_neither_for_each_other_nor_for_reads() {
+        assertThat(order.tryStart(0, call("HGET a f"))).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH b v"))).isTrue();
+        assertThat(order.tryStart(2, call("XADD c * f v"))).isTrue();
+    }
+
+    @Test
+    void each_job_of_an_endless_pipeline_waits_only_for_the_data_before_it() {
+        for (long i = 0; i < 40_000; i += 2) {
+            assertThat(order.tryStart(i, call("HSET job f v"))).isTrue();
+            assertThat(order.tryStart(i + 1, call("LPUSH queue job"))).isFalse();
+            if (i >= 100) {
+                assertThat(startedAfterReplyTo(i - 100)).containsExactly(i - 99);
+            }
+        }
+    }
+
+    @Test
+    void a_database_of_one_slot_needs_no_wait_but_another_database_does() {
+        assertThat(order.tryStart(0, call("HSET job f v").in(1))).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH queue job").in(1))).isTrue();
+        assertThat(order.tryStart(2, call("LPUSH queue job").in(2))).isFalse();
+    }
+
+    @Test
+    void a_blocking_pop_does_not_overtake_a_deferred_push() {
+        assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH queue job"))).isFalse();
+        assertThat(barrier.tryStart(call("BLPOP queue 1"), true)).isFalse();
+    }
+
+    @Test
+    void an_abandoned_push_never_starts() {
+        List<Long> dropped = new ArrayList<>();
+        assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH queue job"))).isFalse();
+        order.abandon(dropped::add);
+        assertThat(dropped).containsExactly(1L);
+        assertThat(startedAfterReplyTo(0)).isEmpty();
+    }
+}
