@@ -34,6 +34,9 @@ public final class Formats {
     /** The first format whose nodes run the commands of a coordinator's console. */
     public static final int CONSOLE = 3;
 
+    /** The first format whose nodes cache replies, so that they can retry every request of their clients. */
+    public static final int REPLY_CACHE = 4;
+
     /** The first format whose members can read ACL rules that name databases. */
     public static final int DATABASE_RULES = 4;
 

@@ -108,6 +108,12 @@ final class KeyHelp {
             "MESSAGES --round=1 --pos=1 --length=1\nC",
             "OK");
 
+    static final VerbHelp REPLY_CACHE = new VerbHelp(
+            "REPLY_CACHE --length=n",
+            "Gives a node the replies that retried requests may need, or releases them.",
+            "REPLY_CACHE --length=0",
+            "OK");
+
     static final VerbHelp CANCEL_WAIT = new VerbHelp(
             "CANCEL_WAIT --pos=waiter",
             "Removes a node's blocked client from the wait queues of a primary.",

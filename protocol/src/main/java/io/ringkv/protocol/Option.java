@@ -133,7 +133,9 @@ public enum Option {
     /** A cross-slot transaction stores its reply under the node's request id, even if it writes nothing. */
     STORE_ID(OptionKind.FLAG),
     /** The reply to a read names the log position of its slot's last cross-slot transaction, in the field of this name. */
-    LAST_COMMIT(OptionKind.FLAG);
+    LAST_COMMIT(OptionKind.FLAG),
+    /** Identifies a forwarded request that its node may retry. */
+    ATTEMPT(OptionKind.TEXT);
 
     private static final NameTable<Option> NAMES = new NameTable<>();
 

@@ -74,46 +74,33 @@ final class OptionSet {
             MODE);
     static final OptionSet KEY_LOCATION = of(DB);
     static final OptionSet VIEW = of(IF_NEWER);
-    static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE);
+    static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT);
     static final OptionSet GET = READ.and(Option.LAST_COMMIT);
-    static final OptionSet WRITE =
-            of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, IF, REQUEST_ID, SETTLED);
+    static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);
     static final OptionSet DELETE = WRITE.and(Option.GET);
     static final OptionSet COPY = WRITE.and(Option.ID_OF_NODE, Option.CROSS_SLOT, Option.STORE_ID);
     static final OptionSet INCR = WRITE.and(BY);
     static final OptionSet APPEND = WRITE.and(AT);
     static final OptionSet EXPIRE = WRITE.and(TTL, UNTIL, HAS, Option.GET);
-    static final OptionSet BATCH = of(
+    static final OptionSet BATCH = READ.and(
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
             COUNT,
             Option.EACH,
-            DB,
-            LEVEL,
-            TIMEOUT,
-            EPOCH,
-            FORWARDED,
-            TRACE,
             REQUEST_ID,
             SETTLED);
-    static final OptionSet EVAL = of(
+    static final OptionSet EVAL = READ.and(
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
             Option.READ_ONLY,
             Option.RESP,
             Option.RIGHTS,
-            DB,
-            LEVEL,
-            TIMEOUT,
-            EPOCH,
-            FORWARDED,
-            TRACE,
             REQUEST_ID,
             SETTLED);
-    static final OptionSet CALL = of(
+    static final OptionSet CALL = READ.and(
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
@@ -122,16 +109,11 @@ final class OptionSet {
             Option.TICKET,
             Option.RESP,
             Option.CURSOR,
-            DB,
-            LEVEL,
-            TIMEOUT,
-            EPOCH,
-            FORWARDED,
-            TRACE,
             REQUEST_ID,
             SETTLED);
 
-    static final OptionSet WATCH = of(DB, Option.SINCE, TIMEOUT, EPOCH, FORWARDED, TRACE);
+    static final OptionSet WATCH =
+            of(DB, Option.SINCE, Option.ATTEMPT, TIMEOUT, EPOCH, FORWARDED, TRACE);
     static final OptionSet KEY_COUNT =
             of(DB, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.OWN, Option.SAMPLE, SLOT);
     static final OptionSet SCAN = KEY_COUNT.and(

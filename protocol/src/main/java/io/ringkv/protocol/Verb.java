@@ -119,7 +119,8 @@ public enum Verb {
     CLIENTS(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
     TRANSACTION(
             NODE, STORAGE, OTHER, new Shape(1, 1, false, false, true, true), OptionSet.PEER, NOW),
-    RUN_AS(NODE, STORAGE, OTHER, new Shape(2, 2, false, false, true, true), OptionSet.PEER, NOW);
+    RUN_AS(NODE, STORAGE, OTHER, new Shape(2, 2, false, false, true, true), OptionSet.PEER, NOW),
+    REPLY_CACHE(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW);
 
     /** Who may send a verb. NODE needs a connection that opened with {@code HELLO --role=node} and the secret. */
     public enum Role {

@@ -264,6 +264,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case LIBRARIES -> KeyHelp.LIBRARIES;
             case SET_CONFIG -> KeyHelp.SET_CONFIG;
             case MESSAGES -> KeyHelp.MESSAGES;
+            case REPLY_CACHE -> KeyHelp.REPLY_CACHE;
             case CANCEL_WAIT -> KeyHelp.CANCEL_WAIT;
             case TRANSACTION -> KeyHelp.TRANSACTION;
             case TRACK -> KeyHelp.TRACK;

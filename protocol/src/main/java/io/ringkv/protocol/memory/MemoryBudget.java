@@ -157,6 +157,11 @@ public final class MemoryBudget {
                 .with("retry-after", "50ms");
     }
 
+    /** Returns a number that rises whenever a request lacks memory. */
+    public long shortages() {
+        return waits() + refusals();
+    }
+
     public long waits() {
         return waits.get();
     }

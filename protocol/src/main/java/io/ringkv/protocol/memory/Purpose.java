@@ -9,6 +9,7 @@ public enum Purpose {
     COMMANDS(7, "large commands, scripts and transactions"),
     SCANS(3, "scans"),
     REPLIES(4, "replies that wait for replicas"),
+    REPLY_CACHE(2, "replies kept for retries"),
     OUTPUT(6, "unread replies"),
     MESSAGES(2, "messages that wait for other nodes"),
     UNREAD_MESSAGES(4, "unread messages"),

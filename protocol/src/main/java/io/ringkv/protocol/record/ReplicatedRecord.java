@@ -4,6 +4,7 @@ import io.ringkv.hashing.Slots;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.List;
  *     replies
  * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNKNOWN_LENGTH}
  *     while a member of the cluster does not support format 2
+ * @param replies what the replica adds to its reply cache; only the last record of an operation has any
  */
 public record ReplicatedRecord(
         int slot,
@@ -33,7 +35,8 @@ public record ReplicatedRecord(
         @Nullable StoredRequestId storedId,
         int replacedBytes,
         boolean joined,
-        List<StoredRequestId> droppedIds) {
+        List<StoredRequestId> droppedIds,
+        List<CachedReply> replies) {
 
     /** The value of {@code replacedBytes} in a record that does not carry the length of the replaced row. */
     public static final int UNKNOWN_LENGTH = -1;
@@ -44,6 +47,7 @@ public record ReplicatedRecord(
     private static final int HAS_REPLACED_BYTES = 4;
     private static final int JOINED = 8;
     private static final int HAS_DROPPED_IDS = 16;
+    private static final int HAS_REPLIES = 32;
 
     /** The most request ids that a record can drop. */
     public static final int DROPPED_IDS_MAX = 8;
@@ -80,6 +84,7 @@ public record ReplicatedRecord(
                 storedId,
                 replacedBytes,
                 false,
+                List.of(),
                 List.of());
     }
 
@@ -95,13 +100,41 @@ public record ReplicatedRecord(
                 storedId,
                 replacedBytes,
                 true,
-                droppedIds);
+                droppedIds,
+                replies);
     }
 
     /** Returns a copy that also deletes these request ids of its key. */
     public ReplicatedRecord withDroppedIds(List<StoredRequestId> ids) {
         return new ReplicatedRecord(
-                slot, term, previous, replacesLive, key, row, storedId, replacedBytes, joined, ids);
+                slot,
+                term,
+                previous,
+                replacesLive,
+                key,
+                row,
+                storedId,
+                replacedBytes,
+                joined,
+                ids,
+                replies);
+    }
+
+    public ReplicatedRecord withReplies(List<CachedReply> cached) {
+        return cached.isEmpty()
+                ? this
+                : new ReplicatedRecord(
+                        slot,
+                        term,
+                        previous,
+                        replacesLive,
+                        key,
+                        row,
+                        storedId,
+                        replacedBytes,
+                        joined,
+                        droppedIds,
+                        cached);
     }
 
     /** Returns the number of bytes on the wire. */
@@ -111,7 +144,8 @@ public record ReplicatedRecord(
                 + row.bytes().length
                 + (storedId == null ? 0 : storedId.bytes())
                 + (replacedBytes == UNKNOWN_LENGTH ? 0 : Integer.BYTES)
-                + droppedIdBytes();
+                + droppedIdBytes()
+                + (replies.isEmpty() ? 0 : CachedReply.wireBytes(replies));
     }
 
     private int droppedIdBytes() {
@@ -137,7 +171,8 @@ public record ReplicatedRecord(
                 | (replacesLive ? REPLACES_LIVE : 0)
                 | (replacedBytes == UNKNOWN_LENGTH ? 0 : HAS_REPLACED_BYTES)
                 | (joined ? JOINED : 0)
-                | (droppedIds.isEmpty() ? 0 : HAS_DROPPED_IDS));
+                | (droppedIds.isEmpty() ? 0 : HAS_DROPPED_IDS)
+                | (replies.isEmpty() ? 0 : HAS_REPLIES));
         Bytes.putInt(to, p, row.bytes().length);
         p += 4;
         System.arraycopy(key, 0, to, p, key.length);
@@ -158,6 +193,11 @@ public record ReplicatedRecord(
                 System.arraycopy(id.encode(), 0, to, p, id.bytes());
                 p += id.bytes();
             }
+        }
+        if (!replies.isEmpty()) {
+            ByteBuffer out = ByteBuffer.wrap(to).position(p);
+            CachedReply.encode(replies, out);
+            p = out.position();
         }
         return p;
     }
@@ -228,7 +268,15 @@ public record ReplicatedRecord(
                     storedId,
                     replacedBytes,
                     (flags & JOINED) != 0,
-                    droppedIds);
+                    droppedIds,
+                    (flags & HAS_REPLIES) == 0 ? List.of() : takeReplies());
+        }
+
+        private List<CachedReply> takeReplies() {
+            ByteBuffer in = ByteBuffer.wrap(block).position(at);
+            List<CachedReply> replies = CachedReply.decode(in);
+            at = in.position();
+            return replies;
         }
 
         private int takeInt() {

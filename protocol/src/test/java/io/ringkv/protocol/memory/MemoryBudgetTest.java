@@ -35,7 +35,7 @@ class MemoryBudgetTest {
                         Stream.of(Purpose.values()).map(purpose -> fill(account, purpose)))
                 .toList();
         assertThat(used()).isBetween(TOTAL * 3 / 4, TOTAL);
-        assertThat(Purpose.values()).allMatch(purpose -> budget.used(purpose) >= MIB);
+        assertThat(Purpose.values()).allMatch(purpose -> budget.used(purpose) >= MIB / 2);
         all.forEach(Reservation::releaseAll);
         assertThat(used()).isZero();
     }

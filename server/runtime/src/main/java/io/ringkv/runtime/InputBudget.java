@@ -58,7 +58,7 @@ final class InputBudget {
     /** Resumes waiting requests, and closes stalled connections if any shard or feature has lacked memory. */
     void tick() {
         waiting.forEach(share -> share.connection.checkResume());
-        long shortages = budget.waits() + budget.refusals();
+        long shortages = budget.shortages();
         if (shortages != shortagesSeen) {
             shortagesSeen = shortages;
             closeStalled(() -> budget.isUnderPressure(Purpose.INPUT), clock.getAsLong());

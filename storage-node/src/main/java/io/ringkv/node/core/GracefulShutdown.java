@@ -4,7 +4,7 @@ import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.follow.Subscriptions;
 import io.ringkv.node.core.move.PrimaryHandoff;
 import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ final class GracefulShutdown {
     }
 
     private final PrimaryHandoff handoff;
-    private final DataRequests dataRequests;
+    private final RequestPath dataRequests;
     private final OperationReplies replies;
     private final Subscriptions subscriptions;
     private final CoordinatorLink coordinator;
@@ -37,7 +37,7 @@ final class GracefulShutdown {
 
     GracefulShutdown(
             PrimaryHandoff handoff,
-            DataRequests dataRequests,
+            RequestPath dataRequests,
             OperationReplies replies,
             Subscriptions subscriptions,
             CoordinatorLink coordinator) {

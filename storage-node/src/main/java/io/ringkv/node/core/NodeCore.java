@@ -150,7 +150,7 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void synced(long now, long batch) {
         parts.durableEffects.synced(now, batch);
-        parts.data.reads().changed();
+        parts.requests.reads.changed();
     }
 
     /**
@@ -163,7 +163,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** While the disk is nearly full, this node refuses puts as a primary. */
     public void diskFull(boolean full) {
-        parts.data.writes().admission().diskFull(full);
+        parts.requests.writes.admission.diskFull(full);
         if (full) {
             parts.backups.diskFull();
         }
@@ -184,7 +184,7 @@ public final class NodeCore implements Actor, DiskEvents {
      * @param onFinished runs once, within an event loop turn, when the process may exit
      */
     public void shutDown(long now, Runnable onFinished) {
-        parts.data.cancelLongOperations();
+        parts.requests.writes.longOperations.cancelAll();
         parts.shutdown.begin(now, onFinished);
     }
 
@@ -245,10 +245,10 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.peers.tick(now);
         parts.probes.tick(now);
         parts.gossip.tick(now);
-        parts.moveThrottle.tick(now, parts.data.served());
+        parts.moveThrottle.tick(now, parts.requests.served());
         parts.catchUp.queryFollowers(now);
         parts.primaryRoles.expire(now);
-        parts.data.expire(now);
+        parts.requests.tick(now);
         parts.transactions.tick(now);
         parts.sessionFloors.tick(now);
         parts.purges.tick(now);
@@ -262,7 +262,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.promotion.termSwitch().tick(now);
         parts.movedSlotCleanup.tick(now);
         parts.sizeReport.tick(now);
-        parts.rows.runMaintenance(parts.data.writes().admission().diskIsFull());
+        parts.rows.runMaintenance(parts.requests.writes.admission.diskIsFull());
         parts.reports.tick();
         parts.repair.tick(now);
     }
@@ -276,7 +276,7 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.subscriptions.hasPendingWork()
                 || parts.expiries.hasPendingWork()
                 || parts.pageCollector.hasPendingWork()
-                || parts.data.longOperations().hasPendingWork()
+                || parts.requests.hasPendingWork()
                 || parts.chunkRequests.hasPendingWork()
                 || parts.transferInstaller.hasPendingWork()
                 || parts.catchUp.hasPendingWork();
@@ -289,7 +289,7 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void endTurn(long now) {
         parts.rows.shrinkCache(now);
-        parts.data.routeArrivals(now);
+        parts.requests.beginTurnEnd(now);
         parts.clients.beginTurnEnd(now);
         parts.scans.beginTurnEnd(now);
         parts.backups.beginTurnEnd(now);
@@ -305,14 +305,15 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.data.startServing(now, serving);
         }
         parts.transactions.beginTurnEnd(now);
-        parts.data.longOperations().stagePages(now);
+        parts.requests.writes.longOperations.stagePages(now);
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);
         parts.pageCollector.endTurn();
-        parts.data.writes().endTurn(parts.durableEffects);
+        parts.requests.writes.log.endTurn(parts.durableEffects);
         parts.peers.endTurn();
+        parts.replyCacheSync.endTurn();
         parts.durableEffects.endTurn(now);
-        parts.data.endTurn(now);
+        parts.requests.endTurn(now);
         parts.transactions.endTurn();
         parts.clients.endTurn(now);
         parts.scans.endTurn(now);

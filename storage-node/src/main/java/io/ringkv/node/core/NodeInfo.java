@@ -13,7 +13,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.replica.SuspectSlots;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.node.core.slot.LaggingSlots;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
@@ -39,7 +39,7 @@ final class NodeInfo {
     private final RoleTable roles;
     private final Rows rows;
     private final DurableView views;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final SuspectSlots suspectSlots;
     private final LaggingSlots laggingSlots;
     private final NodeDisk disk;
@@ -52,7 +52,7 @@ final class NodeInfo {
             RoleTable roles,
             Rows rows,
             DurableView views,
-            DataRequests data,
+            RequestPath requests,
             SuspectSlots suspectSlots,
             NodeDisk disk,
             List<StatsSource> statsSources) {
@@ -61,7 +61,7 @@ final class NodeInfo {
         this.roles = roles;
         this.rows = rows;
         this.views = views;
-        this.data = data;
+        this.requests = requests;
         this.suspectSlots = suspectSlots;
         this.laggingSlots = new LaggingSlots(config.disk(), slots);
         this.disk = disk;
@@ -184,9 +184,9 @@ final class NodeInfo {
                 ? new byte[0]
                 : lagging.toString().getBytes(StandardCharsets.US_ASCII);
         return new HeartbeatContent.Health(
-                data.writes().count(),
+                requests.writes.committer.count(),
                 suspectSlots.storeState(),
-                data.writes().admission().full(),
+                requests.writes.admission.full(),
                 laggingText);
     }
 }

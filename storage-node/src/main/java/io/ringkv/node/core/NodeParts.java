@@ -29,6 +29,7 @@ import io.ringkv.node.core.move.Promotion;
 import io.ringkv.node.core.move.SizeReport;
 import io.ringkv.node.core.primary.CatchUp;
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.ReplyCacheSync;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.recovery.PrimaryRoles;
@@ -42,8 +43,8 @@ import io.ringkv.node.core.replica.ReplicaStream;
 import io.ringkv.node.core.replica.RowDigests;
 import io.ringkv.node.core.replica.SuspectSlots;
 import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.request.OwnRequestIds;
 import io.ringkv.node.core.request.Traces;
+import io.ringkv.node.core.retry.ReplyCache;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Rows;
@@ -51,6 +52,7 @@ import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.scrub.Repair;
 import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.transaction.Transactions;
@@ -59,7 +61,6 @@ import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.TransferInstaller;
 import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.node.core.write.ScriptKill;
-import io.ringkv.node.core.write.UncommittedMessages;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -94,7 +95,9 @@ final class NodeParts {
     final PeerReplies peerReplies;
     final ReplicaReports reports;
     final ChunkRequests chunkRequests;
+    final RequestPath requests;
     final DataRequests data;
+    final ReplyCacheSync replyCacheSync;
     final ScriptKill scriptKill;
     final SessionFloors sessionFloors;
     final Purges purges;
@@ -137,12 +140,8 @@ final class NodeParts {
         frameSender = new FrameSender(peers);
         frameReceiver = new FrameReceiver(network);
         ClusterClock clock = new ClusterClock(ports.clock());
-        replies = new OperationReplies(
-                network,
-                frameReceiver,
-                new Traces(ports.journal()),
-                new OwnRequestIds(clock, ports.random(), config.timing()),
-                memory);
+        replies = new OperationReplies(network, frameReceiver, new Traces(ports.journal()), memory);
+
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
         StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());
@@ -150,22 +149,23 @@ final class NodeParts {
         viewFetch = new ViewFetch(views);
         gossip = new GossipLink(config, ports.random(), peers, views, viewFetch, clock);
         Broker broker = new Broker(config, ports, views, peers, gossip::isSuspected);
-        data = new DataRequests(
+        handshakes = new Handshakes(
                 config,
                 ports,
-                slots,
-                roleTable,
-                rows,
-                capacity,
-                accessTimes,
                 views,
                 peers,
-                frameSender,
-                replies,
                 clock,
-                readRepairQueue,
-                new UncommittedMessages(broker, replies, memory));
-
+                new CoordinatorRedirect(config, () -> knownCoordinator()));
+        ReplyCache replyCache = new ReplyCache(slots, config.rules(), memory);
+        replyCacheSync = new ReplyCacheSync(roleTable, views, replyCache);
+        requests = new RequestPath(
+                config,
+                ports,
+                new RequestPath.Storage(
+                        slots, roleTable, rows, capacity, accessTimes, replyCache, readRepairQueue),
+                new RequestPath.Cluster(views, clock, peers, handshakes, frameSender, broker),
+                replies);
+        data = requests.data;
         TransferWriter writer =
                 new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
         stagedTransfers = new StagedTransfers(slots, rows);
@@ -194,6 +194,7 @@ final class NodeParts {
                 stagedTransfers,
                 transferInstaller,
                 durableEffects,
+                replyCache,
                 catchUp,
                 this::activated);
         leases.whenExpired(termRecovery::recheck);
@@ -205,6 +206,7 @@ final class NodeParts {
                 writer,
                 stagedTransfers,
                 transferInstaller,
+                replyCache,
                 fence,
                 durableEffects,
                 capacity,
@@ -213,23 +215,25 @@ final class NodeParts {
         suspectSlots = new SuspectSlots(config, slots, views, ports.disk(), ports.journal());
         RowDigests rowDigests = new RowDigests(slots, rows, fence, views, network);
         reports = new ReplicaReports(
-                slots, fence, leases, views, rowDigests, durableEffects, capacity, ports);
+                slots,
+                replyCache,
+                fence,
+                leases,
+                views,
+                rowDigests,
+                durableEffects,
+                capacity,
+                ports);
         chunkRequests = new ChunkRequests(slots, writer, catchUp.reader(), fence, network);
         repair = new Repair(roleTable, rows, catchUp, readRepairQueue, ports, config.timing());
-        handshakes = new Handshakes(
-                config,
-                ports,
-                views,
-                peers,
-                clock,
-                new CoordinatorRedirect(config, () -> knownCoordinator()));
-        peerRequests = new PeerRequests(network, handshakes, stream, reports, chunkRequests);
+        peerRequests =
+                new PeerRequests(network, handshakes, stream, reports, replyCache, chunkRequests);
         probes = new Probes(network);
-        peerReplies = new PeerReplies(peers, primaryRoles, termRecovery, data.reads(), viewFetch);
-        sessionFloors = new SessionFloors(primaryRoles, data.writes(), clock, config.timing());
-        purges = new Purges(primaryRoles, rows, data.writes(), config);
+        peerReplies = new PeerReplies(peers, primaryRoles, termRecovery, requests.reads, viewFetch);
+        sessionFloors = new SessionFloors(primaryRoles, requests.writes, clock, config.timing());
+        purges = new Purges(primaryRoles, rows, requests.writes, config);
         expiries =
-                new Expiries(primaryRoles, roleTable, rows, data.writes(), clock, config, memory);
+                new Expiries(primaryRoles, roleTable, rows, requests.writes, clock, config, memory);
         clients = new ClientServices(
                 config,
                 ports,
@@ -237,7 +241,7 @@ final class NodeParts {
                 peers,
                 handshakes,
                 roleTable,
-                data,
+                requests,
                 replies,
                 clock,
                 broker,
@@ -252,13 +256,14 @@ final class NodeParts {
                 rows,
                 durableEffects,
                 accessTimes,
-                data,
+                requests,
                 replies,
                 clock);
-        scriptKill =
-                new ScriptKill(network, peers, data.longOperations(), transactions::killScript);
-        scans = new Scans(config, ports, views, peers, primaryRoles, roleTable, rows, data, clock);
-        pageCollector = new PageCollector(primaryRoles, rows, data.writes(), config);
+        scriptKill = new ScriptKill(
+                network, peers, requests.writes.longOperations, transactions::killScript);
+        scans = new Scans(
+                config, ports, views, peers, primaryRoles, roleTable, rows, requests, clock);
+        pageCollector = new PageCollector(primaryRoles, rows, requests.writes, config);
         evictions = new Evictions(
                 config,
                 capacity,
@@ -267,7 +272,7 @@ final class NodeParts {
                 accessTimes,
                 primaryRoles,
                 peers,
-                data.writes(),
+                requests.writes,
                 purges,
                 pageCollector,
                 clock);
@@ -277,14 +282,14 @@ final class NodeParts {
                 roleTable,
                 rows,
                 views,
-                data,
+                requests,
                 suspectSlots,
                 ports.disk(),
                 List.of(
                         primaryRoles,
                         termRecovery,
                         suspectSlots,
-                        data,
+                        requests,
                         stream,
                         peers,
                         catchUp,
@@ -300,9 +305,9 @@ final class NodeParts {
         HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());
-        heartbeat.countWrites(data.writes()::count);
+        heartbeat.countWrites(requests.writes.committer::count);
         users = new UserSync(network, ports.disk(), coordinator, clients::usersChanged);
-        data.scripts().functions().use(users);
+        requests.scripts.functions().use(users);
         backups = new Backups(
                 config,
                 network,
@@ -311,12 +316,12 @@ final class NodeParts {
                 primaryRoles,
                 roleTable,
                 rows,
-                data,
+                requests,
                 clock,
                 ports.random(),
                 users::users);
-        subscriptions =
-                new Subscriptions(config, ports, views, peers, primaryRoles, roleTable, rows, data);
+        subscriptions = new Subscriptions(
+                config, ports, views, peers, primaryRoles, roleTable, rows, requests);
         coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());
         status = new NodeStatus(config, views, peers, coordinator);
         coordinator.whenAdmitted(suspectSlots::admitted);
@@ -328,14 +333,14 @@ final class NodeParts {
                 primaryRoles,
                 views,
                 moveThrottle,
-                () -> data.writes().admission().full(),
+                () -> requests.writes.admission.full(),
                 coordinator);
         promotion = new Promotion(config, primaryRoles, views, moveThrottle, coordinator);
         movedSlotCleanup = new MovedSlotCleanup(
                 config, slots, roleTable, rows, views, moveThrottle, coordinator);
         sizeReport = new SizeReport(primaryRoles, coordinator);
-        shutdown = new GracefulShutdown(handoff, data, replies, subscriptions, coordinator);
-        data.reads()
+        shutdown = new GracefulShutdown(handoff, requests, replies, subscriptions, coordinator);
+        requests.reads
                 .leases()
                 .suspendWhile(() -> handoff.termSwitch().isHandingOff()
                         || promotion.termSwitch().isHandingOff());
@@ -348,12 +353,12 @@ final class NodeParts {
         views.listen((now, before, view) -> termRecovery.recheck());
         views.listen((now, before, view) -> reports.viewAdopted());
         views.listen((now, before, view) -> transactions.viewAdopted());
-        views.listen((now, before, view) -> data.viewAdopted(now));
+        views.listen((now, before, view) -> requests.viewAdopted(now));
         views.listen((now, before, view) -> clients.viewAdopted(now));
         views.listen(accessTimes::adopted);
         peers.listen(frameSender);
         peers.listen(primaryRoles);
-        peers.listen(data.scripts());
+        peers.listen(requests.scripts);
     }
 
     private NodeConfig.@Nullable Endpoint knownCoordinator() {

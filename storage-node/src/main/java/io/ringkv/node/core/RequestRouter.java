@@ -1,6 +1,7 @@
 package io.ringkv.node.core;
 
 import io.ringkv.node.core.clients.ClientServices;
+import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.ErrorCode;
@@ -33,22 +34,19 @@ final class RequestRouter {
         }
         parts.data.routeArrivals(now);
         switch (request.verb()) {
-            case REPLICATE, SYNC_SLOT, CONFIRM, TAKE_OVER, DIGEST, FETCH_SLOT ->
+            case REPLICATE, SYNC_SLOT, CONFIRM, TAKE_OVER, DIGEST, FETCH_SLOT, REPLY_CACHE ->
                 parts.peerRequests.request(now, connection, sequence, request);
             case SCRIPT -> {
                 if (ScriptKill.isKillRequest(request)) {
                     parts.scriptKill.request(now, connection, sequence, request);
                 } else {
-                    parts.data
-                            .scripts()
-                            .request(
-                                    request,
-                                    reply -> parts.network.sendReply(connection, sequence, reply));
+                    parts.requests.scripts.request(
+                            request, reply -> parts.network.sendReply(connection, sequence, reply));
                 }
             }
             case LIBRARIES ->
-                parts.data
-                        .scripts()
+                parts.requests
+                        .scripts
                         .functions()
                         .request(
                                 request,
@@ -106,6 +104,7 @@ final class RequestRouter {
     private void data(long now, long connection, long sequence, Request request) {
         boolean isForNodes = request.optionCount() > 0
                 && (request.has(Option.WAITER)
+                        || request.has(Option.ATTEMPT)
                         || request.has(Option.ID_OF_NODE)
                         || request.has(Option.STORE_ID));
         if (isForNodes && parts.handshakes.inboundPeer(connection) == null) {
@@ -114,13 +113,18 @@ final class RequestRouter {
                     sequence,
                     Reply.error(
                             ErrorCode.NOT_AUTHORIZED,
-                            Option.WAITER + ", " + Option.STORE_ID + " and " + Option.ID_OF_NODE
-                                    + " are for nodes; nothing was applied"));
+                            Option.ATTEMPT + ", " + Option.WAITER + ", " + Option.STORE_ID + " and "
+                                    + Option.ID_OF_NODE + " are for nodes; nothing was applied"));
         } else if (ClientServices.serves(request)) {
             parts.data.routeArrivals(now);
             parts.clients.call(now, connection, sequence, request);
         } else {
-            parts.data.admit(now, connection, sequence, request);
+            parts.data.admit(
+                    now,
+                    connection,
+                    sequence,
+                    request,
+                    Forwarded.of(request, parts.config.timing().requestTimeoutNanos()));
         }
     }
 

@@ -114,6 +114,24 @@ class MemoryPressureTest {
     }
 
     @Test
+    void a_reader_may_pause_in_a_long_reply_until_others_lack_memory() {
+        call("SADD", KEY, LARGE);
+        primary.acknowledgeAll();
+        call("SRANDMEMBER", KEY, "-4000");
+        node.runScript();
+        primary.acknowledgeAndConfirm();
+        primary.execute("CALL --cursor=" + node.lastClientReply().field("cursor") + " SRANDMEMBER "
+                + KEY + " -4000");
+
+        primary.runFor(15);
+        assertThat(node.memory.used(Purpose.COMMANDS)).isPositive();
+
+        node.memory.budget().countWait();
+        primary.runFor(1);
+        assertThat(node.memory.used(Purpose.COMMANDS)).isZero();
+    }
+
+    @Test
     void a_late_replica_is_dropped_when_the_backlogs_of_all_shards_exceed_the_budget() {
 
         for (int i = 0; i < 2; i++) {

@@ -16,6 +16,7 @@ import io.ringkv.simulation.client.SimCollectionClient;
 import io.ringkv.simulation.client.SimCounterPair;
 import io.ringkv.simulation.client.SimExpirer;
 import io.ringkv.simulation.client.SimLocker;
+import io.ringkv.simulation.client.SimPipelineClient;
 import io.ringkv.simulation.client.SimScanner;
 import io.ringkv.simulation.client.SimSubscriber;
 import io.ringkv.simulation.client.SimTransferClient;
@@ -55,6 +56,7 @@ final class Workload {
     private final @Nullable SimCollectionClient collections;
     private final @Nullable MessagingClients messaging;
     private final @Nullable TransactionClients transactions;
+    private final @Nullable SimPipelineClient pipelines;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
 
@@ -124,6 +126,9 @@ final class Workload {
         transactions = evicts || !settings.usesTransactions()
                 ? null
                 : new TransactionClients(world, settings, network, cluster);
+        pipelines = evicts || !settings.usesPipelines()
+                ? null
+                : new SimPipelineClient(world, network, cluster, keys);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
@@ -216,6 +221,10 @@ final class Workload {
         if (transactions != null) {
             transactions.runUntil(end);
         }
+        if (pipelines != null) {
+            scanner.expectMoreKeys(pipelines::keysMax);
+            pipelines.runUntil(end);
+        }
         backup.backUpUntil(end);
     }
 
@@ -246,6 +255,7 @@ final class Workload {
                 && scanner.idle()
                 && expirer.idle()
                 && locker.idle()
+                && (pipelines == null || pipelines.idle())
                 && (transactions == null || transactions.idle())
                 && (collections == null || collections.idle())
                 && (counterPair == null || counterPair.idle())

@@ -8,14 +8,14 @@ final class MessagingSchedules {
 
     private MessagingSchedules() {}
 
-    private static void expect(Script script, RedisClient client, String... expected) {
+    static void expect(Script script, RedisClient client, String... expected) {
         if (!client.received().equals(List.of(expected))) {
             script.violated(
                     "a client received " + client.received() + " instead of " + List.of(expected));
         }
     }
 
-    private static void failOver(RuleFixture fixture) {
+    static void failOver(RuleFixture fixture) {
         fixture.cluster().kill(fixture.primary);
         fixture.waitForPrimaryOtherThan(fixture.primary);
     }

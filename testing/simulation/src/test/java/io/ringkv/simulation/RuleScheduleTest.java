@@ -89,6 +89,11 @@ class RuleScheduleTest {
             case K3 -> MessagingSchedules.theReplyToAPopIsLost(fixture);
             case K4 -> MessagingSchedules.aClientLeavesDuringItsPop(fixture);
             case K5 -> MessagingSchedules.thePrimaryOfACachedKeyDies(fixture);
+            case R1 -> RetrySchedules.theReplyToAWriteIsLost(fixture);
+            case R2 -> RetrySchedules.theOnlyReplicaWithTheReplyRestarts(fixture);
+            case R3 -> RetrySchedules.theRepliesToAPipelineAreLost(fixture);
+            case R4 -> RetrySchedules.aPipelinedScriptNeedsAnotherSlot(fixture);
+            case R5 -> RetrySchedules.anAttemptArrivesAfterItsRetry(fixture);
             case P1 -> MessagingSchedules.aSubscriptionIsSlowToReachAnotherNode(fixture);
             case P3 -> MessagingSchedules.theAcknowledgementOfAMessageIsLost(fixture);
             case P4 -> MessagingSchedules.aScriptPublishesAndIsNeverCommitted(fixture);

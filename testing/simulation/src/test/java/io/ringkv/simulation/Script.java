@@ -175,6 +175,10 @@ final class Script {
         network.cuts().cut(other, one);
     }
 
+    void heal(SimHost one, SimHost other) {
+        network.cuts().heal(one, other);
+    }
+
     void heal() {
         network.cuts().healAll();
     }
@@ -215,7 +219,10 @@ final class Script {
     }
 
     private static Request.Builder putRequest(String key, String value) {
+        // A request with an epoch is not retried by its node, so the schedule alone decides its
+        // outcome.
         return Request.builder(Verb.PUT)
+                .option(Option.EPOCH, 0)
                 .argument(key)
                 .value(value.getBytes(StandardCharsets.UTF_8));
     }

@@ -10,7 +10,7 @@ import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.scan.Primaries;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -39,7 +39,7 @@ public final class Backups implements StatsSource {
 
     private final Network network;
     private final DurableView views;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final ClusterClock clock;
     private final RandomGenerator random;
     private final Supplier<Users> users;
@@ -59,24 +59,25 @@ public final class Backups implements StatsSource {
             PrimaryRoles roles,
             RoleTable roleTable,
             Rows rows,
-            DataRequests data,
+            RequestPath requests,
             ClusterClock clock,
             RandomGenerator random,
             Supplier<Users> users) {
         this.network = network;
         this.views = views;
-        this.data = data;
+        this.requests = requests;
         this.clock = clock;
         this.random = random;
         this.users = users;
-        readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
-        participant =
-                new SnapshotParticipant(config, views, roles, rows, data, readBarrier, snapshots);
+        readBarrier =
+                new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
+        participant = new SnapshotParticipant(
+                config, views, roles, rows, requests, readBarrier, snapshots);
         primaries = new Primaries(config, views, peers, participant::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply formatError = data.formatError(request);
+        Reply formatError = requests.formatError(request);
         if (formatError != null) {
             network.sendReply(connection, sequence, formatError);
         } else if (request.has(Option.FORWARDED)) {

@@ -7,7 +7,7 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -33,7 +33,7 @@ final class SnapshotParticipant {
     private final DurableView views;
     private final PrimaryRoles roles;
     private final Rows rows;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final MultiSlotReadBarrier readBarrier;
     private final NodeSnapshots snapshots;
     /** The id of the backup for which writes are paused. */
@@ -46,14 +46,14 @@ final class SnapshotParticipant {
             DurableView views,
             PrimaryRoles roles,
             Rows rows,
-            DataRequests data,
+            RequestPath requests,
             MultiSlotReadBarrier readBarrier,
             NodeSnapshots snapshots) {
         this.config = config;
         this.views = views;
         this.roles = roles;
         this.rows = rows;
-        this.data = data;
+        this.requests = requests;
         this.readBarrier = readBarrier;
         this.snapshots = snapshots;
     }
@@ -84,12 +84,8 @@ final class SnapshotParticipant {
         } else if (step.equals(BackupSnapshotProtocol.HOLD)) {
             pauseWrites(now, id);
             if (config.rules().isEnabled(Rule.X11)) {
-                data.intents()
-                        .whenNone(
-                                now,
-                                now + PAUSE_TIMEOUT_NANOS,
-                                at -> onReply.accept(Reply.ok()),
-                                onReply);
+                requests.intents.whenNone(
+                        now, now + PAUSE_TIMEOUT_NANOS, at -> onReply.accept(Reply.ok()), onReply);
             } else {
                 onReply.accept(Reply.ok());
             }
@@ -118,7 +114,7 @@ final class SnapshotParticipant {
         pausedForBackup = id;
         pausedAt = now;
         if (config.rules().isEnabled(Rule.B3)) {
-            data.holdWrites();
+            requests.data.holdWrites();
         }
     }
 
@@ -162,6 +158,6 @@ final class SnapshotParticipant {
 
     private void resumeWrites(long now) {
         pausedForBackup = NONE;
-        data.resumeWrites(now);
+        requests.data.resumeWrites(now);
     }
 }

@@ -193,7 +193,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
             if (attempt == null) {
                 finish(waiter);
             } else {
-                data.admit(at, OperationReplies.LOCAL, waiter.id, attempt);
+                data.admit(at, OperationReplies.LOCAL, waiter.id, attempt, null);
             }
         }
         data.routeArrivals(at);

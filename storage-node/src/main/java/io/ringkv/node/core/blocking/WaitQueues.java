@@ -10,7 +10,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.node.core.write.WaiterGate;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
@@ -94,7 +94,7 @@ public final class WaitQueues implements WaiterGate {
     private final NodeConfig config;
     private final Reservation memory;
     private final Network network;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final OperationReplies replies;
     private final ClusterClock clock;
     private final LongPredicate isOpen;
@@ -112,7 +112,7 @@ public final class WaitQueues implements WaiterGate {
     public WaitQueues(
             NodeConfig config,
             NodePorts ports,
-            DataRequests data,
+            RequestPath requests,
             OperationReplies replies,
             ClusterClock clock,
             LongPredicate isOpen,
@@ -120,7 +120,7 @@ public final class WaitQueues implements WaiterGate {
         this.config = config;
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
-        this.data = data;
+        this.requests = requests;
         this.replies = replies;
         this.clock = clock;
         this.isOpen = isOpen;
@@ -141,7 +141,7 @@ public final class WaitQueues implements WaiterGate {
             return true;
         }
         Args args = Args.of(attempt.request());
-        OperationRows rows = data.writes().multiKey().peek(now, role);
+        OperationRows rows = requests.writes.multiKey.peek(now, role);
         Keyspace keys = keyspace(rows);
         List<Queue> wanted = new ArrayList<>(1);
         Args resolved;
@@ -166,14 +166,13 @@ public final class WaitQueues implements WaiterGate {
             return false;
         }
         Reply queued = Reply.notFound().with("ticket", enqueue(now, waiter, attempt, wanted));
-        data.reads()
-                .add(
-                        attempt,
-                        role,
-                        rows.highestSequenceRead(),
-                        resolved.equals(args)
-                                ? queued
-                                : queued.withBlock(RespArray.encode(resolved.words())));
+        requests.reads.add(
+                attempt,
+                role,
+                rows.highestSequenceRead(),
+                resolved.equals(args)
+                        ? queued
+                        : queued.withBlock(RespArray.encode(resolved.words())));
         return false;
     }
 
@@ -287,7 +286,7 @@ public final class WaitQueues implements WaiterGate {
     private long available(long now, Queue queue) {
         try {
             return queue.need.available(
-                    keyspace(data.writes().multiKey().peek(now, queue.role)), queue.key.bytes());
+                    keyspace(requests.writes.multiKey.peek(now, queue.role)), queue.key.bytes());
         } catch (RespException e) {
             return queue.need.failsWaiters() ? Long.MAX_VALUE : 0;
         } catch (DamagedCollectionException e) {

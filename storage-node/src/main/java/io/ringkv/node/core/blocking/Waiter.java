@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.request.OwnRequestIds;
+import io.ringkv.node.core.request.RetryState;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
@@ -86,10 +87,7 @@ final class Waiter {
     private boolean isTimedOut;
     private boolean isGone;
     private long failingSince = Long.MAX_VALUE;
-    private OwnRequestIds.@Nullable Id popId;
-
-    /** Whether the pop with {@link #popId} may have happened. */
-    private boolean isUncertain;
+    private @Nullable RetryState pop;
 
     /** The command that puts back what was taken for a client that is gone. */
     private @Nullable Part undo;
@@ -152,7 +150,7 @@ final class Waiter {
         isWoken &= current > 0;
         // The repetition of a pop must store its result, so that the original cannot take effect
         // later.
-        boolean skipsQueue = part.skipsQueue || isUncertain;
+        boolean skipsQueue = part.skipsQueue || isUncertain();
         part.isQueued |= !skipsQueue;
         long timeout = Math.min(timeoutNanos, Math.max(ATTEMPT_NANOS_MIN, deadline - now));
         Request.Builder attempt = Request.call(part.args).in(request.database()).toBuilder()
@@ -160,7 +158,7 @@ final class Waiter {
                 .option(Option.TICKET, part.ticket)
                 .option(Option.RESP, request.longOption(Option.RESP, 2))
                 .option(Option.TIMEOUT, timeout / 1_000_000 + "ms");
-        if (request.has(Option.FORWARDED) && !hasSlept && undo == null && !isUncertain) {
+        if (request.has(Option.FORWARDED) && !hasSlept && undo == null && !isUncertain()) {
             attempt.option(Option.FORWARDED);
         }
         String level = request.option(Option.LEVEL);
@@ -168,15 +166,15 @@ final class Waiter {
             attempt.option(Option.LEVEL, level);
         }
         if (part.args.writes()) {
-            popId = popId == null ? ids.next(now, part.slot) : popId;
-            popId.addTo(attempt);
+            pop = pop == null ? ids.next(now, part.slot) : pop;
+            pop.addIdTo(attempt);
         }
         return attempt.build();
     }
 
     /** A pop that may have happened is always resolved first (rule K3). */
     private boolean isOver() {
-        return !isUncertain && undo == null && (cancellation != null || isTimedOut && hasSlept);
+        return !isUncertain() && undo == null && (cancellation != null || isTimedOut && hasSlept);
     }
 
     private Reply endOfWait() {
@@ -208,9 +206,8 @@ final class Waiter {
         if (reply.isError()) {
             return onError(now, reply, repeatsPops);
         }
-        boolean skippedQueue = part().skipsQueue || isUncertain;
+        boolean skippedQueue = part().skipsQueue || isUncertain();
         failingSince = Long.MAX_VALUE;
-        isUncertain = false;
         finishPop();
         if (undo != null) {
             return finish(RespValue.errorIn(reply.block()) == null ? endOfWait() : reply);
@@ -275,20 +272,20 @@ final class Waiter {
     private Next onError(long now, Reply error, boolean repeatsPops) {
         boolean isUnknown = error.errorClass() == ErrorClass.UNKNOWN;
         boolean isExpired = error.isError(ErrorCode.TOO_OLD);
-        if (isUnknown && popId != null) {
-            popId.markUncertain();
-            isUncertain |= !isExpired && repeatsPops;
+        boolean mustRepeat = isUncertain() || isUnknown && !isExpired && repeatsPops;
+        if (isUnknown && pop != null) {
+            pop.markUncertain();
         }
-        if (!isUncertain) {
+        if (!mustRepeat) {
             finishPop();
         }
         failingSince = Math.min(failingSince, now);
         boolean isTemporary = isUnknown
                 || error.isError(ErrorCode.UNAVAILABLE)
                 || error.isError(ErrorCode.OVERLOADED);
-        boolean mustResolve = isUncertain || undo != null;
+        boolean mustResolve = isUncertain() || undo != null;
         boolean keepsTrying = mustResolve
-                ? !(isUncertain && isExpired)
+                ? !(isUncertain() && isExpired)
                 : isTemporary && found.isEmpty() && (hasSlept || !isTimedOut);
         if (keepsTrying && now - failingSince < FAILING_NANOS_MAX) {
             return Next.RETRY;
@@ -304,10 +301,15 @@ final class Waiter {
                         : error);
     }
 
+    /** Whether the last pop may have happened. */
+    private boolean isUncertain() {
+        return pop != null && pop.isUncertain();
+    }
+
     private void finishPop() {
-        if (popId != null) {
-            popId.finish();
-            popId = null;
+        if (pop != null) {
+            pop.finish();
+            pop = null;
         }
     }
 
@@ -322,7 +324,7 @@ final class Waiter {
 
     /** Whether an element was taken for a client that is gone, and could not be put back. */
     boolean mayHaveLostElement() {
-        return isGone && (isUncertain || undo != null && !result().equals(cancellation));
+        return isGone && (isUncertain() || undo != null && !result().equals(cancellation));
     }
 
     void wake() {

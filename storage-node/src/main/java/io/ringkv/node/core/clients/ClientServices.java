@@ -17,7 +17,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
@@ -47,7 +47,7 @@ import java.util.function.Consumer;
 public final class ClientServices implements StatsSource {
     private final Network network;
     private final Handshakes handshakes;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final Broker broker;
     private final Expiries expiries;
     private final WaitQueues waitQueues;
@@ -65,36 +65,37 @@ public final class ClientServices implements StatsSource {
             Peers peers,
             Handshakes handshakes,
             RoleTable roles,
-            DataRequests data,
+            RequestPath requests,
             OperationReplies replies,
             ClusterClock clock,
             Broker broker,
             Expiries expiries) {
         this.network = ports.network();
         this.handshakes = handshakes;
-        this.data = data;
+        this.requests = requests;
         this.broker = broker;
         this.expiries = expiries;
         this.waitQueues = new WaitQueues(
-                config, ports, data, replies, clock, this::isCurrentPeer, this::wakeLocal);
-        this.blocked =
-                new BlockedClients(config, ports, views, peers, data, waitQueues, replies.ownIds());
+                config,
+                ports,
+                requests,
+                replies,
+                clock,
+                handshakes::isCurrentPeer,
+                this::wakeLocal);
+        this.blocked = new BlockedClients(
+                config, ports, views, peers, requests.data, waitQueues, requests.ownIds);
         this.trackedKeys = new TrackedKeys(network, roles, ports.memory(), this::invalidateLocal);
         this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
         this.pubSub = new PubSubRequests(config, broker, network);
         this.directory = new ClientDirectory(config, network, views, peers, blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
-        data.writes().multiKey().admitWaitersWith(waitQueues);
-        data.writes().onKeyChanged(this::keyChanged);
+        requests.writes.multiKey.admitWaitersWith(waitQueues);
+        requests.writes.log.onKeyChanged(this::keyChanged);
         broker.subscribers().invalidateWith(caches::send);
         peers.listen(broker);
         peers.listen(blocked);
         peers.listen(caches);
-    }
-
-    private boolean isCurrentPeer(long connection) {
-        InboundPeer peer = handshakes.inboundPeer(connection);
-        return peer != null && !peer.superseded();
     }
 
     private void wakeLocal(long id) {
@@ -135,7 +136,7 @@ public final class ClientServices implements StatsSource {
                 respond.accept(Reply.ok());
             }
             default -> {
-                Reply formatError = data.formatError(call);
+                Reply formatError = requests.formatError(call);
                 if (formatError != null) {
                     respond.accept(formatError);
                 } else if (args.blocks()) {
@@ -240,19 +241,19 @@ public final class ClientServices implements StatsSource {
     /** Another node's connection to this one has closed, or was replaced. */
     public void inboundPeersChanged() {
         waitQueues.peersChanged();
-        trackedKeys.retainConnections(this::isCurrentPeer);
+        trackedKeys.retainConnections(handshakes::isCurrentPeer);
     }
 
     public void usersChanged(Users users) {
         keyEvents = users.keyEvents();
-        data.writes().messages().setKeyEvents(keyEvents);
+        requests.writes.messages.setKeyEvents(keyEvents);
         broker.subscribers().usersChanged();
     }
 
     public void viewAdopted(long now) {
         waitQueues.viewAdopted();
         trackedKeys.viewAdopted();
-        data.writes().messages().publishCommitted();
+        requests.writes.messages.publishCommitted();
         broker.tick(now);
     }
 
@@ -280,7 +281,7 @@ public final class ClientServices implements StatsSource {
     }
 
     public void endTurn(long now) {
-        data.writes().messages().publishCommitted();
+        requests.writes.messages.publishCommitted();
         caches.endTurn();
         broker.endTurn(now);
     }

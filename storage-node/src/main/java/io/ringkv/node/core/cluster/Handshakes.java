@@ -71,6 +71,12 @@ public final class Handshakes {
         return inboundByConnection.get(connection);
     }
 
+    /** Whether this is another node's newest connection. */
+    public boolean isCurrentPeer(long connection) {
+        InboundPeer peer = inboundPeer(connection);
+        return peer != null && !peer.superseded();
+    }
+
     /** Whether a coordinator opened this connection. Coordinators may send {@code PROBE}. */
     public boolean isCoordinator(long connection) {
         return coordinators.contains(connection);

@@ -8,7 +8,7 @@ import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.MultiSlotReadBarrier;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.node.core.write.AppendListener;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -52,7 +52,7 @@ final class PrimaryFeeds implements AppendListener {
     private final PrimaryRoles roles;
     private final RoleTable table;
     private final Rows rows;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final MultiSlotReadBarrier readBarrier;
     private final Map<String, PrimaryFeed> open = new LinkedHashMap<>();
     private long epoch = -1;
@@ -68,15 +68,15 @@ final class PrimaryFeeds implements AppendListener {
             PrimaryRoles roles,
             RoleTable table,
             Rows rows,
-            DataRequests data) {
+            RequestPath requests) {
         this.config = config;
         this.memory = memory;
         this.views = views;
         this.roles = roles;
         this.table = table;
         this.rows = rows;
-        this.data = data;
-        readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, table, data.reads());
+        this.requests = requests;
+        readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, table, requests.reads);
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be read by no primary. */
@@ -150,7 +150,7 @@ final class PrimaryFeeds implements AppendListener {
         if (recentKeys == null) {
             recentKeys = new WrittenKeys(roles.all(), memory);
             written = recentKeys;
-            data.writes().setAppendListener(this);
+            requests.writes.log.setListener(this);
         }
         PrimaryFeed feed = new PrimaryFeed(
                 config.rules(), table, rows, recentKeys, scopeOf(request), memory, now);
@@ -187,7 +187,7 @@ final class PrimaryFeeds implements AppendListener {
         if (written != null && open.isEmpty() && now - usedAt > IDLE_TIMEOUT_NANOS) {
             written.close();
             written = null;
-            data.writes().setAppendListener(null);
+            requests.writes.log.setListener(null);
         }
     }
 

@@ -8,7 +8,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.Primaries;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Option;
@@ -72,7 +72,7 @@ public final class Subscriptions {
 
     private final Network network;
     private final DurableView views;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final RandomGenerator random;
     private final PrimaryFeeds primaryFeeds;
     private final Primaries primaries;
@@ -86,18 +86,18 @@ public final class Subscriptions {
             PrimaryRoles roles,
             RoleTable roleTable,
             Rows rows,
-            DataRequests data) {
+            RequestPath requests) {
         this.network = ports.network();
         this.views = views;
-        this.data = data;
+        this.requests = requests;
         this.random = ports.random();
         primaryFeeds =
-                new PrimaryFeeds(config, ports.memory(), views, roles, roleTable, rows, data);
+                new PrimaryFeeds(config, ports.memory(), views, roles, roleTable, rows, requests);
         primaries = new Primaries(config, views, peers, primaryFeeds::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply refusal = data.formatError(request);
+        Reply refusal = requests.formatError(request);
         try {
             if (refusal == null && request.has(Option.FORWARDED)) {
                 primaryFeeds.request(

@@ -3,6 +3,8 @@ package io.ringkv.node.core.forward;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.retry.Attempt;
+import io.ringkv.node.core.retry.BinaryReplies;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -26,7 +28,7 @@ public final class FrameReceiver {
     /** Takes the requests of a frame. */
     @FunctionalInterface
     public interface Executor {
-        void admit(long now, long connection, long sequence, Request request);
+        void admit(long now, long connection, long sequence, Request request, Forwarded forwarded);
     }
 
     private static final class Outbox {
@@ -38,8 +40,6 @@ public final class FrameReceiver {
          */
         final List<Long> frames = new ArrayList<>();
     }
-
-    private static final int HEADER_BYTES_MAX = 128;
 
     private final Network network;
     private final Map<Long, Outbox> outboxes = new LinkedHashMap<>();
@@ -56,35 +56,38 @@ public final class FrameReceiver {
             throw new IllegalArgumentException("the frame is empty");
         }
         outboxes.computeIfAbsent(connection, any -> new Outbox()).frames.add(sequence);
+        long epoch = frame.longOption(Option.EPOCH, 0);
         // Consecutive requests mostly have the same header, and then share their options.
-        long lastHeader = -1;
+        int lastHeader = -1;
         Request options = frame;
         for (long id = frame.longOption(Option.POS, 0) & Long.MAX_VALUE >> 1;
                 in.isReadable();
                 id++) {
             byte first = in.readByte();
-            byte kind = (byte) (first & ~Frames.WANTS_LAST_COMMIT);
+            byte kind = (byte) (first & ~(Frames.WANTS_LAST_COMMIT | Frames.HAS_ATTEMPT));
             int database = in.readUnsignedByte();
-            long timeoutMs = in.readUnsignedInt();
-            long header = timeoutMs << 16
-                    | database << 8
+            Forwarded forwarded = new Forwarded(
+                    epoch,
+                    in.readUnsignedInt() * 1_000_000,
+                    (first & Frames.HAS_ATTEMPT) == 0 ? null : Attempt.read(in));
+            int header = database << 8
                     | (kind == Frames.CALL_RESP3 ? 1 : 0)
                     | (first & Frames.WANTS_LAST_COMMIT);
             if (header != lastHeader) {
                 lastHeader = header;
-                options = options(frame, kind, database, timeoutMs, first != kind);
+                options = options(kind, database, (first & Frames.WANTS_LAST_COMMIT) != 0);
             }
             executor.admit(
-                    now, connection, ~id, Frames.readRequest(kind, in).withOptionsOf(options));
+                    now,
+                    connection,
+                    ~id,
+                    Frames.readRequest(kind, in).withOptionsOf(options),
+                    forwarded);
         }
     }
 
-    private static Request options(
-            Request frame, byte kind, int database, long timeoutMs, boolean wantsLastCommit) {
-        Request.Builder options = Request.builder(Verb.CALL)
-                .option(Option.FORWARDED)
-                .option(Option.EPOCH, frame.longOption(Option.EPOCH, 0))
-                .option(Option.TIMEOUT, timeoutMs + "ms");
+    private static Request options(byte kind, int database, boolean wantsLastCommit) {
+        Request.Builder options = Request.builder(Verb.CALL);
         if (wantsLastCommit) {
             options.option(Option.LAST_COMMIT);
         }
@@ -103,10 +106,11 @@ public final class FrameReceiver {
         if (outbox != null) {
             if (reply.blockBytes() >= Frames.BYTES_MAX) {
                 // The buffer would otherwise grow by several copies, and far beyond the reply.
-                outbox.replies.capacity(
-                        outbox.replies.writerIndex() + (int) reply.blockBytes() + HEADER_BYTES_MAX);
+                outbox.replies.capacity(outbox.replies.writerIndex()
+                        + (int) reply.blockBytes()
+                        + BinaryReplies.HEADER_BYTES);
             }
-            Frames.writeReply(~sequence, reply, outbox.replies);
+            BinaryReplies.write(reply, outbox.replies.writeLong(~sequence));
             if (outbox.replies.readableBytes() >= Frames.BYTES_MAX) {
                 flush(connection, outbox);
                 // A large value has grown the buffer.
@@ -121,6 +125,14 @@ public final class FrameReceiver {
 
     public void endTurn() {
         outboxes.forEach(this::flush);
+    }
+
+    /** Sends the replies for a connection now, so that a reply in the text protocol cannot overtake them. */
+    public void flush(long connection) {
+        Outbox outbox = outboxes.get(connection);
+        if (outbox != null) {
+            flush(connection, outbox);
+        }
     }
 
     private void flush(long connection, Outbox outbox) {

@@ -5,13 +5,14 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.retry.BinaryReplies;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.ProtocolException;
-import io.ringkv.protocol.codec.ReplyDecoder;
+import io.ringkv.redis.upgrade.Format2Bridge;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,26 +31,44 @@ public final class FrameSender implements Peers.Listener {
         this.peers = peers;
     }
 
-    /** Whether {@link #send} can take the request. */
-    public static boolean fits(Request request) {
-        return Frames.fits(request);
-    }
-
-    /** Adds a request to the frame for a peer that is ready. */
-    public void send(Peer primary, Request request, int timeoutMs, Peer.ReplyHandler handler) {
+    /** Sends a request to a peer that is ready: in this turn's frame, or else in a form that all members of the format know. */
+    public void send(
+            Peer primary,
+            Request request,
+            Forwarded forwarded,
+            int format,
+            Peer.ReplyHandler handler) {
         Channel channel = channels.get(primary.id());
         if (channel == null) {
             channel = new Channel(primary);
             channels.put(primary.id(), channel);
         }
-        channel.add(request, timeoutMs, handler);
+        boolean hasCalls = format >= Format2Bridge.FORMAT_OF_CALLS;
+        if (hasCalls && Frames.fits(request)) {
+            channel.add(request, forwarded, handler);
+            return;
+        }
+        // The request must not overtake the frame.
+        channel.flush();
+        if (hasCalls) {
+            primary.sendRequest(forwarded.addTo(request), handler);
+        } else {
+            Request wrapped = Format2Bridge.wrap(
+                    request.toBuilder().without(Option.LAST_COMMIT).build());
+            primary.sendRequest(forwarded.addTo(wrapped), new Format2Reply(request, handler));
+        }
     }
 
-    /** Sends the frame for a peer now, so that a request in the text protocol cannot overtake it. */
-    public void flush(Peer primary) {
-        Channel channel = channels.get(primary.id());
-        if (channel != null) {
-            channel.flush();
+    private record Format2Reply(Request request, Peer.ReplyHandler handler)
+            implements Peer.ReplyHandler {
+        @Override
+        public void reply(Reply reply) {
+            handler.reply(Format2Bridge.unwrap(request, reply));
+        }
+
+        @Override
+        public void lost() {
+            handler.lost();
         }
     }
 
@@ -71,7 +90,7 @@ public final class FrameSender implements Peers.Listener {
             Reply reply;
             try {
                 id = in.readLong();
-                reply = Frames.readReply(in, channel.textDecoder);
+                reply = channel.codec.read(in);
             } catch (ProtocolException
                     | IllegalArgumentException
                     | IndexOutOfBoundsException malformed) {
@@ -100,7 +119,7 @@ public final class FrameSender implements Peers.Listener {
     /** The forwarded requests on the current connection to one peer. */
     private final class Channel {
         final Map<Long, Peer.ReplyHandler> inFlight = new LinkedHashMap<>();
-        final ReplyDecoder textDecoder = Frames.textDecoder();
+        final BinaryReplies codec = new BinaryReplies();
         private final Peer peer;
         private final ByteBuf frame = Unpooled.buffer();
         private long firstId;
@@ -110,8 +129,8 @@ public final class FrameSender implements Peers.Listener {
             this.peer = peer;
         }
 
-        void add(Request request, int timeoutMs, Peer.ReplyHandler handler) {
-            Frames.writeRequest(request, timeoutMs, frame);
+        void add(Request request, Forwarded forwarded, Peer.ReplyHandler handler) {
+            Frames.writeRequest(request, forwarded, frame);
             inFlight.put(nextId++, handler);
             if (frame.readableBytes() >= Frames.BYTES_MAX || nextId - firstId == REQUESTS_MAX) {
                 flush();

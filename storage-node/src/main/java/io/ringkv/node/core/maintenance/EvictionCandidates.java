@@ -6,7 +6,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.write.Writes;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.PageKeys;
@@ -44,14 +44,14 @@ final class EvictionCandidates {
     private final int slotRequestIdsMax;
     private final Rows rows;
     private final AccessTimes accessTimes;
-    private final Writes writes;
+    private final WritePath writes;
     /** Sorted so that the best candidate is last. */
     private final List<Candidate> pool = new ArrayList<>(POOL_SIZE + 1);
 
     private final byte[] @Nullable [] lastSampledKey = new byte[SlotSet.SLOTS][];
     private final SampledSlots slots = new SampledSlots(this::mayHaveEvictable);
 
-    EvictionCandidates(NodeConfig config, Rows rows, AccessTimes accessTimes, Writes writes) {
+    EvictionCandidates(NodeConfig config, Rows rows, AccessTimes accessTimes, WritePath writes) {
         this.writes = writes;
         this.policy = config.storeLimit().eviction();
         this.slotRequestIdsMax = config.bounds().slotRequestIdsMax();

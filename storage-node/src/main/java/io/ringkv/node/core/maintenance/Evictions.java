@@ -13,7 +13,7 @@ import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
-import io.ringkv.node.core.write.Writes;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 
@@ -49,7 +49,7 @@ public final class Evictions implements StatsSource {
     private final SlotTable slots;
     private final PrimaryRoles roles;
     private final Peers peers;
-    private final Writes writes;
+    private final WritePath writes;
     private final Purges purges;
     private final PageCollector collector;
     private final ClusterClock clock;
@@ -71,7 +71,7 @@ public final class Evictions implements StatsSource {
             AccessTimes accessTimes,
             PrimaryRoles roles,
             Peers peers,
-            Writes writes,
+            WritePath writes,
             Purges purges,
             PageCollector collector,
             ClusterClock clock) {
@@ -211,9 +211,9 @@ public final class Evictions implements StatsSource {
 
     private void evict(EvictionCandidates.Victim next, long nowMs) {
         if (next.row().hasExpiredAt(nowMs)) {
-            writes.expire(next.role(), next.key(), next.row());
+            writes.internal.expire(next.role(), next.key(), next.row());
         } else {
-            writes.evict(next.role(), next.key(), next.row());
+            writes.internal.evict(next.role(), next.key(), next.row());
             evicted++;
         }
         purges.purgeSoon(next.role());

@@ -9,7 +9,7 @@ import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotCounts;
-import io.ringkv.node.core.write.Writes;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.Reply;
@@ -54,7 +54,7 @@ public final class Expiries implements StatsSource {
     private final RolePasses quickPasses;
     private long quickRowsLeft;
     private final Rows rows;
-    private final Writes writes;
+    private final WritePath writes;
     private final ClusterClock clock;
     private final long backlogBytesMax;
     private final Set<PrimaryRole> due = new LinkedHashSet<>();
@@ -67,7 +67,7 @@ public final class Expiries implements StatsSource {
             PrimaryRoles roles,
             RoleTable roleTable,
             Rows rows,
-            Writes writes,
+            WritePath writes,
             ClusterClock clock,
             NodeConfig config,
             MemoryAccount memory) {
@@ -85,7 +85,7 @@ public final class Expiries implements StatsSource {
 
     @Override
     public Reply addStats(Reply stats) {
-        return stats.withItem(StatsSource.count("expired", writes.expirations()));
+        return stats.withItem(StatsSource.count("expired", writes.internal.expirations()));
     }
 
     /** From now on, deletes keys as soon as they expire, for keyspace notifications and client-side caches. */
@@ -181,7 +181,7 @@ public final class Expiries implements StatsSource {
         }
         Row row = rows.find(next.slot(), next.key());
         if (row != null && row.hasExpiredAt(tickMs)) {
-            writes.expire(role, next.key(), row);
+            writes.internal.expire(role, next.key(), row);
         }
         return true;
     }
@@ -232,7 +232,7 @@ public final class Expiries implements StatsSource {
     private void expire(PrimaryRole role, Key key, long expiryMs) {
         Row newest = rows.find(role.slot().number(), key);
         if (newest != null && newest.expiryMs() == expiryMs) {
-            writes.expire(role, key, newest);
+            writes.internal.expire(role, key, newest);
         }
     }
 }

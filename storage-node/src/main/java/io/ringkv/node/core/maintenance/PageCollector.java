@@ -8,7 +8,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.write.Writes;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.Reply;
@@ -49,7 +49,7 @@ public final class PageCollector implements StatsSource {
     private record Task(PrimaryRole role, byte[] key, boolean isScan) {}
 
     private final Rows rows;
-    private final Writes writes;
+    private final WritePath writes;
     private final RolePasses passes;
     private final long backlogBytesMax;
     private final Deque<Task> tasks = new ArrayDeque<>();
@@ -63,12 +63,12 @@ public final class PageCollector implements StatsSource {
     private long pagesWrittenBefore;
     private long freed;
 
-    public PageCollector(PrimaryRoles roles, Rows rows, Writes writes, NodeConfig config) {
+    public PageCollector(PrimaryRoles roles, Rows rows, WritePath writes, NodeConfig config) {
         this.rows = rows;
         this.writes = writes;
         this.passes = RolePasses.quick(roles);
         this.backlogBytesMax = config.bounds().peerBacklogBytes() / 4;
-        writes.onNewGarbageList((role, key) -> enqueue(new Task(role, key, false)));
+        writes.log.onNewGarbageList((role, key) -> enqueue(new Task(role, key, false)));
     }
 
     @Override
@@ -100,8 +100,8 @@ public final class PageCollector implements StatsSource {
 
     public void endTurn() {
         collect(Math.min(
-                ROWS_PER_TURN_MAX, ROWS_PER_TURN + writes.pagesWritten() - pagesWrittenBefore));
-        pagesWrittenBefore = writes.pagesWritten();
+                ROWS_PER_TURN_MAX, ROWS_PER_TURN + writes.log.pagesWritten() - pagesWrittenBefore));
+        pagesWrittenBefore = writes.log.pagesWritten();
     }
 
     /** Deletes about this many rows at most. Returns what is left of that number. */
@@ -171,7 +171,7 @@ public final class PageCollector implements StatsSource {
         freed += deletes.size();
         deletes.add(
                 new PageWrite(listKey, list, items.isEmpty() ? null : GarbageList.encode(items)));
-        writes.writePages(task.role, deletes);
+        writes.log.appendPages(task.role, deletes);
         if (!items.isEmpty()) {
             enqueue(task);
         }

@@ -10,7 +10,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.node.core.write.Writes;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
@@ -45,11 +45,11 @@ public final class Purges implements StatsSource {
     private final Set<PrimaryRole> inProgress = new LinkedHashSet<>();
 
     private final Rows rows;
-    private final Writes writes;
+    private final WritePath writes;
     private final Rules rules;
     private long purges;
 
-    public Purges(PrimaryRoles roles, Rows rows, Writes writes, NodeConfig config) {
+    public Purges(PrimaryRoles roles, Rows rows, WritePath writes, NodeConfig config) {
         this.passes = new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
         this.quickPasses = RolePasses.quick(roles);
         this.rules = config.rules();
@@ -77,7 +77,7 @@ public final class Purges implements StatsSource {
     }
 
     public void tick(long now) {
-        for (PrimaryRole role : (writes.admission().full() ? quickPasses : passes).due(now)) {
+        for (PrimaryRole role : (writes.admission.full() ? quickPasses : passes).due(now)) {
             SlotCounts counts = role.slot().counts();
             if (hasManyTombstones(counts)
                     || counts.unpurged() > 0 && counts.liveRows() < SMALL_SLOT_KEYS) {
@@ -128,7 +128,7 @@ public final class Purges implements StatsSource {
         }
         int slot = role.slot().number();
         long before = role.slot().counts().unpurged();
-        writes.raiseWatermark(
+        writes.internal.raiseWatermark(
                 role,
                 marks.withPurged(TombstoneIndex.purgeWatermark(
                         rows, slot, marks.purged(), mark, TOMBSTONES_PER_PURGE)));

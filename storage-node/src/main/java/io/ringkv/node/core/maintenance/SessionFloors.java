@@ -4,7 +4,7 @@ import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.recovery.PrimaryRoles;
-import io.ringkv.node.core.write.Writes;
+import io.ringkv.node.core.write.WritePath;
 
 /**
  * Raises the session floors of the slots that this node leads (rule I2). Request ids of sessions created before the
@@ -15,11 +15,12 @@ public final class SessionFloors {
     private static final int PASSES_PER_LIFETIME = 4;
 
     private final RolePasses passes;
-    private final Writes writes;
+    private final WritePath writes;
     private final ClusterClock clock;
     private final long lifetimeMs;
 
-    public SessionFloors(PrimaryRoles roles, Writes writes, ClusterClock clock, NodeTiming timing) {
+    public SessionFloors(
+            PrimaryRoles roles, WritePath writes, ClusterClock clock, NodeTiming timing) {
         this.passes = new RolePasses(
                 roles, timing.housekeeping().sessionLifeNanos() / PASSES_PER_LIFETIME);
         this.writes = writes;
@@ -37,7 +38,7 @@ public final class SessionFloors {
                     && isHigher
                     && !writes.isLocked(role)
                     && role.slot().oldestSessionMs() < floor) {
-                writes.raiseWatermark(role, role.slot().watermarks().withFloor(floor));
+                writes.internal.raiseWatermark(role, role.slot().watermarks().withFloor(floor));
             }
         }
     }

@@ -155,6 +155,7 @@ public final class Follower {
     void inSyncFrom(long streamPosition) {
         state = State.IN_SYNC;
         timesSynced++;
+        role.followerSynced(this);
         sentFrom = Math.min(sentFrom, streamPosition);
         validFrom = streamPosition;
         syncsBefore = peer.syncs().syncsRequested();

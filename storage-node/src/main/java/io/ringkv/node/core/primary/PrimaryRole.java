@@ -188,6 +188,10 @@ public final class PrimaryRole extends WriteQuorum {
         followers = List.copyOf(all);
     }
 
+    void followerSynced(Follower follower) {
+        roles.newlySynced().add(follower);
+    }
+
     public StoredRequestIds storedIds() {
         storedIds = storedIds == null ? new StoredRequestIds() : storedIds;
         return storedIds;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.primary;
 
+import io.ringkv.node.core.retry.SlotReplies;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
@@ -18,6 +19,21 @@ public final class Promises {
     public record Promise(Disk voter, SlotReport report) {}
 
     private final List<Promise> promises = new ArrayList<>(3);
+
+    private List<SlotReplies> replies = List.of();
+
+    /** Returns the cached replies that came with the promises. */
+    public List<SlotReplies> replies() {
+        return replies;
+    }
+
+    public void addReplies(SlotReplies more) {
+        replies = new ArrayList<>(replies);
+        replies.removeIf(old -> old.term() == more.term()
+                && old.position() == more.position()
+                && old.since() >= more.since());
+        replies.add(more);
+    }
 
     public List<Promise> all() {
         return promises;
@@ -66,6 +82,7 @@ public final class Promises {
 
     public void clear() {
         promises.clear();
+        replies = List.of();
     }
 
     private int indexOf(Disk voter) {

@@ -10,6 +10,7 @@ import java.util.List;
 /** The current primary roles of this node, by slot. */
 public final class RoleTable {
     private final @Nullable PrimaryRole[] bySlot = new PrimaryRole[SlotSet.SLOTS];
+    private final List<Follower> newlySynced = new ArrayList<>();
 
     /** Returns null while another node is the slot's primary. */
     public @Nullable PrimaryRole of(int slot) {
@@ -44,5 +45,10 @@ public final class RoleTable {
 
     void end(PrimaryRole role) {
         bySlot[role.slot().number()] = null;
+    }
+
+    /** Returns the list of the followers that have got in sync in this turn. */
+    List<Follower> newlySynced() {
+        return newlySynced;
     }
 }

@@ -9,6 +9,8 @@ import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.retry.Attempt;
+import io.ringkv.node.core.retry.ReplyCache;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 
@@ -80,6 +82,7 @@ public final class ReadConfirmation {
 
     private final ConfirmRounds rounds;
     private final OperationReplies replies;
+    private final ReplyCache replyCache;
     private final NodeTiming timing;
     private final Leases leases;
     private final boolean enforced;
@@ -96,11 +99,13 @@ public final class ReadConfirmation {
     public ReadConfirmation(
             Peers peers,
             OperationReplies replies,
+            ReplyCache replyCache,
             NodeConfig config,
             LongSupplier epoch,
             Consumer<Operation> restart) {
 
         this.replies = replies;
+        this.replyCache = replyCache;
         this.timing = config.timing();
         this.leases = new Leases(config);
         this.rounds = new ConfirmRounds(peers, config, leases, epoch);
@@ -118,6 +123,10 @@ public final class ReadConfirmation {
         Reply reply = operation.request().has(Option.LAST_COMMIT)
                 ? result.with(Option.LAST_COMMIT.wireName(), role.lastCommit())
                 : result;
+        Attempt attempt = operation.attempt();
+        if (attempt != null) {
+            replyCache.addUnlogged(attempt, operation.slot(), reply);
+        }
         if (!enforced && sequence <= role.committed()) {
             replies.complete(operation, reply);
         } else {
@@ -248,10 +257,11 @@ public final class ReadConfirmation {
 
     private boolean restartIfTermEnded(Read read) {
         boolean termEnded = checksOwnTerm && read.hasTermEnded();
-        if (termEnded && read.overtaken()) {
-            replies.unavailable(
-                    read.operation,
-                    "the key's primary is changing; nothing was applied. Try again");
+        // A numbered read returns to its node, and gets its reply from the cache if its client's
+        // write has overtaken it.
+        if (termEnded && read.overtaken() && read.operation.attempt() == null) {
+            replies.complete(
+                    read.operation, ReplyCache.OVERTAKEN.with("slot", read.operation.slot()));
         } else if (termEnded) {
             restart.accept(read.operation);
         }

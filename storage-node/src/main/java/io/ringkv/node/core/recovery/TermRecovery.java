@@ -11,6 +11,9 @@ import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.replica.GrantedLeases;
+import io.ringkv.node.core.retry.CacheUpdate;
+import io.ringkv.node.core.retry.ReplyCache;
+import io.ringkv.node.core.retry.SlotReplies;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
@@ -33,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -53,6 +57,7 @@ public final class TermRecovery implements StatsSource {
     private final GrantedLeases leases;
     private final Rows rows;
     private final DurableEffects durableEffects;
+    private final ReplyCache replyCache;
     private final CatchUp catchUp;
     private final SlotFetch fetch;
     private final Consumer<PrimaryRole> activated;
@@ -80,6 +85,7 @@ public final class TermRecovery implements StatsSource {
             StagedTransfers staged,
             TransferInstaller installer,
             DurableEffects durableEffects,
+            ReplyCache replyCache,
             CatchUp catchUp,
             Consumer<PrimaryRole> activated) {
         this.config = config;
@@ -90,6 +96,7 @@ public final class TermRecovery implements StatsSource {
         this.leases = leases;
         this.rows = rows;
         this.durableEffects = durableEffects;
+        this.replyCache = replyCache;
         this.catchUp = catchUp;
         this.activated = activated;
         this.fetch = new SlotFetch(
@@ -215,7 +222,11 @@ public final class TermRecovery implements StatsSource {
     /** Makes the recovered state, which this node now has, the initial state of this term. */
     private void recovered(PrimaryRole role) {
         Slot slot = role.slot();
-        slot.markSynced(role.term(), 0);
+        replyCache.startTerm(
+                slot,
+                role.term(),
+                Objects.requireNonNullElseGet(role.recovered(), slot::report),
+                role.promises().replies());
         rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         role.phase(PrimaryRole.Phase.SYNCING);
         recovered.add(role);
@@ -353,6 +364,16 @@ public final class TermRecovery implements StatsSource {
         return recovering.size();
     }
 
+    private void addReplies(CacheUpdate update) {
+        update.released().forEach(replyCache::release);
+        for (SlotReplies replies : update.slots()) {
+            PrimaryRole role = roles.of(replies.slot());
+            if (role != null && role.phase() == PrimaryRole.Phase.PROMISES) {
+                role.promises().addReplies(replies);
+            }
+        }
+    }
+
     /** Handles a peer's promises for all slots in the request. */
     private final class PromiseHandler implements Peer.ReplyHandler {
         private final Disk voter;
@@ -368,6 +389,9 @@ public final class TermRecovery implements StatsSource {
                 return;
             }
             long term = reply.longField("epoch", 0);
+            reply.items()
+                    .forEach(item ->
+                            addReplies(CacheUpdate.decode(Objects.requireNonNull(item.block()))));
             for (SlotReport report : SlotReport.decode(block)) {
                 PrimaryRole role = roles.of(report.slot());
                 if (role != null && role.term() <= term) {

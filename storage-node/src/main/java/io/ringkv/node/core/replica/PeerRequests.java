@@ -2,6 +2,9 @@ package io.ringkv.node.core.replica;
 
 import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.InboundPeer;
+import io.ringkv.node.core.retry.CacheUpdate;
+import io.ringkv.node.core.retry.ReplyCache;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.NodesOnly;
@@ -14,6 +17,7 @@ public final class PeerRequests {
     private final Handshakes handshakes;
     private final ReplicaStream stream;
     private final ReplicaReports reports;
+    private final ReplyCache replyCache;
     private final ChunkRequests chunks;
 
     public PeerRequests(
@@ -21,11 +25,13 @@ public final class PeerRequests {
             Handshakes handshakes,
             ReplicaStream stream,
             ReplicaReports reports,
+            ReplyCache replyCache,
             ChunkRequests chunks) {
         this.network = network;
         this.handshakes = handshakes;
         this.stream = stream;
         this.reports = reports;
+        this.replyCache = replyCache;
         this.chunks = chunks;
     }
 
@@ -41,6 +47,10 @@ public final class PeerRequests {
             case CONFIRM -> reports.confirm(now, from, sequence, request);
             case TAKE_OVER -> reports.promise(now, from, sequence, request);
             case DIGEST -> reports.digest(from, sequence, request);
+            case REPLY_CACHE -> {
+                replyCache.apply(CacheUpdate.decode(request.requiredValue()));
+                network.sendReply(connection, sequence, Reply.ok());
+            }
             default -> chunks.handle(from, sequence, request);
         }
     }

@@ -4,11 +4,15 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.cluster.PeerSyncs;
 import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.retry.ReplyCache;
 import io.ringkv.node.core.rows.DurableEffects;
+import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -25,6 +29,7 @@ import java.util.List;
  */
 public final class ReplicaReports {
     private final SlotTable slots;
+    private final ReplyCache replyCache;
     private final Fence fence;
     private final GrantedLeases leases;
     private final DurableView views;
@@ -36,6 +41,7 @@ public final class ReplicaReports {
 
     public ReplicaReports(
             SlotTable slots,
+            ReplyCache replyCache,
             Fence fence,
             GrantedLeases leases,
             DurableView views,
@@ -45,6 +51,7 @@ public final class ReplicaReports {
             NodePorts ports) {
         this.early = new EarlyRequests(ports.memory());
         this.slots = slots;
+        this.replyCache = replyCache;
         this.fence = fence;
         this.leases = leases;
         this.views = views;
@@ -75,12 +82,13 @@ public final class ReplicaReports {
             durableEffects.afterSync(
                     () -> network.sendReply(from.connection(), sequence, Reply.ok()));
         } else {
-            report(from, sequence, SlotTerms.decode(request.requiredValue()));
+            report(from, sequence, SlotTerms.decode(request.requiredValue()), false);
         }
     }
 
     /** Sends a report. The primary counts it, so it must be as durable as an acknowledgement (rule W2). */
-    private void report(InboundPeer from, long sequence, List<SlotTerms.Entry> terms) {
+    private void report(
+            InboundPeer from, long sequence, List<SlotTerms.Entry> terms, boolean withReplies) {
         List<SlotReport> reports = new ArrayList<>();
         for (SlotTerms.Entry entry : terms) {
             entry.slots().forEach(slot -> {
@@ -91,6 +99,12 @@ public final class ReplicaReports {
             });
         }
         Reply reply = Reply.ok().with("epoch", views.epoch());
+        if (withReplies) {
+            List<Slot> promised =
+                    reports.stream().map(each -> slots.get(each.slot())).toList();
+            reply = reply.withItem(
+                    Item.of("REPLIES").withBlock(replyCache.copyOf(promised).encode()));
+        }
         Reply report = reply.withBlock(SlotReport.encode(reports));
         durableEffects.afterTurn(() -> network.sendReply(from.connection(), sequence, report));
     }
@@ -127,7 +141,8 @@ public final class ReplicaReports {
                     pending.sequence(),
                     leases.mustHoldBackPromises()
                             ? List.of()
-                            : SlotTerms.decode(pending.request().requiredValue()));
+                            : SlotTerms.decode(pending.request().requiredValue()),
+                    views.view().format() >= Formats.REPLY_CACHE);
         }
     }
 

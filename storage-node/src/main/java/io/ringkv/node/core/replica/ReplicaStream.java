@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.retry.ReplyCache;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -48,6 +49,7 @@ public final class ReplicaStream implements StatsSource {
     private final TransferWriter writer;
     private final StagedTransfers staged;
     private final TransferInstaller installer;
+    private final ReplyCache replyCache;
     private final Fence fence;
     private final DurableEffects durableEffects;
     private final StoreCapacity capacity;
@@ -67,6 +69,7 @@ public final class ReplicaStream implements StatsSource {
             TransferWriter writer,
             StagedTransfers staged,
             TransferInstaller installer,
+            ReplyCache replyCache,
             Fence fence,
             DurableEffects durableEffects,
             StoreCapacity capacity,
@@ -77,6 +80,7 @@ public final class ReplicaStream implements StatsSource {
         this.writer = writer;
         this.staged = staged;
         this.installer = installer;
+        this.replyCache = replyCache;
         this.fence = fence;
         this.durableEffects = durableEffects;
         this.capacity = capacity;
@@ -187,6 +191,7 @@ public final class ReplicaStream implements StatsSource {
                 (slot.transferTerm() != 0 || slot.isInstalling()) && staged.add(slot, record);
         if (!isStaged && !slot.awaitsTransfer(record.key())) {
             AppliedRecord.apply(rows, slot, new Key(record.slot(), record.key()), record, false);
+            replyCache.addReplicated(record.slot(), record.replies());
         }
     }
 

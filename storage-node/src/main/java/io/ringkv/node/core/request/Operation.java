@@ -1,9 +1,14 @@
 package io.ringkv.node.core.request;
 
+import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.forward.Forwarded;
+import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * One data request, from its arrival to its reply.
@@ -12,7 +17,9 @@ import io.ringkv.protocol.Verb;
  * @param sequence the request's number on that connection
  * @param arrivedAt monotonic nanoseconds
  * @param deadline monotonic nanoseconds; an operation that is still undecided at this time fails
- * @param forwarded whether another node has forwarded the request, so that it must not be forwarded again
+ * @param forwarded set once the client's node has sent the request to a primary, which may be itself; it is then not forwarded again
+ * @param localSender gets the reply if the client's node has sent the request to itself
+ * @param retry set on the client's node while the request waits for another attempt
  */
 public record Operation(
         long connection,
@@ -23,7 +30,9 @@ public record Operation(
         Level level,
         long arrivedAt,
         long deadline,
-        boolean forwarded) {
+        @Nullable Forwarded forwarded,
+        Peer.@Nullable ReplyHandler localSender,
+        @Nullable RetryState retry) {
 
     /** The consistency level: how many replicas must take part before the reply. */
     public enum Level {
@@ -34,7 +43,63 @@ public record Operation(
 
     public Operation with(Request changed) {
         return new Operation(
-                connection, sequence, changed, slot, key, level, arrivedAt, deadline, forwarded);
+                connection,
+                sequence,
+                changed,
+                slot,
+                key,
+                level,
+                arrivedAt,
+                deadline,
+                forwarded,
+                localSender,
+                retry);
+    }
+
+    public Operation with(RetryState state) {
+        return new Operation(
+                connection,
+                sequence,
+                request,
+                slot,
+                key,
+                level,
+                arrivedAt,
+                deadline,
+                null,
+                null,
+                state);
+    }
+
+    /** Returns the operation as this node executes it for itself. */
+    public Operation sentBy(Peer.ReplyHandler sender, Forwarded header) {
+        return new Operation(
+                connection,
+                sequence,
+                request,
+                slot,
+                key,
+                level,
+                arrivedAt,
+                deadline,
+                header,
+                sender,
+                null);
+    }
+
+    public boolean isForwarded() {
+        return forwarded != null;
+    }
+
+    public @Nullable Attempt attempt() {
+        return forwarded == null ? null : forwarded.attempt();
+    }
+
+    /** Returns the epoch of the sender's view; {@link Long#MAX_VALUE} if it has named none. */
+    public long epoch() {
+        return forwarded == null
+                ? request.longOption(Option.EPOCH, Long.MAX_VALUE)
+                : forwarded.epoch();
     }
 
     public Verb verb() {
@@ -45,7 +110,7 @@ public record Operation(
      * Whether the client follows redirects to the primary itself. Such a request has {@code --forwarded}, but no epoch.
      */
     public boolean followsRedirection() {
-        return !forwarded && request.has(Option.FORWARDED);
+        return forwarded == null && request.has(Option.FORWARDED);
     }
 
     /** Returns a number that differs from request to request, for commands that choose elements at random. */

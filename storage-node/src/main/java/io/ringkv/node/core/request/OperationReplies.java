@@ -1,11 +1,11 @@
 package io.ringkv.node.core.request;
 
+import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.forward.FrameReceiver;
-import io.ringkv.protocol.ErrorClass;
+import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Invocation;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
@@ -52,15 +52,14 @@ public final class OperationReplies {
     private static final int SMALL_REPLY_BYTES = 256;
     private static final int WORD_BYTES = 24;
 
-    private record Address(long connection, long sequence) {
+    private record Address(
+            long connection, long sequence, @Nullable Attempt attempt) {
         Address(Operation operation) {
-            this(operation.connection(), operation.sequence());
+            this(operation.connection(), operation.sequence(), operation.attempt());
         }
     }
 
     private final Map<Address, Consumer<Reply>> deferred = new LinkedHashMap<>();
-    private final Map<Address, OwnRequestIds.Id> repeatable = new LinkedHashMap<>();
-    private final OwnRequestIds ownIds;
     private final Network network;
     private final FrameReceiver frames;
     private final Traces traces;
@@ -71,14 +70,11 @@ public final class OperationReplies {
     private long inFlight;
 
     public OperationReplies(
-            Network network,
-            FrameReceiver frames,
-            Traces traces,
-            OwnRequestIds ownIds,
-            MemoryAccount memory) {
+            Network network, FrameReceiver frames, Traces traces, MemoryAccount memory) {
+
         this.requestMemory = memory.reservation(Purpose.REQUESTS);
         this.replyMemory = memory.reservation(Purpose.REPLIES);
-        this.ownIds = ownIds;
+
         this.frames = frames;
         this.network = network;
         this.traces = traces;
@@ -155,46 +151,6 @@ public final class OperationReplies {
         return replyMemory.bytes();
     }
 
-    public OwnRequestIds ownIds() {
-        return ownIds;
-    }
-
-    /** Returns the operation with a request id of this node, so that it can be repeated (rule K3). */
-    public Operation makeRepeatable(long now, Operation operation) {
-        OwnRequestIds.Id id = ownIds.next(now, operation.slot());
-        repeatable.put(new Address(operation), id);
-        Request.Builder request = id.addTo(operation.request().toBuilder());
-        return operation.with((Operation.isMultiKey(operation.request())
-                        ? request.option(Option.ID_OF_NODE)
-                        : request)
-                .build());
-    }
-
-    /** Records that an attempt may have taken effect. Returns false if the operation cannot be repeated. */
-    public boolean markUncertain(Operation operation) {
-        OwnRequestIds.Id id = repeatable.get(new Address(operation));
-        if (id != null) {
-            id.markUncertain();
-        }
-        return id != null;
-    }
-
-    /** The refusal of a repetition says nothing about the first attempt. */
-    private Reply finishRepeatable(Operation operation, Reply reply) {
-        OwnRequestIds.Id id = repeatable.remove(new Address(operation));
-        if (id == null) {
-            return reply;
-        }
-        if (reply.errorClass() == ErrorClass.UNKNOWN) {
-            id.markUncertain();
-            return reply;
-        }
-        id.finish();
-        return id.isUncertain() && reply.isError() && reply.errorClass() != ErrorClass.FATAL
-                ? CONNECTION_BROKE
-                : reply;
-    }
-
     /** Passes the operation's reply to a holder, which completes the operation again after {@link #stopDeferring}. */
     public void defer(Operation operation, Consumer<Reply> holder) {
         deferred.put(new Address(operation), holder);
@@ -216,15 +172,21 @@ public final class OperationReplies {
             holder.accept(reply);
             return;
         }
+        Peer.ReplyHandler sender = operation.localSender();
+        if (sender != null) {
+            sender.reply(reply);
+            return;
+        }
         inFlight--;
         requestMemory.release(bytesOf(operation.request()));
         InvariantViolation.require(inFlight >= 0, "every operation is answered once");
-        Reply withEpoch = repeatable.isEmpty() ? reply : finishRepeatable(operation, reply);
-        if (operation.request().has(Option.EPOCH)
-                && operation.request().longOption(Option.EPOCH, 0) < epoch) {
-            withEpoch = withEpoch.with("epoch", epoch);
-        }
+        RetryState retry = operation.retry();
+        Reply result = retry == null ? reply : retry.finishWith(reply);
+        Reply withEpoch = operation.epoch() < epoch ? result.with("epoch", epoch) : result;
         traces.replied(operation, withEpoch);
+        if (operation.isForwarded() && !FrameReceiver.isFramed(operation.sequence())) {
+            frames.flush(operation.connection());
+        }
         send(operation.connection(), operation.sequence(), withEpoch);
     }
 

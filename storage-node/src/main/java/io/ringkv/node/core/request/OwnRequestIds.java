@@ -33,10 +33,9 @@ public final class OwnRequestIds {
         }
     }
 
-    public static final class Id {
+    static final class Id {
         private final Session session;
         private final long number;
-        private boolean isUncertain;
 
         private Id(Session session) {
             this.session = session;
@@ -44,28 +43,21 @@ public final class OwnRequestIds {
             session.open.add(number);
         }
 
-        public Request.Builder addTo(Request.Builder request) {
+        Request.Builder addTo(Request.Builder request) {
             return request.option(
                             Option.REQUEST_ID,
                             new RequestId(session.createdMs, session.random, number).toString())
                     .option(Option.SETTLED, session.open.first() - 1);
         }
 
-        /** Records that the write may have happened. It is never acknowledged, because a copy may still be on its way. */
-        public void markUncertain() {
-            isUncertain = true;
+        /** An id that is never acknowledged would keep the later ones of its session from that too. */
+        void retireSession() {
             session.isRetired = true;
         }
 
-        public boolean isUncertain() {
-            return isUncertain;
-        }
-
         /** Lets the next write of the slot acknowledge this one. */
-        public void finish() {
-            if (!isUncertain) {
-                session.open.remove(number);
-            }
+        void acknowledge() {
+            session.open.remove(number);
         }
     }
 
@@ -80,7 +72,7 @@ public final class OwnRequestIds {
         this.renewalMs = timing.housekeeping().sessionLifeNanos() / 1_000_000 / 4;
     }
 
-    public Id next(long now, int slot) {
+    public RetryState next(long now, int slot) {
         long nowMs = clock.millisForSession(now);
         Session session = bySlot.get(slot);
         if (session == null
@@ -89,6 +81,6 @@ public final class OwnRequestIds {
             session = new Session(nowMs, random.nextLong());
             bySlot.put(slot, session);
         }
-        return new Id(session);
+        return new RetryState(0, new Id(session), null);
     }
 }

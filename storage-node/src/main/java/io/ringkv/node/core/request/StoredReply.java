@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.retry.ReplyCache;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
@@ -34,10 +35,6 @@ public final class StoredReply {
                     + " KiB that can be stored under a request id; nothing was written. Read large values in a"
                     + " request of their own, or leave out the request id");
 
-    private static final Reply NOT_STORED = Reply.error(
-            ErrorCode.TIMEOUT,
-            "the request was applied, but its reply was too long to be stored. Read the keys");
-
     private StoredReply() {}
 
     /** Returns what to store for a reply; null if the request must be refused with {@link #TOO_LONG}. */
@@ -48,7 +45,7 @@ public final class StoredReply {
         if (encoded.length <= BYTES_MAX || request.has(Option.WAITER)) {
             return encoded;
         }
-        return request.has(Option.ID_OF_NODE) ? encode(request, NOT_STORED) : null;
+        return request.has(Option.ID_OF_NODE) ? encode(request, ReplyCache.NOT_KEPT) : null;
     }
 
     /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. */

@@ -21,7 +21,7 @@ public final class Traces {
     void received(Operation operation) {
         String trace = traceOf(operation);
         if (trace != null) {
-            log(trace, operation, operation.forwarded() ? "received, forwarded" : "received");
+            log(trace, operation, operation.isForwarded() ? "received, forwarded" : "received");
         }
     }
 

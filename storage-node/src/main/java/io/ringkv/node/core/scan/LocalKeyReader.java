@@ -5,7 +5,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.write.Writes;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.protocol.Reply;
@@ -38,10 +38,10 @@ final class LocalKeyReader {
 
     private final RoleTable roles;
     private final Rows rows;
-    private final Writes writes;
+    private final WritePath writes;
     private final ClusterClock clock;
 
-    LocalKeyReader(RoleTable roles, Rows rows, Writes writes, ClusterClock clock) {
+    LocalKeyReader(RoleTable roles, Rows rows, WritePath writes, ClusterClock clock) {
         this.roles = roles;
         this.rows = rows;
         this.writes = writes;
@@ -82,7 +82,7 @@ final class LocalKeyReader {
                 }
                 boolean live = !row.hasExpiredAt(nowMs);
                 if (query.deletes()) {
-                    writes.delete(candidate.role, key, row);
+                    writes.internal.delete(candidate.role, key, row);
                     deleted += live ? 1 : 0;
                 }
                 if (query.deletes() || !live) {

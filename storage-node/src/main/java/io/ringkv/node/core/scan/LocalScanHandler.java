@@ -5,7 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -32,7 +32,7 @@ final class LocalScanHandler {
     private final LocalKeyReader keys;
     private final KeySamples samples;
     private final MultiSlotReadBarrier readBarrier;
-    private final DataRequests data;
+    private final RequestPath requests;
 
     LocalScanHandler(
             DurableView views,
@@ -41,21 +41,21 @@ final class LocalScanHandler {
             LocalKeyReader keys,
             KeySamples samples,
             MultiSlotReadBarrier readBarrier,
-            DataRequests data) {
+            RequestPath requests) {
         this.views = views;
         this.roles = roles;
         this.roleTable = roleTable;
         this.keys = keys;
         this.samples = samples;
         this.readBarrier = readBarrier;
-        this.data = data;
+        this.requests = requests;
     }
 
     /** The keys of a committed transaction may still be in its intents. */
     void request(long now, Request request, Consumer<Reply> onReply) {
         long deadline = now + request.nanosOption(Option.TIMEOUT, 1_000_000_000L);
-        data.intents()
-                .whenNone(now, deadline, at -> execute(at, deadline, request, onReply), onReply);
+        requests.intents.whenNone(
+                now, deadline, at -> execute(at, deadline, request, onReply), onReply);
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
@@ -67,7 +67,7 @@ final class LocalScanHandler {
                             .with("epoch", views.epoch()));
             return;
         }
-        Reply refusal = request.verb() == Verb.DELETE_ALL && data.writesHeld()
+        Reply refusal = request.verb() == Verb.DELETE_ALL && requests.data.writesHeld()
                 ? Reply.error(
                         ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
                 : readBarrier.refusal();

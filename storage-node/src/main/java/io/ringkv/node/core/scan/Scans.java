@@ -8,7 +8,7 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -36,7 +36,7 @@ public final class Scans {
     private final NodeConfig config;
     private final Reservation memory;
     private final Network network;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final RandomGenerator random;
     private final MultiSlotReadBarrier readBarrier;
     private final LocalScanHandler local;
@@ -52,22 +52,23 @@ public final class Scans {
             PrimaryRoles roles,
             RoleTable roleTable,
             Rows rows,
-            DataRequests data,
+            RequestPath requests,
             ClusterClock clock) {
         this.config = config;
-        this.data = data;
+        this.requests = requests;
         this.random = ports.random();
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.SCANS);
-        readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, roleTable, data.reads());
-        LocalKeyReader keys = new LocalKeyReader(roleTable, rows, data.writes(), clock);
+        readBarrier =
+                new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
+        LocalKeyReader keys = new LocalKeyReader(roleTable, rows, requests.writes, clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
-        local = new LocalScanHandler(views, roles, roleTable, keys, samples, readBarrier, data);
+        local = new LocalScanHandler(views, roles, roleTable, keys, samples, readBarrier, requests);
         primaries = new Primaries(config, views, peers, local::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply formatError = data.formatError(request);
+        Reply formatError = requests.formatError(request);
         if (formatError != null) {
             network.sendReply(connection, sequence, formatError);
             return;

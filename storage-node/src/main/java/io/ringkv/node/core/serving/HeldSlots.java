@@ -32,19 +32,31 @@ final class HeldSlots implements StatsSource {
     private final @Nullable Queue[] queues = new Queue[SlotSet.SLOTS];
 
     private final BitSet held = new BitSet(SlotSet.SLOTS);
+    private final Deque<Operation> restarted = new ArrayDeque<>();
     private final RecentTimes times = new RecentTimes();
 
     /** Adds an operation after all others of its slot. */
     void add(long now, Operation operation) {
-        Queue queue = hold(now, operation.slot());
-        queue.waiting.add(operation);
-        queue.hasBlockedOperation = true;
+        hold(now, operation.slot()).waiting.add(operation);
     }
 
-    /** Whether an earlier operation of the same slot is still waiting, so that this one must queue after it. */
-    boolean mustQueue(Operation operation) {
-        Queue queue = queues[operation.slot()];
-        return queue != null && queue.hasBlockedOperation;
+    /** Like {@link #add}, and keeps the later operations of the slot from overtaking this one in the current retry. */
+    void addBlocking(long now, Operation operation) {
+        add(now, operation);
+        hold(now, operation.slot()).hasBlockedOperation = true;
+    }
+
+    boolean isBlocked(int slot) {
+        return isHeld(slot) && Objects.requireNonNull(queues[slot]).hasBlockedOperation;
+    }
+
+    /** Takes a read that has to start again, for {@link #requeueRestarted}. */
+    void restart(Operation read) {
+        restarted.add(read);
+    }
+
+    void requeueRestarted(long now) {
+        addFirst(now, restarted);
     }
 
     /** Adds operations at the front of their queues, keeping their order, because they arrived earlier. */

@@ -10,7 +10,8 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scrub.ReadRepairQueue;
-import io.ringkv.node.core.write.Writes;
+import io.ringkv.node.core.write.Committer;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalReads {
     private final NodeConfig config;
     private final Rows rows;
-    private final Writes writes;
+    private final WritePath writes;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
 
@@ -34,7 +35,7 @@ final class LocalReads {
     LocalReads(
             NodeConfig config,
             Rows rows,
-            Writes writes,
+            WritePath writes,
             ReadConfirmation reads,
             OperationReplies replies,
             ReadRepairQueue readRepairQueue,
@@ -69,7 +70,7 @@ final class LocalReads {
      */
     boolean readAsReplica(long now, Operation operation) {
         Reply reply = operation.verb() == Verb.CALL
-                ? writes.multiKey().readReplica(now, operation, config.rules())
+                ? writes.multiKey.readReplica(now, operation, config.rules())
                 : readReply(now, operation, rows.find(operation.slot(), operation.key()));
         if (reply != null) {
             replies.complete(operation, reply);
@@ -79,12 +80,13 @@ final class LocalReads {
 
     /** Replies at once, because the read that computed the chunks has been confirmed. */
     void readChunk(long now, Operation operation) {
-        replies.complete(operation, writes.multiKey().largeReplies().next(now, operation));
+        replies.complete(operation, writes.largeReplies.next(now, operation));
     }
 
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
     void readAsPrimary(long now, Operation operation, PrimaryRole role) {
-        Row row = writes.newest(now, operation, role);
+        Row row = writes.internal.expireIfDue(
+                now, role, operation.key(), rows.find(operation.slot(), operation.key()));
         count++;
         if (operation.level() == Operation.Level.ALL) {
             readRepairQueue.request(operation.slot());
@@ -93,11 +95,11 @@ final class LocalReads {
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
         } else if (operation.verb() == Verb.CALL) {
-            writes.multiKey().execute(now, operation, role);
+            writes.multiKey.execute(now, operation, role);
         } else {
             Reply reply = readReply(now, operation, row);
             if (!replies.refuseIfCannotHold(operation, reply.blockBytes())) {
-                reads.add(operation, role, Writes.sequenceToAwait(role, row), reply);
+                reads.add(operation, role, Committer.sequenceToAwait(role, row), reply);
             }
         }
     }

@@ -28,7 +28,8 @@ final class Redirects {
      */
     void refuseWhileStopping(Operation operation) {
         Assignment assignment = views.view().assignment(operation.slot());
-        if (assignment != null && (operation.forwarded() || canRedirect(operation, assignment))) {
+        boolean isFromOtherNode = operation.isForwarded() && operation.localSender() == null;
+        if (assignment != null && (isFromOtherNode || canRedirect(operation, assignment))) {
             redirect(operation, assignment);
         } else {
             replies.unavailable(

@@ -4,13 +4,13 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
@@ -65,18 +65,12 @@ final class ReplicaReads {
         if (assignment.voter(config.id()) != null) {
             return isLive(slots.get(read.slot())) && localReads.readAsReplica(now, read);
         }
-        Peer replica = read.forwarded() ? null : nearest(assignment);
+        Peer replica = read.isForwarded() ? null : nearest(assignment);
         if (replica == null || !replica.ready() || isRefused(now, read.slot())) {
             return false;
         }
         replica.sendRequest(
-                read.request().toBuilder()
-                        .option(Option.FORWARDED)
-                        .option(
-                                Option.TIMEOUT,
-                                Math.max(1, (read.deadline() - now) / 1_000_000) + "ms")
-                        .option(Option.EPOCH, views.epoch())
-                        .build(),
+                new Forwarded(views.epoch(), read.deadline() - now, null).addTo(read.request()),
                 new Relay(read));
         return true;
     }

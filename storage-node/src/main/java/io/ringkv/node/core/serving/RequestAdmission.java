@@ -2,6 +2,7 @@ package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
@@ -56,7 +57,12 @@ final class RequestAdmission {
 
     /** Returns the operation to route; null if the request was refused, and so already has its reply. */
     @Nullable
-    Operation admit(long now, long connection, long sequence, Request received) {
+    Operation admit(
+            long now,
+            long connection,
+            long sequence,
+            Request received,
+            @Nullable Forwarded forwarded) {
         Request request;
         try {
             request = Operation.isMultiKey(received)
@@ -78,7 +84,9 @@ final class RequestAdmission {
             request = request.toBuilder().without(Option.CROSS_SLOT).build();
         }
         long timeout = Math.min(
-                request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos()),
+                forwarded == null
+                        ? request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos())
+                        : forwarded.timeoutNanos(),
                 TIMEOUT_NANOS_MAX);
         String level = request.option(Option.LEVEL);
         Operation operation = new Operation(
@@ -92,7 +100,9 @@ final class RequestAdmission {
                         : Operation.Level.valueOf(level.toUpperCase(Locale.ROOT)),
                 now,
                 now + timeout,
-                request.has(Option.FORWARDED) && request.has(Option.EPOCH));
+                forwarded,
+                null,
+                null);
         if (!replies.tryAdmit(operation)) {
             return null;
         }

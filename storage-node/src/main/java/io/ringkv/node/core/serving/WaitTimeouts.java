@@ -3,6 +3,7 @@ package io.ringkv.node.core.serving;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.write.LongOperations;
@@ -13,32 +14,42 @@ final class WaitTimeouts {
     private final DurableView views;
     private final RoleTable roles;
     private final LongOperations longOperations;
+    private final ReadConfirmation reads;
     private final OperationReplies replies;
 
     WaitTimeouts(
             DurableView views,
             RoleTable roles,
             LongOperations longOperations,
+            ReadConfirmation reads,
             OperationReplies replies) {
         this.views = views;
         this.roles = roles;
         this.longOperations = longOperations;
+        this.reads = reads;
         this.replies = replies;
     }
 
-    void fail(Operation operation) {
+    void fail(long now, Operation operation) {
+        PrimaryRole role = roles.of(operation.slot());
+        boolean isServedHere = role != null && role.serves();
+        String unreachable = role != null && isServedHere
+                ? reads.unreachableReason(now, Operation.Level.QUORUM, role)
+                : null;
         if (longOperations.isLocked(operation.slot())) {
             replies.overloaded(
                     operation,
                     "a script is running in this key's slot; nothing was applied."
                             + " Wait for it to finish, or stop it with SCRIPT KILL",
                     "1s");
-        } else if (isInTransaction(operation.slot())) {
+        } else if (role != null && role.isInTransaction()) {
             replies.unavailable(
                     operation,
                     "this key's slot waits for the outcome of a cross-slot transaction; nothing was applied."
                             + " See the nodes with: kv status");
-        } else if (isServedHere(operation.slot())) {
+        } else if (unreachable != null) {
+            replies.unavailable(operation, unreachable);
+        } else if (isServedHere) {
             replies.overloaded(
                     operation,
                     "earlier requests held up this key's slot; nothing was applied. Try again",
@@ -46,16 +57,6 @@ final class WaitTimeouts {
         } else {
             replies.unavailable(operation, unavailableReason(operation.slot()));
         }
-    }
-
-    private boolean isInTransaction(int slot) {
-        PrimaryRole role = roles.of(slot);
-        return role != null && role.isInTransaction();
-    }
-
-    private boolean isServedHere(int slot) {
-        PrimaryRole role = roles.of(slot);
-        return role != null && role.serves();
     }
 
     private String unavailableReason(int slot) {

@@ -27,6 +27,9 @@ public final class Slot {
     private static final byte TRANSFERRING = 1;
     private static final byte INSTALLING = 2;
 
+    /** The value of {@link #repliesSince} if the reply cache says nothing about this slot. */
+    public static final long NO_REPLIES = Long.MAX_VALUE;
+
     private final int number;
     private final DirtySlots changes;
     private final StoredBytes totalBytes;
@@ -36,6 +39,7 @@ public final class Slot {
     private long transferTerm;
     private byte @Nullable [] transferredThrough;
     private boolean installing;
+    private long repliesSince = NO_REPLIES;
     private boolean suspect;
     private long digest;
     private long bytes;
@@ -74,12 +78,25 @@ public final class Slot {
     public void markSynced(long term, long newPosition) {
         InvariantViolation.require(term >= syncedTerm, "a synced term never decreases");
         syncedTerm = term;
+        repliesSince = NO_REPLIES;
         position = newPosition;
         transferring = false;
         transferTerm = 0;
         installing = false;
         suspect = false;
         changes.metadataChanged(number);
+    }
+
+    /**
+     * Returns the term since which the reply cache knows every write that this replica has, and no other one (rule R2). That
+     * ends when the replica changes by anything but the next record.
+     */
+    public long repliesSince() {
+        return transferring ? NO_REPLIES : repliesSince;
+    }
+
+    public void repliesSince(long term) {
+        repliesSince = term;
     }
 
     public void watch(SlotWatcher watcher) {
@@ -115,6 +132,7 @@ public final class Slot {
     public void reset() {
         watchers.forEach(SlotWatcher::replaced);
         syncedTerm = 0;
+        repliesSince = NO_REPLIES;
         position = 0;
         transferring = false;
         transferTerm = 0;

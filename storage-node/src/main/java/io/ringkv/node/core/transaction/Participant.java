@@ -7,7 +7,7 @@ import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -50,7 +50,7 @@ final class Participant {
 
     private final RoleTable roles;
     private final Rows rows;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final SlotLocks locks;
     private final DurableWrites durableWrites;
     private final AccessTimes accessTimes;
@@ -60,13 +60,13 @@ final class Participant {
     Participant(
             RoleTable roles,
             Rows rows,
-            DataRequests data,
+            RequestPath requests,
             SlotLocks locks,
             DurableWrites durableWrites,
             AccessTimes accessTimes) {
         this.roles = roles;
         this.rows = rows;
-        this.data = data;
+        this.requests = requests;
         this.locks = locks;
         this.durableWrites = durableWrites;
         this.accessTimes = accessTimes;
@@ -101,17 +101,17 @@ final class Participant {
         boolean isAvailable = role != null
                 && role.serves()
                 && !role.holdsRequests()
-                && !(data.writesHeld() && role.rules().isEnabled(Rule.X11))
-                && !data.longOperations().isLocked(slot)
-                && data.writes().admission().hasSpaceForIds(role)
-                && data.writes().admission().canReplicate(now, role);
+                && !(requests.data.writesHeld() && role.rules().isEnabled(Rule.X11))
+                && !requests.writes.longOperations.isLocked(slot)
+                && requests.writes.admission.hasSpaceForIds(role)
+                && requests.writes.admission.canReplicate(now, role);
         return role != null && isAvailable ? locks.tryLock(now, role, batch) : null;
     }
 
-    private Reply lock(long now, Version batch, List<LockRequest> requests, long replyBytesMax) {
-        List<LockReply> replies = new ArrayList<>(requests.size());
+    private Reply lock(long now, Version batch, List<LockRequest> wanted, long replyBytesMax) {
+        List<LockReply> replies = new ArrayList<>(wanted.size());
         long bytes = 0;
-        for (LockRequest request : requests) {
+        for (LockRequest request : wanted) {
             SlotLock lock = tryLock(now, request.slot(), batch);
             if (lock == null) {
                 continue;
@@ -130,7 +130,7 @@ final class Participant {
                     lock.role.newest(),
                     slot.watermarks().purged(),
                     slot.watermarks().floorMs(),
-                    data.writes().admission().hasSpace(lock.role),
+                    requests.writes.admission.hasSpace(lock.role),
                     found,
                     request.ids().stream().map(query -> resultOf(slot, query)).toList()));
         }
@@ -138,7 +138,7 @@ final class Participant {
     }
 
     private byte[] resultOf(Slot slot, LockRequest.IdQuery query) {
-        RequestIds ids = data.writes().requestIds();
+        RequestIds ids = requests.writes.requestIds;
         Key key = new Key(slot.number(), query.key());
         ids.acknowledge(query.id(), query.settled());
         StoredRequestId stored =
@@ -153,7 +153,7 @@ final class Participant {
             List<Intent.Prepared> slots,
             Consumer<Reply> respond) {
         Vote vote = new Vote(batch, respond);
-        long round = step == Step.VALIDATE ? data.reads().requestRound(now) : 0;
+        long round = step == Step.VALIDATE ? requests.reads.requestRound(now) : 0;
         for (Intent.Prepared prepared : slots) {
             SlotLock lock = tryLock(now, prepared.slot(), batch);
             if (lock == null || !isUnchanged(lock.role, prepared.position())) {
@@ -163,7 +163,7 @@ final class Participant {
                 vote.waiting.put(
                         role,
                         () -> role.committed() >= prepared.position().sequence()
-                                && data.reads().isConfirmed(round, role));
+                                && requests.reads.isConfirmed(round, role));
             } else {
                 locks.writeIntent(lock, prepared.intent());
                 DurableWrites.Wait written = durableWrites.await(lock.role);

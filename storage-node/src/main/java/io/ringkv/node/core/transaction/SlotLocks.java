@@ -4,7 +4,7 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
@@ -24,12 +24,12 @@ final class SlotLocks {
     private static final long SILENCE_NANOS_MAX = 1_000_000_000L;
 
     private final Rows rows;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
 
-    SlotLocks(Rows rows, DataRequests data) {
+    SlotLocks(Rows rows, RequestPath requests) {
         this.rows = rows;
-        this.data = data;
+        this.requests = requests;
     }
 
     Collection<SlotLock> all() {
@@ -56,13 +56,13 @@ final class SlotLocks {
         SlotChanges changes = new SlotChanges();
         changes.rows()
                 .put(intentKey(slot), Row.page(slot, PageKeys.intent(slot), Version.NONE, intent));
-        data.writes().changes().write(lock.role, changes);
+        requests.writes.internal.write(lock.role, changes);
         markIntent(lock);
     }
 
     private void markIntent(SlotLock lock) {
         lock.hasIntent = true;
-        data.intents().add(1);
+        requests.intents.add(1);
     }
 
     /** Locks the slots whose term starts with an intent, before they serve anything. */
@@ -95,9 +95,9 @@ final class SlotLocks {
             release(lock);
         }
         if (!ended.isEmpty()) {
-            data.retryWaiting(now);
+            requests.data.retryWaiting(now);
         }
-        data.intents().retry(now);
+        requests.intents.retry(now);
     }
 
     private void replaceIntent(PrimaryRole role, boolean commits) {
@@ -108,7 +108,7 @@ final class SlotLocks {
                 .put(
                         intentKey(slot),
                         Row.tombstone(slot, PageKeys.intent(slot), Version.NONE, null));
-        data.writes().changes().write(role, changes);
+        requests.writes.internal.write(role, changes);
         if (commits && role.rules().isEnabled(Rule.X10)) {
             role.markCommit();
         }
@@ -117,7 +117,7 @@ final class SlotLocks {
     private void release(SlotLock lock) {
         locks.remove(lock.role.slotNumber());
         lock.role.inTransaction(false);
-        data.intents().add(lock.hasIntent ? -1 : 0);
+        requests.intents.add(lock.hasIntent ? -1 : 0);
     }
 
     /** The next primary of a slot finds its intent in the rows. */

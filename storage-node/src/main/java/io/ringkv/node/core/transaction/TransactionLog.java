@@ -6,8 +6,8 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.write.SlotChanges;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.PageKeys;
@@ -27,7 +27,7 @@ import java.util.List;
 final class TransactionLog {
     private final RoleTable roles;
     private final Rows rows;
-    private final DataRequests data;
+    private final WritePath writes;
     private final DurableWrites durableWrites;
     private long term;
     private long lastNumber;
@@ -38,10 +38,10 @@ final class TransactionLog {
 
     private boolean isRecoveredOnDisk;
 
-    TransactionLog(RoleTable roles, Rows rows, DataRequests data, DurableWrites durableWrites) {
+    TransactionLog(RoleTable roles, Rows rows, WritePath writes, DurableWrites durableWrites) {
         this.roles = roles;
         this.rows = rows;
-        this.data = data;
+        this.writes = writes;
         this.durableWrites = durableWrites;
     }
 
@@ -63,8 +63,8 @@ final class TransactionLog {
     boolean isWritable(long now, PrimaryRole role) {
         return role.serves()
                 && !role.holdsRequests()
-                && !data.longOperations().isLocked(Slots.TRANSACTION_LOG)
-                && data.writes().admission().canReplicate(now, role);
+                && !writes.longOperations.isLocked(Slots.TRANSACTION_LOG)
+                && writes.admission.canReplicate(now, role);
     }
 
     Version openBatch() {
@@ -82,7 +82,7 @@ final class TransactionLog {
             changes.rows()
                     .put(key, Row.page(Slots.TRANSACTION_LOG, key.bytes(), Version.NONE, name));
         }
-        data.writes().changes().write(role, changes);
+        writes.internal.write(role, changes);
         return durableWrites.await(role);
     }
 

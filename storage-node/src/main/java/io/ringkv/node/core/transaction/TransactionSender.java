@@ -7,12 +7,15 @@ import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.OwnRequestIds;
 import io.ringkv.node.core.request.RequestIds;
+import io.ringkv.node.core.request.RetryState;
 import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -46,15 +49,10 @@ final class TransactionSender implements Peers.Listener {
             ErrorCode.UNAVAILABLE,
             "the transaction manager cannot be reached; nothing was applied. See the nodes with: kv status");
 
-    private static final Reply UNKNOWN = Reply.error(
-            ErrorCode.TIMEOUT,
-            "the transaction manager has failed, and the transaction may have committed. Read its keys, or repeat the"
-                    + " request with the same --request-id");
-
     private static final class Pending {
         final Operation operation;
         final Request request;
-        final OwnRequestIds.@Nullable Id id;
+        final RetryState retry;
 
         /** The slot whose later requests wait for this one, if it started there. */
         final @Nullable PrimaryRole origin;
@@ -63,7 +61,6 @@ final class TransactionSender implements Peers.Listener {
         int attempt;
 
         boolean isInFlight;
-        boolean isUncertain;
 
         /** Whether a repetition gets the stored reply even if the transaction has written nothing. */
         boolean storesId;
@@ -71,20 +68,19 @@ final class TransactionSender implements Peers.Listener {
         Pending(
                 Operation operation,
                 Request request,
-                OwnRequestIds.@Nullable Id id,
+                RetryState retry,
                 @Nullable PrimaryRole origin) {
             this.operation = operation;
             this.request = request;
-            this.id = id;
+            this.retry = retry;
             this.origin = origin;
-            this.storesId = request.writes() && id == null;
+            this.storesId = request.writes() && !request.has(Option.ID_OF_NODE);
         }
 
         void markUncertain() {
-            isUncertain = request.writes();
             storesId = request.writes();
-            if (id != null) {
-                id.markUncertain();
+            if (storesId) {
+                retry.markUncertain();
             }
         }
     }
@@ -93,6 +89,8 @@ final class TransactionSender implements Peers.Listener {
     private final DurableView views;
     private final Peers peers;
     private final DataRequests data;
+    private final RequestIds requestIds;
+    private final OwnRequestIds ownIds;
     private final OperationReplies replies;
     private final TransactionManager localManager;
     private final Set<Pending> pending = new LinkedHashSet<>();
@@ -110,13 +108,15 @@ final class TransactionSender implements Peers.Listener {
             NodeConfig config,
             DurableView views,
             Peers peers,
-            DataRequests data,
+            RequestPath requests,
             OperationReplies replies,
             TransactionManager localManager) {
         this.config = config;
         this.views = views;
         this.peers = peers;
-        this.data = data;
+        this.data = requests.data;
+        this.requestIds = requests.writes.requestIds;
+        this.ownIds = requests.ownIds;
         this.replies = replies;
         this.localManager = localManager;
     }
@@ -126,27 +126,24 @@ final class TransactionSender implements Peers.Listener {
         Request request = operation.request();
         Reply refusal = request.writes() && operation.level() == Operation.Level.ALL
                 ? LEVEL_ALL
-                : data.writes().requestIds().refusal(request, RequestIds.of(request), 0);
+                : requestIds.refusal(request, RequestIds.of(request), 0);
         if (refusal != null) {
             replies.complete(operation, refusal);
             return;
         }
-        Request.Builder sent = request.toBuilder()
-                .tag(null)
-                .option(Option.CROSS_SLOT, operation.connection())
-                .option(Option.FORWARDED);
-        OwnRequestIds.Id id = request.writes()
-                        && !request.has(Option.REQUEST_ID)
-                        && config.rules().isEnabled(Rule.X9)
-                ? replies.ownIds().next(operation.arrivedAt(), operation.slot())
-                : null;
-        if (id != null) {
-            id.addTo(sent).option(Option.ID_OF_NODE);
+        Request.Builder sent =
+                request.toBuilder().tag(null).option(Option.CROSS_SLOT, operation.connection());
+        RetryState retry = RetryState.withoutId();
+        if (request.writes()
+                && !request.has(Option.REQUEST_ID)
+                && config.rules().isEnabled(Rule.X9)) {
+            retry = ownIds.next(operation.arrivedAt(), operation.slot());
+            retry.addIdTo(sent).option(Option.ID_OF_NODE);
         }
         if (origin != null) {
             origin.awaitTransaction(true);
         }
-        Pending transaction = new Pending(operation, sent.build(), id, origin);
+        Pending transaction = new Pending(operation, sent.build(), retry, origin);
         pending.add(transaction);
         unsent.add(transaction);
         hasNewWork = true;
@@ -226,11 +223,9 @@ final class TransactionSender implements Peers.Listener {
     }
 
     private void send(long now, Pending transaction) {
-        Request.Builder request = transaction.request.toBuilder()
-                .option(Option.EPOCH, views.epoch())
-                .option(
-                        Option.TIMEOUT,
-                        Math.max(1, (transaction.operation.deadline() - now) / 1_000_000) + "ms");
+        Request.Builder request = new Forwarded(
+                        views.epoch(), transaction.operation.deadline() - now, null)
+                .addTo(transaction.request).toBuilder();
         if (transaction.storesId) {
             request.option(Option.STORE_ID);
         }
@@ -268,24 +263,15 @@ final class TransactionSender implements Peers.Listener {
         unsent.remove(transaction);
         hasNewWork = !unsent.isEmpty();
         transaction.attempt++;
-        if (transaction.id != null) {
-            transaction.id.finish();
-        }
         if (transaction.origin != null) {
             transaction.origin.awaitTransaction(false);
-            hasReleasedSlots = true;
         }
-        // The refusal of a repetition says nothing about an earlier attempt.
-        ErrorClass error = reply.errorClass();
-        boolean isUnknown = transaction.isUncertain
-                && error != null
-                && error != ErrorClass.FATAL
-                && error != ErrorClass.UNKNOWN;
+        // A request that has returned from its primary holds up its slot on this node instead.
+        hasReleasedSlots |= transaction.origin != null || transaction.operation.retry() != null;
         replies.complete(
                 transaction.operation,
-                isUnknown
-                        ? UNKNOWN
-                        : reply.isError() ? reply : reply.with(Option.CROSS_SLOT.wireName(), 1));
+                transaction.retry.finishWith(
+                        reply.isError() ? reply : reply.with(Option.CROSS_SLOT.wireName(), 1)));
     }
 
     /** The manager replies to those in flight by their deadline. */

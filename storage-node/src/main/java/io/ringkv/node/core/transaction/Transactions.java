@@ -3,7 +3,6 @@ package io.ringkv.node.core.transaction;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Handshakes;
-import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
@@ -16,7 +15,7 @@ import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
-import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
@@ -48,16 +47,17 @@ public final class Transactions implements StatsSource {
             Rows rows,
             DurableEffects durableEffects,
             AccessTimes accessTimes,
-            DataRequests data,
+            RequestPath requests,
             OperationReplies replies,
             ClusterClock clock) {
         this.network = ports.network();
         this.handshakes = handshakes;
         this.replies = replies;
         this.durableWrites = new DurableWrites(durableEffects, peers);
-        this.locks = new SlotLocks(rows, data);
-        this.participant = new Participant(roles, rows, data, locks, durableWrites, accessTimes);
-        TransactionLog log = new TransactionLog(roles, rows, data, durableWrites);
+        this.locks = new SlotLocks(rows, requests);
+        this.participant =
+                new Participant(roles, rows, requests, locks, durableWrites, accessTimes);
+        TransactionLog log = new TransactionLog(roles, rows, requests.writes, durableWrites);
         this.outcomes = new OutcomeQueries(config, views, peers, locks, log);
         Participants participants = new Participants(config, views, peers, participant);
         this.manager = new TransactionManager(
@@ -65,21 +65,20 @@ public final class Transactions implements StatsSource {
                         config,
                         log,
                         participants,
-                        new RowFetcher(participants, data.writes().requestIds()),
+                        new RowFetcher(participants, requests.writes.requestIds),
                         ports.background(),
                         ports.memory(),
                         new Scripts(config.bounds(), ports.memory()),
-                        data.writes().messages(),
+                        requests.writes.messages,
                         clock),
                 views);
-        this.sender = new TransactionSender(config, views, peers, data, replies, manager);
+        this.sender = new TransactionSender(config, views, peers, requests, replies, manager);
         peers.listen(sender);
-        data.onCrossSlot(this::accept);
-        data.writes().multiKey().onLeftSlot(sender::add);
+        requests.onTransaction(this::accept, sender::add);
     }
 
     private void accept(Operation operation) {
-        if (operation.forwarded() && handshakes.inboundPeer(operation.connection()) != null) {
+        if (operation.isForwarded() && handshakes.inboundPeer(operation.connection()) != null) {
             manager.add(new Transaction(
                     operation.connection(),
                     operation,
@@ -143,8 +142,7 @@ public final class Transactions implements StatsSource {
     }
 
     private boolean isGone(long connection) {
-        InboundPeer peer = handshakes.inboundPeer(connection);
-        return connection != OperationReplies.LOCAL && (peer == null || peer.superseded());
+        return connection != OperationReplies.LOCAL && !handshakes.isCurrentPeer(connection);
     }
 
     /** Call this method after the turn's records are sent, stored and confirmed as far as possible. */

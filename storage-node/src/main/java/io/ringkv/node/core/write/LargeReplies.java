@@ -1,6 +1,7 @@
 package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -20,7 +21,10 @@ import java.util.Map;
  * request gets an error with a cursor, and is repeated with that cursor for each chunk.
  */
 public final class LargeReplies {
-    private static final long IDLE_NANOS_MAX = 10_000_000_000L;
+    private static final long IDLE_NANOS_MAX = 60_000_000_000L;
+
+    /** The limit once any request has lacked memory since the last chunk. */
+    private static final long IDLE_NANOS_IN_SHORTAGE = 10_000_000_000L;
 
     /** A client that reads chunks asks for the first one at once. Other clients never do. */
     private static final long UNREAD_NANOS_MAX = 2_000_000_000L;
@@ -34,6 +38,7 @@ public final class LargeReplies {
         final Args command;
         final Deque<byte[]> chunks;
         long usedAt;
+        long shortagesSeen;
         boolean isStarted;
 
         Stored(Args command, List<byte[]> chunks, long now) {
@@ -52,7 +57,10 @@ public final class LargeReplies {
 
     private final Reservation memory;
 
-    LargeReplies(MemoryAccount account) {
+    private final Journal journal;
+
+    LargeReplies(MemoryAccount account, Journal journal) {
+        this.journal = journal;
         this.memory = account.reservation(Purpose.COMMANDS);
     }
 
@@ -79,6 +87,7 @@ public final class LargeReplies {
         }
         replies.remove(cursor);
         reply.usedAt = now;
+        reply.shortagesSeen = memory.budget().shortages();
         reply.isStarted = true;
         Reply chunk = Reply.ok().withBlock(reply.chunks.remove());
         memory.release(chunk.blockBytes());
@@ -93,9 +102,25 @@ public final class LargeReplies {
 
     /** Drops the replies that are no longer being read. */
     public void tick(long now) {
-        replies.values()
-                .removeIf(reply ->
-                        now - reply.usedAt > (reply.isStarted ? IDLE_NANOS_MAX : UNREAD_NANOS_MAX));
+        replies.values().removeIf(reply -> isAbandoned(now, reply));
         memory.resize(replies.values().stream().mapToLong(Stored::bytes).sum());
+    }
+
+    private boolean isAbandoned(long now, Stored reply) {
+        long idleNanos = now - reply.usedAt;
+        if (!reply.isStarted) {
+            return idleNanos > UNREAD_NANOS_MAX;
+        }
+        boolean isAbandoned = idleNanos
+                > (memory.budget().shortages() == reply.shortagesSeen
+                        ? IDLE_NANOS_MAX
+                        : IDLE_NANOS_IN_SHORTAGE);
+        if (isAbandoned) {
+            journal.event("a client has not read the last " + (reply.bytes() >> 10)
+                    + " KiB of a reply to " + reply.command.name() + " for "
+                    + idleNanos / 1_000_000_000
+                    + " s; they are dropped, and its connection is closed when it reads on");
+        }
+        return isAbandoned;
     }
 }

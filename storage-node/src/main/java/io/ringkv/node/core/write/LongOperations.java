@@ -74,7 +74,7 @@ public final class LongOperations {
     private final Rows rows;
     private final DurableView views;
     private final OperationReplies replies;
-    private final Listener listener;
+    private final Committer committer;
     /** The locked slots, in the order in which they were locked. */
     private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
 
@@ -86,21 +86,22 @@ public final class LongOperations {
 
     private boolean stopping;
     private @Nullable MultiKeyWrites writes;
+    private @Nullable Listener listener;
 
-    public LongOperations(
+    LongOperations(
             NodePorts ports,
             NodeBounds bounds,
             Rows rows,
             DurableView views,
             OperationReplies replies,
-            Listener listener) {
+            Committer committer) {
         this.background = ports.background();
         this.account = ports.memory();
         this.bounds = bounds;
         this.rows = rows;
         this.views = views;
         this.replies = replies;
-        this.listener = listener;
+        this.committer = committer;
     }
 
     /** An operation that has locked its slot. Its attempt is delayed while too many others are running, or memory is short. */
@@ -231,7 +232,12 @@ public final class LongOperations {
     }
 
     /** Must be called once, before the first operation. */
-    public void writeWith(MultiKeyWrites multiKeyWrites) {
+    public void setListener(Listener newListener) {
+        listener = newListener;
+    }
+
+    /** Must be called once, before the first operation. */
+    void writeWith(MultiKeyWrites multiKeyWrites) {
         writes = multiKeyWrites;
     }
 
@@ -283,7 +289,7 @@ public final class LongOperations {
     private void finish(long now, SlotLock lock, MultiKeyEvaluator.@Nullable Decision decision) {
         release(lock);
         if (!isStillValid(lock)) {
-            listener.restart(now, lock.operation);
+            Objects.requireNonNull(listener).restart(now, lock.operation);
         } else if (decision == null) {
             replies.complete(lock.operation, timeoutError(lock));
         } else {
@@ -292,7 +298,7 @@ public final class LongOperations {
             Objects.requireNonNull(writes)
                     .writeIfPossible(now, lock.operation, lock.role, decision, alsoWritten);
         }
-        listener.slotUnlocked(now);
+        Objects.requireNonNull(listener).slotUnlocked(now);
     }
 
     private Reply timeoutError(SlotLock lock) {
@@ -331,11 +337,11 @@ public final class LongOperations {
         PageStaging staging = Objects.requireNonNull(lock.staging);
         if (staging.isDone() || !isStillValid(lock)) {
             finish(now, lock, staging.decision());
-        } else if (Objects.requireNonNull(writes).stage(lock.operation, lock.role, staging)) {
+        } else if (committer.stage(lock.operation, lock.role, staging)) {
             lock.position = SlotLogPosition.of(lock.role);
         } else {
             release(lock);
-            listener.slotUnlocked(now);
+            Objects.requireNonNull(listener).slotUnlocked(now);
         }
         startNext();
     }
@@ -353,7 +359,7 @@ public final class LongOperations {
             if (lock.hasTimedOut(now)) {
                 replies.complete(lock.operation, timeoutError(lock));
             } else {
-                listener.restart(now, lock.operation);
+                Objects.requireNonNull(listener).restart(now, lock.operation);
             }
         }
         startNext();
@@ -364,7 +370,7 @@ public final class LongOperations {
         List<SlotLock> killed = releaseIf(each ->
                 each.attempt != null && each.staging == null && each.operation.verb() != Verb.CALL);
         killed.forEach(lock -> replies.complete(lock.operation, KILLED));
-        listener.slotUnlocked(now);
+        Objects.requireNonNull(listener).slotUnlocked(now);
         return killed.size();
     }
 

@@ -39,7 +39,7 @@ public final class MultiKeyEvaluator {
             ErrorCode.TOO_LARGE,
             "only Redis commands can write this much to collections; nothing was written. Use CALL for every write");
 
-    private static final Reply LEFT_SLOT =
+    public static final Reply LEFT_SLOT =
             Reply.error(ErrorCode.CROSS_SLOT, "the operation needs another slot");
     private static final String MEMORY_FIELD = "memory-max";
     private static final int GARBAGE_LISTS_MAX = 1_024;

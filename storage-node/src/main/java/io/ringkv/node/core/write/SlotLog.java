@@ -2,8 +2,6 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.multikey.GarbageList;
 import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -15,20 +13,16 @@ import io.ringkv.node.core.slot.AppliedRecord;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
-import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.tree.PageId;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 
 /** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
-final class SlotLog {
+public final class SlotLog {
     /**
      * From this format on, records carry the length of the row that they replace, and drop acknowledged request ids.
      */
@@ -56,7 +50,7 @@ final class SlotLog {
 
     private final Rows rows;
     private final DurableView views;
-    private final Predicate<StoredRequestId> isAcknowledged;
+    private final RequestIds requestIds;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
@@ -70,15 +64,16 @@ final class SlotLog {
     SlotLog(Rows rows, DurableView views, RequestIds requestIds) {
         this.rows = rows;
         this.views = views;
-        this.isAcknowledged = requestIds::isAcknowledged;
+        this.requestIds = requestIds;
     }
 
-    /** @param newListener null to remove the listener */
-    void setListener(@Nullable AppendListener newListener) {
+    /** Sets the listener that is notified of each appended record; null removes it. */
+    public void setListener(@Nullable AppendListener newListener) {
         listener = newListener;
     }
 
-    void endTurn(DurableEffects durableEffects) {
+    /** This node's own replica counts toward the quorum once the turn's writes are durable (rule W2). */
+    public void endTurn(DurableEffects durableEffects) {
         if (!writtenThisTurn.isEmpty()) {
             List<LocalWrite> written = writtenThisTurn;
             writtenThisTurn = new ArrayList<>(written.size());
@@ -99,33 +94,26 @@ final class SlotLog {
         }
     }
 
-    void append(PrimaryRole role, Key key, ReplicatedRecord input) {
-        ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, input);
-        long sequence = record.row().sequence();
-        apply(role, key, record);
-        for (Follower follower : role.followers()) {
-            if (follower.receivesRecords()) {
-                follower.peer().stream(record, new WriteEntry(follower, sequence));
-            }
-        }
-        writtenThisTurn.add(new LocalWrite(role, sequence));
+    LogEntry newEntry(PrimaryRole role) {
+        return new LogEntry(role, requestIds, views.view().format() >= EXTENDED_RECORDS_FORMAT);
     }
 
     /**
-     * Appends the records of one operation. Only the last log position is counted as acknowledged, so that a majority
-     * never commits a part of the operation (rule G1).
+     * Appends an entry. Only its last log position is counted as acknowledged, so that a majority never commits a part of
+     * it (rule G1).
      */
-    void append(PrimaryRole role, List<ReplicatedRecord> input) {
-        List<ReplicatedRecord> records = new ArrayList<>(input.size());
-        int bytes = 0;
-        for (ReplicatedRecord original : input) {
-            Key key = new Key(original.slot(), original.key());
-            ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, original);
-            apply(role, key, record);
-            records.add(records.size() < input.size() - 1 ? record.joinedToNext() : record);
-            bytes += record.wireBytes();
-        }
+    void append(LogEntry entry) {
+        PrimaryRole role = entry.role();
+        List<ReplicatedRecord> records = entry.records();
         int last = records.size() - 1;
+        int bytes = 0;
+        for (int i = 0; i <= last; i++) {
+            Key key = entry.keyOf(i);
+            ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, records.get(i));
+            apply(role, key, record);
+            records.set(i, i < last ? record.joinedToNext() : record.withReplies(entry.replies()));
+            bytes += records.get(i).wireBytes();
+        }
         long sequence = records.get(last).row().sequence();
         for (Follower follower : role.followers()) {
             if (follower.receivesRecords()) {
@@ -140,62 +128,30 @@ final class SlotLog {
     }
 
     /** Appends changes of internal rows as one entry. */
-    void appendPages(PrimaryRole role, List<PageWrite> writes) {
-        List<ReplicatedRecord> records = new ArrayList<>(writes.size());
-        writes.forEach(write -> records.add(pageRecord(role, write)));
-        append(role, records);
+    public void appendPages(PrimaryRole role, List<PageWrite> writes) {
+        LogEntry entry = newEntry(role);
+        writes.forEach(entry::addPage);
+        append(entry);
     }
 
-    /** Gives the change the next position of the log. */
-    ReplicatedRecord pageRecord(PrimaryRole role, PageWrite write) {
-        Row before = write.before();
-        return new ReplicatedRecord(
-                role.slotNumber(),
-                role.term(),
-                before == null ? Version.NONE : before.version(),
-                before != null,
-                write.key().bytes(),
-                write.toRow(role.slotNumber(), new Version(role.term(), role.nextSequence())),
-                null,
-                replacedBytesField(before));
-    }
-
-    /**
-     * Appends a record that deletes or replaces a value. If that has pages, their garbage list follows in the same
-     * entry (rule C1).
-     */
-    void appendReplacing(
-            PrimaryRole role, Key key, ReplicatedRecord record, @Nullable Row replaced) {
-        if (replaced == null || !replaced.hasPages() || !role.rules().isEnabled(Rule.C1)) {
-            append(role, key, record);
-            return;
-        }
-        PageId id = new PageId(role.term(), record.row().sequence() - 1, 0);
-        PageWrite garbage =
-                PageWrite.ofGarbage(role.slotNumber(), id, GarbageList.ofHead(replaced));
-        append(role, List.of(record, pageRecord(role, garbage)));
-    }
-
-    void onNewGarbageList(BiConsumer<PrimaryRole, byte[]> action) {
+    /** Sets the action for each garbage list that is written, with the key of its row. */
+    public void onNewGarbageList(BiConsumer<PrimaryRole, byte[]> action) {
         onNewGarbageList = action;
     }
 
-    void onKeyChanged(AppendListener action) {
+    /** Sets the action for each key that is written or deleted. It must not write. */
+    public void onKeyChanged(AppendListener action) {
         onKeyChanged = action;
     }
 
-    long pagesWritten() {
+    /** Returns the number of pages that this process has written as a primary. */
+    public long pagesWritten() {
         return pagesWritten;
     }
 
     /** Whether every member of the cluster can store collections. */
     boolean acceptsCollections() {
         return views.view().format() >= Formats.COLLECTIONS;
-    }
-
-    /** Whether every member of the cluster takes part in cross-slot transactions. */
-    boolean acceptsIntents() {
-        return views.view().format() >= Formats.TRANSACTIONS;
     }
 
     private void apply(PrimaryRole role, Key key, ReplicatedRecord record) {
@@ -221,17 +177,10 @@ final class SlotLog {
         List<StoredRequestId> acknowledgedIds =
                 !role.hasStoredIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
                         ? List.of()
-                        : role.storedIds().takeAcknowledged(key, isAcknowledged);
+                        : role.storedIds().takeAcknowledged(key, requestIds::isAcknowledged);
         if (record.storedId() != null) {
             role.storedIds().add(key, record.storedId());
         }
         return acknowledgedIds.isEmpty() ? record : record.withDroppedIds(acknowledgedIds);
-    }
-
-    /** Returns the length of the replaced row for a record to carry, unless a member of format 1 could not read it. */
-    int replacedBytesField(@Nullable Row replaced) {
-        return replaced == null || views.view().format() < EXTENDED_RECORDS_FORMAT
-                ? ReplicatedRecord.UNKNOWN_LENGTH
-                : replaced.length();
     }
 }

@@ -2,6 +2,7 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Audience;
+import io.ringkv.node.core.multikey.Change;
 import io.ringkv.node.core.multikey.OperationMessages;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -119,6 +120,19 @@ public final class UncommittedMessages implements Audience {
         OperationMessages messages = new OperationMessages(this, role.slotNumber());
         messages.addEvent(eventClass, event, key.bytes());
         add(role, messages.all(), null);
+    }
+
+    /** Adds the notifications for the verb that was appended last. */
+    void addEvents(Operation write, PrimaryRole role, Change change, boolean isNewKey, long nowMs) {
+        if (keyEvents().isEmpty()) {
+            return;
+        }
+        OperationMessages events = new OperationMessages(this, write.slot());
+        if (isNewKey) {
+            events.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());
+        }
+        events.addEvents(write.request(), change, nowMs);
+        add(role, events.all(), null);
     }
 
     /** Adds the messages of the multi-key operation that was appended last, after those about expired and new keys. */

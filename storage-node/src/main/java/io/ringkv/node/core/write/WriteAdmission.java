@@ -1,6 +1,7 @@
 package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;
@@ -14,8 +15,15 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * Admission control for writes: rejects them when space or replicas are lacking. A rejection always comes before a
@@ -117,7 +125,7 @@ public final class WriteAdmission {
     }
 
     /** Refuses the operation if a replica of its slot has no space for more values. */
-    boolean refuseIfFull(Operation operation, PrimaryRole role) {
+    private boolean refuseIfFull(Operation operation, PrimaryRole role) {
         return diskFull || isOverLimit(role)
                 ? refuseAsFull(operation)
                 : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
@@ -155,8 +163,48 @@ public final class WriteAdmission {
                 && !refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
     }
 
+    /** Refuses an operation by its result: a command such as EXPIRE or GETEX may or may not need space. */
+    boolean refuseIfCannotStore(
+            Operation operation,
+            PrimaryRole role,
+            List<OperationRows.Written> written,
+            OperationRows result) {
+        boolean overwritesId = false;
+        boolean hasString = false;
+        boolean hasCollection = false;
+        for (OperationRows.Written each : written) {
+            overwritesId |= each.before() != null && each.before().requestId() != null;
+            hasString |= each.row().type() == ValueType.STRING;
+            hasCollection |= each.row().holdsCollection();
+        }
+        // Commands such as XREADGROUP are accepted by a full store, so that a queue can drain.
+        return hasString && refuseIfFull(operation, role)
+                || hasCollection && result.growth() > 0 && refuseIfReserveIsLow(operation)
+                || overwritesId
+                        && refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
+    }
+
+    /**
+     * Refuses a write of one row that would add a request id to a slot with too many. The id of a value that expires
+     * counts now, because there is no request to refuse when it gets a separate row.
+     */
+    boolean refuseIfIdsAccumulate(
+            Operation operation,
+            PrimaryRole role,
+            @Nullable RequestId id,
+            @Nullable StoredRequestId overwrittenId,
+            boolean expires) {
+        // A session that overwrites another session's unacknowledged ids did not cause the
+        // problem, and adds at most one id. It gets the higher limit.
+        boolean isSameSession =
+                id != null && overwrittenId != null && overwrittenId.id().isOfSession(id);
+        return (overwrittenId != null || id != null && expires)
+                && refuseIfTooManyIds(
+                        operation, role, bounds.slotRequestIdsMax() * (isSameSession ? 1 : 2));
+    }
+
     /** Refuses the operation if the slot already stores too many unacknowledged request ids. */
-    boolean refuseIfTooManyIds(Operation operation, PrimaryRole role, int idsMax) {
+    private boolean refuseIfTooManyIds(Operation operation, PrimaryRole role, int idsMax) {
         if (role.slot().requestIds() < idsMax) {
             return false;
         }

@@ -3,17 +3,13 @@ package io.ringkv.node.core.write;
 import io.ringkv.node.core.forward.RoutingOptions;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.RowKeyStore;
-import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.script.StoppedException;
 
@@ -29,17 +25,13 @@ public final class WriteGroups {
     /** A group ends once its replies and the new rows of its keys have this size. Its time slice bounds its pages. */
     static final int BYTES_MAX = 256 << 10;
 
-    private final Writes writes;
     private final MultiKeyWrites multiKey;
-    private final SlotLog slotLog;
-    private final ReadConfirmation reads;
+    private final Committer committer;
     private final AccessTimes accessTimes;
 
-    WriteGroups(Writes writes, SlotLog slotLog, ReadConfirmation reads, AccessTimes accessTimes) {
-        this.writes = writes;
-        this.multiKey = writes.multiKey();
-        this.slotLog = slotLog;
-        this.reads = reads;
+    WriteGroups(MultiKeyWrites multiKey, Committer committer, AccessTimes accessTimes) {
+        this.multiKey = multiKey;
+        this.committer = committer;
         this.accessTimes = accessTimes;
     }
 
@@ -65,10 +57,7 @@ public final class WriteGroups {
 
     /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */
     public int execute(long now, List<Operation> operations, PrimaryRole role) {
-        // Each command has its own notifications, which are derived from the rows that it replaces.
-        if (!writes.messages().keyEvents().isEmpty()
-                || !slotLog.acceptsCollections()
-                || !writes.admission().admitsAnyWrite(now, role)) {
+        if (!committer.admitsGroup(now, role)) {
             return 0;
         }
         OperationRows rows = multiKey.peek(now, role);
@@ -79,22 +68,8 @@ public final class WriteGroups {
                     : execute(now, operations.subList(0, replies.size()), role);
         }
 
-        writes.countExpirations(rows.expired().size());
         rows.keys().forEach(key -> accessTimes.recordAccess(now, key));
-        if (rows.count() == 0) {
-            for (int i = 0; i < replies.size(); i++) {
-                reads.add(operations.get(i), role, rows.highestSequenceRead(), replies.get(i));
-            }
-            return replies.size();
-        }
-        List<ReplicatedRecord> records = multiKey.records(role, rows, rows.written());
-        slotLog.append(role, records);
-        Version last = records.get(records.size() - 1).row().version();
-        for (int i = 0; i < replies.size(); i++) {
-            writes.awaitReplication(
-                    role,
-                    new PendingWrite(operations.get(i), last, last.sequence(), replies.get(i)));
-        }
+        committer.commitGroup(operations, role, rows, replies);
         return replies.size();
     }
 

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.ringkv.node.core.TestViews;
-import io.ringkv.node.core.cluster.ClusterClock;
-import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.request.OwnRequestIds;
 import io.ringkv.node.core.request.Traces;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -35,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** Scanning a slot for changes in steps, while the slot changes between them. */
 class ChangeScanTest {
@@ -53,8 +49,6 @@ class ChangeScanTest {
                     new ScriptedNetwork(),
                     new FrameReceiver(new ScriptedNetwork()),
                     new Traces(what -> {}),
-                    new OwnRequestIds(
-                            new ClusterClock(() -> 0), new SplittableRandom(1), NodeTiming.DEFAULT),
                     new MemoryBudget(1 << 20).openAccount()),
             Rules.ALL,
             busy -> {});

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.retry.BinaryReplies;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.ProtocolException;
-import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;
@@ -32,11 +32,11 @@ class FramesTest {
                 Reply.notFound(),
                 Reply.error(ErrorCode.NOT_PRIMARY, "ask another node").with("epoch", 9));
         ByteBuf frame = Unpooled.buffer();
-        replies.forEach(reply -> Frames.writeReply(7, reply, frame));
-        ReplyDecoder text = Frames.textDecoder();
+        replies.forEach(reply -> BinaryReplies.write(reply, frame));
+        BinaryReplies codec = new BinaryReplies();
         for (Reply reply : replies) {
-            assertThat(frame.readLong()).isEqualTo(7);
-            assertThat(Frames.readReply(frame, text)).isEqualTo(reply);
+
+            assertThat(codec.read(frame)).isEqualTo(reply);
         }
         assertThat(frame.isReadable()).isFalse();
     }

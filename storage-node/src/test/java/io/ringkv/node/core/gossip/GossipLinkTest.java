@@ -149,7 +149,10 @@ class GossipLinkTest {
 
     @Test
     void a_peer_with_a_malformed_reply_still_counts_as_alive() {
-        node.seconds(1.1);
+        int earlier = node.sentTo("n3", Verb.GOSSIP).size();
+        for (int i = 0; i < 22 && node.sentTo("n3", Verb.GOSSIP).size() == earlier; i++) {
+            node.seconds(0.05);
+        }
         for (String peer : List.of("n2", "n3")) {
             byte[] malformed = "n9 is well".getBytes(StandardCharsets.UTF_8);
             node.replies(peer, node.newestTo(peer, Verb.GOSSIP), Reply.ok().withBlock(malformed));

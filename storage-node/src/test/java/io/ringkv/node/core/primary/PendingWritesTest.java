@@ -18,7 +18,17 @@ class PendingWritesTest {
     private void add(Level level, long... sequences) {
         byte[] key = {'k'};
         Operation operation = new Operation(
-                1, 1, Request.of(Verb.PUT, key, key), 0, new Key(0, key), level, 0, 0, false);
+                1,
+                1,
+                Request.of(Verb.PUT, key, key),
+                0,
+                new Key(0, key),
+                level,
+                0,
+                0,
+                null,
+                null,
+                null);
         for (long sequence : sequences) {
             pending.add(
                     new PendingWrite(operation, new Version(1, sequence), sequence, Reply.ok()));

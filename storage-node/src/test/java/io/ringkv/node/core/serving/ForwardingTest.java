@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.node.core.ScriptedNode;
-import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -41,16 +40,17 @@ class ForwardingTest {
         return Request.builder(Verb.EVAL).argument(KEY).value(call.encode());
     }
 
-    /** Returns the replies that the client has once the connection to the primary has broken. */
     private static List<Reply> repliesAfterDisconnect(Request.Builder request) {
-        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
+        return repliesAfterDisconnect(Formats.NEWEST, request);
+    }
+
+    /** Returns the replies that the client has once the connection to the primary has broken. */
+    private static List<Reply> repliesAfterDisconnect(int format, Request.Builder request) {
+        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(format));
         node.client(request);
-        assertThat(node.sentTo(
-                        "n2",
-                        FrameSender.fits(request.build())
-                                ? Verb.FORWARD
-                                : request.build().verb()))
-                .hasSize(1);
+        assertThat(node.sentTo("n2", Verb.FORWARD).size()
+                        + node.sentTo("n2", request.build().verb()).size())
+                .isOne();
         node.disconnect(node.to("n2"));
         return node.clientReplies();
     }
@@ -72,10 +72,11 @@ class ForwardingTest {
     }
 
     @Test
-    void a_request_that_may_have_written_has_an_unknown_outcome() {
+    void a_write_waits_for_its_retry_unless_the_cluster_has_no_reply_cache_yet() {
         for (Request.Builder request :
                 List.of(put("a"), call("INCR"), batch(get(), put("a")), script())) {
-            assertThat(repliesAfterDisconnect(request))
+            assertThat(repliesAfterDisconnect(request)).isEmpty();
+            assertThat(repliesAfterDisconnect(Formats.REPLY_CACHE - 1, request))
                     .singleElement()
                     .matches(answer -> answer.isError(ErrorCode.TIMEOUT));
         }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * A client that lists all keys, page by page, and sometimes counts them. A page reads each key of its range, so the
@@ -49,6 +50,7 @@ public final class SimScanner implements RequestSender.Outcome {
     private String cursor = "";
     private long called;
     private boolean inFlight;
+    private IntSupplier moreKeys = () -> 0;
     private boolean isCounting;
 
     /** @param keys all keys that clients use */
@@ -78,6 +80,11 @@ public final class SimScanner implements RequestSender.Outcome {
         world.after(random.nextLong(PAUSE_NANOS_MAX), () -> scanUntil(end));
     }
 
+    /** Allows for the keys of a client that creates more during the run. */
+    public void expectMoreKeys(IntSupplier keysMax) {
+        moreKeys = keysMax;
+    }
+
     public boolean idle() {
         return !inFlight;
     }
@@ -90,7 +97,7 @@ public final class SimScanner implements RequestSender.Outcome {
     }
 
     private void checkCount(long found) {
-        if (found < 0 || found > keys.size() + OTHER_KEYS) {
+        if (found < 0 || found > keys.size() + OTHER_KEYS + moreKeys.getAsInt()) {
             throw new SafetyViolation("COUNT returned an impossible number: " + found + " keys");
         }
     }

@@ -52,6 +52,10 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
             case K4, X11 -> onThreeNodes(Fault.LEADER);
             // The reply to a committed transaction must be lost.
             case X9 -> overlapping(onThreeNodes(Fault.CONNECTION));
+            // The replies to a pipeline must be lost.
+            case R1, R3, R4, R5 -> overlapping(onThreeNodes(Fault.CONNECTION));
+            // The only replica that has a write must restart before the retry.
+            case R2 -> overlapping(overlapping(onThreeNodes(Fault.CRASH, Fault.CUT)));
             // A write would replace the lost value before anyone misses it.
             case F1 -> onThreeNodes(Fault.SPLIT).workload(mostlyReads());
             // The disk must lose a write that only one other replica has, while that one is down.

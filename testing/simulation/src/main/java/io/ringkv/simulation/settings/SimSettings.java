@@ -189,6 +189,11 @@ public record SimSettings(
         return hunted == null ? seed % 3 == 0 : hunted.name().startsWith("X");
     }
 
+    /** Whether a Redis client sends pipelines, and accepts no error without an excuse. */
+    public boolean usesPipelines() {
+        return hunted == null || hunted.name().startsWith("R");
+    }
+
     /** Returns the time of one sync of a disk. */
     public long syncNanos(SplittableRandom random) {
         return 200_000 + random.nextLong(cluster.syncNanosMax());

@@ -25,6 +25,7 @@ public final class SimHost {
     private final Deque<Consumer<Actor>> whilePaused = new ArrayDeque<>();
     private @Nullable Actor actor;
     private long generation;
+    private long boots;
     private boolean paused;
     private Consumer<Actor> turnObserver = current -> {};
     private Consumer<RefusedByCluster> refusalObserver = why -> {
@@ -90,6 +91,7 @@ public final class SimHost {
         actor = newActor;
         turnEndedAt = world.now();
         generation++;
+        boots++;
         long scheduledGeneration = generation;
         deliver(a -> a.start(clock()));
         scheduleTick(scheduledGeneration);
@@ -194,5 +196,10 @@ public final class SimHost {
      */
     public long generation() {
         return generation;
+    }
+
+    /** Returns how often a process has started on this host. */
+    public long boots() {
+        return boots;
     }
 }

@@ -28,6 +28,7 @@ public final class Vocabulary {
 
     private static final Set<Option> INTERNAL_OPTIONS = Set.of(
             Option.FORWARDED,
+            Option.ATTEMPT,
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,

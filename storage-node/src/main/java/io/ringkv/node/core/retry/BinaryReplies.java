@@ -1,0 +1,136 @@
+package io.ringkv.node.core.retry;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.protocol.Fields;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Status;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.codec.ReplyDecoder;
+import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The binary format of replies between nodes. The reply of a Redis command stays in RESP.
+ *
+ * <pre>
+ *   flags 1 | [version 16] | [last commit 16] | [acks] | [block]; with the flag TEXT, only a reply of the text protocol
+ * </pre>
+ *
+ * Every field without a width is a length of four bytes and that many bytes.
+ */
+public final class BinaryReplies {
+
+    /** Enough for the fields of a common reply. */
+    public static final int HEADER_BYTES = 128;
+
+    private static final String LAST_COMMIT = Option.LAST_COMMIT.wireName();
+
+    private static final int TEXT = 1;
+    private static final int VALUE = 2;
+    private static final int HAS_VERSION = 4;
+    private static final int HAS_ACKS = 8;
+    private static final int HAS_BLOCK = 16;
+    private static final int HAS_LAST_COMMIT = 32;
+
+    private static final Limits UNLIMITED = Limits.DEFAULT.withValueBytesMax(1 << 30);
+
+    private final ReplyDecoder text = new ReplyDecoder(UNLIMITED);
+    private final ByteBuf scratch = Unpooled.buffer();
+
+    byte[] encode(Reply reply) {
+        long blockBytes = reply.blockBytes();
+        ByteBuf out = blockBytes <= MemoryBudget.SMALL_BYTES
+                ? scratch.clear()
+                : Unpooled.buffer((int) blockBytes + HEADER_BYTES);
+        write(reply, out);
+        return ByteBufUtil.getBytes(out);
+    }
+
+    Reply decode(byte[] encoded) {
+        try {
+            return read(Unpooled.wrappedBuffer(encoded));
+        } catch (ProtocolException e) {
+            throw new InvariantViolation("a cached reply cannot be read: " + e.getMessage());
+        }
+    }
+
+    public static void write(Reply reply, ByteBuf out) {
+        Fields fields = reply.fields();
+        Version version = fields.version("v");
+        Version lastCommit = fields.version(LAST_COMMIT);
+        String acks = reply.field("acks");
+        byte[] block = reply.block();
+        boolean isValue = reply.status() == Status.VALUE;
+        boolean isCommon = (isValue || reply.isOk())
+                && reply.items().isEmpty()
+                && reply.text().isEmpty()
+                && fields.size()
+                        == (version == null ? 0 : 1)
+                                + (lastCommit == null ? 0 : 1)
+                                + (acks == null ? 0 : 1);
+        if (!isCommon) {
+            ReplyEncoder.encode(reply, out.writeByte(TEXT));
+            return;
+        }
+        out.writeByte((isValue ? VALUE : 0)
+                | (version == null ? 0 : HAS_VERSION)
+                | (lastCommit == null ? 0 : HAS_LAST_COMMIT)
+                | (acks == null ? 0 : HAS_ACKS)
+                | (block == null ? 0 : HAS_BLOCK));
+        writeIfPresent(version, out);
+        writeIfPresent(lastCommit, out);
+        if (acks != null) {
+            writeField(acks.getBytes(StandardCharsets.US_ASCII), out);
+        }
+        if (block != null) {
+            writeField(block, out);
+        }
+    }
+
+    public Reply read(ByteBuf in) throws ProtocolException {
+        int flags = in.readByte();
+        if (flags == TEXT) {
+            if (text.next(in) instanceof Reply reply) {
+                return reply;
+            }
+            throw new IllegalArgumentException("a forwarded reply is truncated");
+        }
+        Version version =
+                (flags & HAS_VERSION) == 0 ? null : new Version(in.readLong(), in.readLong());
+        Version lastCommit =
+                (flags & HAS_LAST_COMMIT) == 0 ? null : new Version(in.readLong(), in.readLong());
+        String acks = (flags & HAS_ACKS) == 0
+                ? null
+                : new String(readField(in), StandardCharsets.US_ASCII);
+        Reply reply = (flags & VALUE) != 0
+                ? Reply.value(readField(in))
+                : (flags & HAS_BLOCK) != 0 ? Reply.ok().withBlock(readField(in)) : Reply.ok();
+        reply = version == null ? reply : reply.with("v", version);
+        reply = lastCommit == null ? reply : reply.with(LAST_COMMIT, lastCommit);
+        return acks == null ? reply : reply.with("acks", acks);
+    }
+
+    private static void writeIfPresent(@Nullable Version version, ByteBuf out) {
+        if (version != null) {
+            out.writeLong(version.term()).writeLong(version.sequence());
+        }
+    }
+
+    public static void writeField(byte[] bytes, ByteBuf out) {
+        out.writeInt(bytes.length).writeBytes(bytes);
+    }
+
+    public static byte[] readField(ByteBuf in) {
+        return ByteBufUtil.getBytes(in.readSlice(in.readInt()));
+    }
+}

@@ -1,0 +1,103 @@
+package io.ringkv.node.core.serving;
+
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.read.ReadConfirmation;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.write.WritePath;
+import io.ringkv.protocol.view.Majority;
+
+import java.util.List;
+
+/** Executes the requests for the slots of which this node is the primary, and says when they must wait instead. */
+final class PrimaryExecutor {
+
+    private final Rows rows;
+    private final AccessTimes accessTimes;
+    private final DurableView views;
+    private final WritePath writes;
+    private final LocalReads localReads;
+    private final ReadConfirmation reads;
+    private final AttemptGate gate;
+    private boolean writesHeld;
+
+    PrimaryExecutor(
+            Rows rows,
+            AccessTimes accessTimes,
+            DurableView views,
+            WritePath writes,
+            LocalReads localReads,
+            ReadConfirmation reads,
+            AttemptGate gate) {
+        this.rows = rows;
+        this.accessTimes = accessTimes;
+        this.views = views;
+        this.writes = writes;
+        this.localReads = localReads;
+        this.reads = reads;
+        this.gate = gate;
+    }
+
+    void holdWrites(boolean isHeld) {
+        writesHeld = isHeld;
+    }
+
+    boolean writesHeld() {
+        return writesHeld;
+    }
+
+    boolean mustReturn(Operation operation, long term) {
+        return gate.mustReturn(operation, term);
+    }
+
+    boolean mustWait(long now, Operation operation, PrimaryRole role) {
+        return !role.serves()
+                || role.holdsRequests()
+                || AttemptGate.mustAwaitActiveTerm(operation, role)
+                || writes.isLocked(role)
+                || role.awaitsTransaction()
+                || operation.isWrite() && (writesHeld || awaitsReplicas(now, operation, role));
+    }
+
+    /** If replicas that are UP cannot be reached, a reconnect or a failover is near. A client that does not retry waits for it. */
+    private boolean awaitsReplicas(long now, Operation write, PrimaryRole role) {
+        return write.attempt() != null
+                && reads.unreachableReason(now, write.level(), role) != null
+                && (AttemptGate.isRetry(write)
+                        || Majority.of(role.assignment().voters(), views.view()::isUp));
+    }
+
+    void execute(long now, Operation operation, PrimaryRole role) {
+        if (gate.replyFromCache(operation, role)) {
+            return;
+        }
+        accessTimes.recordAccess(now, operation.key());
+        if (operation.isWrite()) {
+            rows.flushIfLarge();
+            writes.single.execute(now, operation, role);
+        } else {
+            localReads.readAsPrimary(now, operation, role);
+        }
+    }
+
+    /** Returns how many of the writes were executed together. */
+    int executeGroup(long now, List<Operation> group, PrimaryRole role) {
+        int end = 0;
+        while (end < group.size()
+                && !AttemptGate.isRetry(group.get(end))
+                && !mustReturn(group.get(end), role.term())) {
+            end++;
+        }
+        if (end < 2 || mustWait(now, group.get(0), role)) {
+            return 0;
+        }
+        rows.flushIfLarge();
+        return writes.groups.execute(now, group.subList(0, end), role);
+    }
+
+    void readChunk(long now, Operation operation) {
+        localReads.readChunk(now, operation);
+    }
+}

@@ -1,0 +1,207 @@
+package io.ringkv.node.core.serving;
+
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Handshakes;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.forward.FrameSender;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.pubsub.Broker;
+import io.ringkv.node.core.read.ReadConfirmation;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.OwnRequestIds;
+import io.ringkv.node.core.request.RequestNumbers;
+import io.ringkv.node.core.retry.Attempt;
+import io.ringkv.node.core.retry.ReplyCache;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.script.ScriptTable;
+import io.ringkv.node.core.scrub.ReadRepairQueue;
+import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.slot.StoreCapacity;
+import io.ringkv.node.core.write.WritePath;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Builds and wires the components that a data request passes, and gives them their events. ARCHITECTURE.md has a picture. */
+public final class RequestPath implements StatsSource {
+
+    public final DataRequests data;
+    public final ReadConfirmation reads;
+    public final WritePath writes;
+    public final ScriptTable scripts;
+    public final OwnRequestIds ownIds;
+    public final PendingIntents intents = new PendingIntents();
+
+    private final HeldSlots held = new HeldSlots();
+    private final ReplyCache cache;
+    private final RequestNumbers numbers;
+    private final AttemptGate gate;
+    private final Forwarder forwarder;
+    private final LocalReads localReads;
+    private final Redirects redirects;
+    private final RequestAdmission admission;
+
+    /** What this node has of the slots. */
+    public record Storage(
+            SlotTable slots,
+            RoleTable roles,
+            Rows rows,
+            StoreCapacity capacity,
+            AccessTimes accessTimes,
+            ReplyCache cache,
+            ReadRepairQueue readRepairQueue) {}
+
+    /** What it knows of the other nodes, and how it reaches them. */
+    public record Cluster(
+            DurableView views,
+            ClusterClock clock,
+            Peers peers,
+            Handshakes handshakes,
+            FrameSender frames,
+            Broker broker) {}
+
+    public RequestPath(
+            NodeConfig config,
+            NodePorts ports,
+            Storage storage,
+            Cluster cluster,
+            OperationReplies replies) {
+        DurableView views = cluster.views;
+        Peers peers = cluster.peers;
+        cache = storage.cache;
+        ownIds = new OwnRequestIds(cluster.clock, ports.random(), config.timing());
+        numbers = new RequestNumbers(ports.random(), peers, cache);
+        forwarder = new Forwarder(views, replies, cluster.frames, numbers, ownIds);
+        gate = new AttemptGate(config.rules(), cluster.handshakes, cache, replies);
+        reads = new ReadConfirmation(peers, replies, cache, config, views::epoch, held::restart);
+        writes = new WritePath(
+                config.bounds(),
+                ports,
+                storage.rows,
+                storage.capacity,
+                storage.accessTimes,
+                cache,
+                views,
+                cluster.clock,
+                cluster.broker,
+                reads,
+                replies);
+        scripts = new ScriptTable(peers, writes.scripts, ports, config.bounds());
+        redirects = new Redirects(config, views, replies);
+        admission = new RequestAdmission(config, views, replies, scripts, redirects);
+        localReads = new LocalReads(
+                config,
+                storage.rows,
+                writes,
+                reads,
+                replies,
+                storage.readRepairQueue,
+                cluster.clock);
+        data = new DataRequests(
+                config.id(),
+                storage,
+                cluster,
+                admission,
+                held,
+                forwarder,
+                new PrimaryExecutor(
+                        storage.rows, storage.accessTimes, views, writes, localReads, reads, gate),
+                new ReplicaReads(
+                        config, storage.slots, localReads, views, peers, replies, held::restart),
+                redirects,
+                new WaitTimeouts(views, storage.roles, writes.longOperations, reads, replies));
+        writes.longOperations.setListener(data);
+        peers.listen(numbers);
+    }
+
+    /**
+     * Sets the receivers of cross-slot transactions.
+     *
+     * @param leftSlot takes those that turn out to be one on their primary, unless their client's node retries them
+     */
+    public void onTransaction(
+            Consumer<Operation> crossSlot, BiConsumer<Operation, PrimaryRole> leftSlot) {
+        data.onCrossSlot(crossSlot);
+        writes.multiKey.onLeftSlot((operation, role) -> {
+            Attempt attempt = operation.attempt();
+            if (attempt == null) {
+                leftSlot.accept(operation, role);
+            } else {
+                gate.returnAsTransaction(operation, attempt);
+            }
+        });
+    }
+
+    /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
+    public @Nullable Reply formatError(Request request) {
+        return admission.formatError(request);
+    }
+
+    /** Rejects every request from now on, without executing it, because this node is about to stop. */
+    public void stopAdmitting() {
+        admission.stop();
+        writes.longOperations.releaseAll().forEach(redirects::refuseWhileStopping);
+    }
+
+    /** Returns the number of requests that this node has executed as a primary since the process started. */
+    public long served() {
+        return localReads.count() + writes.committer.count();
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        return held.addStats(stats.withItem(StatsSource.count("writes", writes.committer.count()))
+                .withItem(StatsSource.count("reads", localReads.count()))
+                .withItem(StatsSource.count("hits", localReads.hits()))
+                .withItem(StatsSource.count("misses", localReads.misses()))
+                .withItem(StatsSource.count("forwarded", forwarder.remoteCount())));
+    }
+
+    /** Restarts the reads whose term has ended, ahead of all later requests. */
+    public void viewAdopted(long now) {
+        reads.viewAdopted();
+        writes.longOperations.checkPending(now);
+        held.requeueRestarted(now);
+        data.viewAdopted(now);
+    }
+
+    /** Fails the reads and waiting requests that have timed out. */
+    public void tick(long now) {
+        reads.expire(now);
+        writes.tick(now);
+        gate.tick();
+        cache.tick(now);
+        data.retryWaiting(now);
+    }
+
+    public boolean hasPendingWork() {
+        return forwarder.hasReleasedSlots() || writes.longOperations.hasPendingWork();
+    }
+
+    /** Routes the requests that are ready. Call it before the turn's records are sent. */
+    public void beginTurnEnd(long now) {
+        data.routeArrivals(now);
+        if (forwarder.hasReleasedSlots()) {
+            data.retryWaiting(now);
+        }
+    }
+
+    /** Ends the turn. Reads that could not be confirmed wait for the next retry. */
+    public void endTurn(long now) {
+        reads.endTurn(now);
+        held.requeueRestarted(now);
+        numbers.endTurn(now);
+        cache.shrink();
+    }
+}

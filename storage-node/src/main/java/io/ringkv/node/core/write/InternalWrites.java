@@ -1,0 +1,113 @@
+package io.ringkv.node.core.write;
+
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.slot.SlotWatermarks;
+import io.ringkv.node.core.slot.WatermarkCleanup;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.RequestResult;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+/** Appends the changes that no client of this primary waits for: its own maintenance, and the steps of cross-slot transactions. */
+public final class InternalWrites {
+
+    private static final Key NO_KEY = new Key(0, new byte[0]);
+
+    private final Rows rows;
+    private final SlotLog log;
+    private final UncommittedMessages messages;
+    private final ClusterClock clock;
+    private long expirations;
+
+    InternalWrites(Rows rows, SlotLog log, UncommittedMessages messages, ClusterClock clock) {
+        this.rows = rows;
+        this.log = log;
+        this.messages = messages;
+        this.clock = clock;
+    }
+
+    /** Returns the row, or its tombstone if it has expired. It is then deleted first, so that every later primary agrees (rule D3). */
+    public @Nullable Row expireIfDue(long now, PrimaryRole role, Key key, @Nullable Row row) {
+        return row != null && row.expiryMs() != Row.NEVER && row.expiryMs() <= clock.millis(now)
+                ? expire(role, key, row)
+                : row;
+    }
+
+    /** Deletes a value that has expired. */
+    public Row expire(PrimaryRole role, Key key, Row expired) {
+        expirations++;
+        Row tombstone = delete(role, key, expired);
+        messages.addEvent(role, KeyEvents.EXPIRED, "expired", key);
+        return tombstone;
+    }
+
+    /** Deletes a value to free space. */
+    public void evict(PrimaryRole role, Key key, Row value) {
+        delete(role, key, value);
+        messages.addEvent(role, KeyEvents.EVICTED, "evicted", key);
+    }
+
+    public Row delete(PrimaryRole role, Key key, Row value) {
+        LogEntry entry = log.newEntry(role);
+        Row tombstone = Row.tombstone(role.slotNumber(), key.bytes(), entry.nextVersion(), null);
+        entry.addReplacing(key, value, tombstone);
+        log.append(entry);
+        return tombstone;
+    }
+
+    void countExpirations(int more) {
+        expirations += more;
+    }
+
+    /** Returns the number of values that this process deleted because they had expired. */
+    public long expirations() {
+        return expirations;
+    }
+
+    /** Raises one of the slot's watermarks: its session floor or its purged version. */
+    public void raiseWatermark(PrimaryRole role, SlotWatermarks watermarks) {
+        int slot = role.slotNumber();
+        boolean isFloor = watermarks.floorMs() != role.slot().watermarks().floorMs();
+        role.storedIds().dropBelow(watermarks.floorMs());
+        if (!isFloor && !role.rules().isEnabled(Rule.D2)) {
+            WatermarkCleanup.raise(rows, role.slot(), watermarks);
+            return;
+        }
+        LogEntry entry = log.newEntry(role);
+        Row row = isFloor
+                ? Row.floor(slot, NO_KEY.bytes(), entry.nextVersion(), watermarks.floorMs())
+                : Row.purge(slot, NO_KEY.bytes(), entry.nextVersion(), watermarks.purged());
+        entry.addRow(NO_KEY, null, row);
+        log.append(entry);
+    }
+
+    /** Appends changes that were decided on another node. They must change at least one row. */
+    public void write(PrimaryRole role, SlotChanges changes) {
+        int slot = role.slotNumber();
+        LogEntry entry = log.newEntry(role);
+        changes.rows().forEach((key, row) -> {
+            Row previous = rows.findReplaced(slot, key);
+            if (previous != null || !isDeletedPage(key, row)) {
+                entry.addRow(
+                        key, previous, row.withVersion(slot, key.bytes(), entry.nextVersion()));
+            }
+        });
+        for (SlotChanges.StoredResult result : changes.results()) {
+            entry.addResult(result.key(), result.id(), RequestResult.REPLIED, result.reply());
+        }
+        changes.results().forEach(result -> entry.releaseAcknowledgedIds());
+        log.append(entry);
+        messages.add(role, changes.messages(), null);
+    }
+
+    /** One transaction of a batch may delete a page that an earlier one has created. */
+    private static boolean isDeletedPage(Key key, Row row) {
+        return row.isTombstone() && PageKeys.isReserved(key.bytes());
+    }
+}

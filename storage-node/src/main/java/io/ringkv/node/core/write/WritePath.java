@@ -1,0 +1,94 @@
+package io.ringkv.node.core.write;
+
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.pubsub.Broker;
+import io.ringkv.node.core.read.ReadConfirmation;
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.RequestIds;
+import io.ringkv.node.core.retry.ReplyCache;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.script.Scripts;
+import io.ringkv.node.core.slot.StoreCapacity;
+
+/** Builds the components through which a primary writes: the evaluators, the committer, and the log below it. */
+public final class WritePath {
+
+    public final RequestIds requestIds;
+    public final WriteAdmission admission;
+    public final UncommittedMessages messages;
+    public final SlotLog log;
+    public final InternalWrites internal;
+    public final Committer committer;
+    public final Scripts scripts;
+    public final LargeReplies largeReplies;
+    public final LongOperations longOperations;
+    public final MultiKeyWrites multiKey;
+    public final WriteGroups groups;
+    public final Writes single;
+
+    public WritePath(
+            NodeBounds bounds,
+            NodePorts ports,
+            Rows rows,
+            StoreCapacity capacity,
+            AccessTimes accessTimes,
+            ReplyCache replyCache,
+            DurableView views,
+            ClusterClock clock,
+            Broker broker,
+            ReadConfirmation reads,
+            OperationReplies replies) {
+        requestIds = new RequestIds(rows, clock);
+        admission = new WriteAdmission(
+                rows, capacity, reads, replies, bounds, ports.memory().budget());
+        messages = new UncommittedMessages(broker, replies, ports.memory());
+        log = new SlotLog(rows, views, requestIds);
+        internal = new InternalWrites(rows, log, messages, clock);
+        committer = new Committer(
+                log, admission, requestIds, replyCache, messages, internal, reads, replies);
+        scripts = new Scripts(bounds, ports.memory());
+        largeReplies = new LargeReplies(ports.memory(), ports.journal());
+        longOperations = new LongOperations(ports, bounds, rows, views, replies, committer);
+        multiKey = new MultiKeyWrites(
+                rows,
+                committer,
+                messages,
+                views,
+                replies,
+                clock,
+                bounds,
+                largeReplies,
+                scripts,
+                longOperations,
+                accessTimes);
+        longOperations.writeWith(multiKey);
+        groups = new WriteGroups(multiKey, committer, accessTimes);
+        single = new Writes(
+                rows,
+                committer,
+                internal,
+                multiKey,
+                replies,
+                clock,
+                bounds.limits().valueBytesMax());
+    }
+
+    /**
+     * Whether a long-running operation or a cross-slot transaction has locked the slot. Nothing else is written to the slot
+     * meanwhile, because the operation would have to restart.
+     */
+    public boolean isLocked(PrimaryRole role) {
+        return role.isInTransaction() || longOperations.isLocked(role.slotNumber());
+    }
+
+    public void tick(long now) {
+        scripts.shrinkCache();
+        largeReplies.tick(now);
+        longOperations.checkPending(now);
+    }
+}

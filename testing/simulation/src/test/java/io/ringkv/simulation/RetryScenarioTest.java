@@ -1,0 +1,114 @@
+package io.ringkv.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.memory.Purpose;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+
+/** What the clients of a surviving node see of a failover, and the order of jobs and their data. */
+class RetryScenarioTest {
+
+    private static final String KEY = RuleFixture.KEY;
+
+    private final RuleFixture fixture = new RuleFixture(Script.fewSlots(Rules.ALL));
+    private final Script script = fixture.script;
+
+    private void awaitReplies(RedisClient client, int count) {
+        script.waitFor("the replies", () -> client.received().size() >= count);
+    }
+
+    @Test
+    void a_large_reply_survives_its_primary() {
+        String job = "j".repeat(200_000);
+        script.redis(fixture.primary, "RPUSH " + KEY, job, "next");
+        script.seconds(0.1);
+        script.cutOneWay(fixture.primary, fixture.third);
+        RedisClient client = script.redis(fixture.third).send("LPOP " + KEY).send("LLEN " + KEY);
+        script.seconds(0.3);
+        MessagingSchedules.failOver(fixture);
+        awaitReplies(client, 2);
+        assertThat(client.received()).containsExactly(job, "1");
+    }
+
+    @Test
+    void a_new_primary_that_missed_a_write_fetches_its_reply_too() {
+        script.cutOneWay(fixture.primary, fixture.successor);
+        RedisClient client =
+                script.redis(fixture.successor).send("INCR " + KEY).send("INCR " + KEY);
+        script.seconds(0.3);
+        MessagingSchedules.failOver(fixture);
+        awaitReplies(client, 2);
+        assertThat(client.received()).containsExactly("1", "2");
+    }
+
+    @Test
+    void a_deposed_primary_retries_the_writes_of_its_own_clients() {
+        script.cut(fixture.primary, fixture.cluster().coordinators().first());
+        script.seconds(1);
+        fixture.cutOffFromNodes(fixture.primary);
+        RedisClient client = script.redis(fixture.primary).send("GET " + KEY).send("INCR " + KEY);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
+        script.heal();
+        awaitReplies(client, 2);
+        assertThat(client.received()).containsExactly("nil", "1");
+    }
+
+    @Test
+    void a_replica_that_has_returned_within_the_term_knows_the_outcome() {
+        fixture.cluster().kill(fixture.successor);
+        fixture.cluster().startNode(fixture.successor, StoreHealth.INTACT);
+        script.seconds(5);
+        script.cutOneWay(fixture.third, fixture.primary);
+        script.cutOneWay(fixture.primary, fixture.third);
+        script.redis(fixture.primary, "INCR " + KEY);
+        RedisClient client = script.redis(fixture.third).send("INCR " + KEY);
+        script.seconds(0.3);
+        MessagingSchedules.failOver(fixture);
+        awaitReplies(client, 1);
+        assertThat(client.received()).containsExactly("2");
+    }
+
+    @Test
+    void every_node_releases_the_replies_that_have_arrived() {
+        script.redis(fixture.third, "INCR " + KEY);
+        script.redis(fixture.third, "GET " + KEY);
+        script.seconds(1);
+        assertThat(fixture.cluster().nodes())
+                .allMatch(node -> fixture.cluster().memory(node).used(Purpose.REPLY_CACHE) == 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"RPUSH # job", "XADD # 1-1 job 1", "EVAL redis.call('rpush',KEYS[1],1) 1 #"})
+    void a_job_waits_for_its_data_while_later_writes_go_ahead(String push) {
+        List<String> local = script.keys("local")
+                .filter(key -> script.primaryOf(key).equals(fixture.third))
+                .limit(2)
+                .toList();
+        String queue = local.get(0);
+        // The first run of a script pauses its pipeline.
+        RedisClient producer =
+                script.redis(fixture.third).send(push.replace("#", queue)).send("DEL " + queue);
+        awaitReplies(producer, 2);
+        script.cutOneWay(fixture.third, fixture.primary);
+
+        producer.send("SET " + KEY + " data")
+                .send(push.replace("#", queue))
+                .send("EXISTS " + queue)
+                .send("SET " + local.get(1) + " later");
+        script.seconds(0.3);
+        assertThat(script.redis(fixture.third, "EXISTS " + queue)).isEqualTo("0");
+        assertThat(script.redis(fixture.third, "GET " + local.get(1))).isEqualTo("later");
+
+        script.heal();
+        awaitReplies(producer, 6);
+        assertThat(producer.received()).endsWith("1", "OK");
+    }
+}
