@@ -35,6 +35,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "cluster",
                             "coordinator",
                             "gossip",
+                            "retry",
                             "replica",
                             "forward",
                             "request",

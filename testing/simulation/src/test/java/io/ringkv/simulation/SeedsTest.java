@@ -42,12 +42,12 @@ class SeedsTest {
 
     /**
      * Seeds cut the power only where every write is synced, and there X4 changes nothing. X1 and X2 need a lock that is
-     * lost between two steps of one batch, and G3 needs three faults in one order, the last within a slot transfer. Both
-     * are too rare.
+     * lost between two steps of one batch, and G3 needs three faults in one order, the last within a slot transfer. R2
+     * and R5 need two faults within one request. All are too rare.
      */
     @ParameterizedTest
     @EnumSource(
-            names = {"G3", "X1", "X2", "X4"},
+            names = {"G3", "R2", "R5", "X1", "X2", "X4"},
             mode = EnumSource.Mode.EXCLUDE)
     @Tag("long")
     void random_seeds_find_a_violation_for_each_disabled_rule(Rule rule) {

@@ -29,6 +29,9 @@ public final class StoredReply {
     /** Limited, because a slot keeps such replies until their sessions expire. */
     public static final int BYTES_MAX = 64 << 10;
 
+    /** A node acknowledges its ids with its next write to their slot, so their replies are not kept for long. */
+    public static final int NODE_BYTES_MAX = 1 << 20;
+
     public static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the reply is longer than the " + (BYTES_MAX >> 10)
@@ -42,7 +45,8 @@ public final class StoredReply {
         byte[] encoded = encode(request, reply);
         // The node of a blocked client acknowledges each id with its next pop, so those replies are
         // not kept for long.
-        if (encoded.length <= BYTES_MAX || request.has(Option.WAITER)) {
+        if (encoded.length <= (request.has(Option.ID_OF_NODE) ? NODE_BYTES_MAX : BYTES_MAX)
+                || request.has(Option.WAITER)) {
             return encoded;
         }
         return request.has(Option.ID_OF_NODE) ? encode(request, ReplyCache.NOT_KEPT) : null;

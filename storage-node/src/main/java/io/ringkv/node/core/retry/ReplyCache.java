@@ -32,7 +32,7 @@ import java.util.Objects;
 public final class ReplyCache {
 
     /** The most replies in one entry of a log, or in one update. */
-    private static final int MESSAGE_BYTES_MAX = 32 << 20;
+    public static final int MESSAGE_BYTES_MAX = 32 << 20;
 
     /** Twice the longest timeout of a request. */
     private static final long SESSION_NANOS = 120_000_000_000L;

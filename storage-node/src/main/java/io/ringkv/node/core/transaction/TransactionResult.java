@@ -76,6 +76,7 @@ final class TransactionResult {
         }
         keepRows(evaluated.isOk() ? run : expiriesAlone(newRun.get()));
         if (id != null && stored != null) {
+            bytes += stored.length;
             slots.get(transaction.firstSlot)
                     .changes
                     .results()

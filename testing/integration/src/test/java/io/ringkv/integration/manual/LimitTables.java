@@ -101,7 +101,9 @@ final class LimitTables {
         table.row(
                 "Reply of `KEYS`",
                 size(constant("node.core.scan.ScatterGatherScan", "LIST_BYTES_MAX")));
-        table.row("Reply that is stored for a retry", size(StoredReply.BYTES_MAX));
+        table.row("Reply that is kept for a retry", size(ReplyCache.MESSAGE_BYTES_MAX));
+        table.row("The same for a cross-slot transaction", size(StoredReply.NODE_BYTES_MAX));
+        table.row("The same for a client's own request id", size(StoredReply.BYTES_MAX));
         table.row("Line of the text protocol", size(Limits.DEFAULT.lineBytesMax()));
         table.row("Default request timeout", seconds(NodeTiming.DEFAULT.requestTimeoutNanos()));
         table.row(
