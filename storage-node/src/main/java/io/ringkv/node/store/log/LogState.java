@@ -27,7 +27,7 @@ final class LogState {
 
     LogState(PageMemory memory, Segments segments, long seed) {
         this.index = new SlotIndex(memory, seed);
-        this.orders = new SlotOrders(memory, index);
+        this.orders = new SlotOrders(memory, index, this::keyList);
         this.segments = segments;
         this.key = new KeyRef(seed);
         this.prefetch = new Prefetch(index, slotRows, seed);

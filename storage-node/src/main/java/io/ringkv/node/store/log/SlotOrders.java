@@ -1,16 +1,19 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
+import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.RowLocation;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * Sorted key indexes for large slots. A scan sorts the keys of a small slot on demand. But a hash tag can bring any
@@ -30,8 +33,11 @@ final class SlotOrders {
      */
     static final int MEDIUM_ORDERS_MAX = 256;
 
+    private static final int DATA = Records.number(RowSpace.DATA);
+
     private final PageMemory memory;
     private final SlotIndex index;
+    private final IntFunction<OrderedKeys> keyLists;
     private final OrderedKeys[][] orders = new OrderedKeys[Slots.ALL][];
     private final List<Watcher> cursors = new ArrayList<>();
     private int builtCount;
@@ -43,7 +49,9 @@ final class SlotOrders {
         void changed(KeyRef key, long old);
     }
 
-    SlotOrders(PageMemory memory, SlotIndex index) {
+    /** @param keyLists the key list of each database */
+    SlotOrders(PageMemory memory, SlotIndex index, IntFunction<OrderedKeys> keyLists) {
+        this.keyLists = keyLists;
         this.memory = memory;
         this.index = index;
     }
@@ -102,17 +110,26 @@ final class SlotOrders {
         }
     }
 
+    /** A slot that is a whole database starts from its key list, which lacks only tombstones and pages. */
     private void build(int slot) {
+        int database = Slots.databaseOf(slot);
         OrderedKeys[] spaces = new OrderedKeys[SlotIndex.SPACES];
         for (int space = 0; space < SlotIndex.SPACES; space++) {
-            spaces[space] = new OrderedKeys(memory);
+            spaces[space] = database > 0 && space == DATA
+                    ? keyLists.apply(database).copy()
+                    : new OrderedKeys(memory);
         }
         orders[slot] = spaces;
         builtCount++;
         index.forEach(slot, (page, i) -> {
-            if (page.location(i) != RowLocation.NONE) {
+            boolean isCopied = database > 0 && page.listed(i);
+            boolean hasRow = page.location(i) != RowLocation.NONE;
+            if (hasRow && !isCopied) {
                 byte[] key = page.key(i);
                 spaces[page.space(i)].add(slot, key, 0, key.length);
+            } else if (isCopied && !hasRow) {
+                byte[] key = page.key(i);
+                spaces[DATA].remove(key, 0, key.length);
             }
         });
     }

@@ -24,6 +24,9 @@ final class SmallSlotCursor implements RowCursor {
         this.scans = scans;
         this.space = space;
         this.slot = slot;
+        if (!scans.index().mayHave(space)) {
+            return;
+        }
         scans.index().forEach(slot, (page, i) -> {
             if (page.space(i) == space && page.location(i) != RowLocation.NONE) {
                 byte[] key = page.key(i);

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 class LogStoreTest extends KeyValueStoreContract {
@@ -76,6 +77,18 @@ class LogStoreTest extends KeyValueStoreContract {
                 store.write(batch);
             }
         }
+    }
+
+    @Test
+    void a_reopened_database_orders_its_rows_whether_they_are_listed_or_not() {
+        int slot = Slots.ofDatabase(1);
+        change(store, 0, 2, 6_000, (batch, key) -> batch.put(RowSpace.DATA, slot, key, key));
+        change(store, 0, 3, 6_000, (batch, key) -> batch.addToKeyList(slot, key));
+        List<String> rows = scan(store, slot);
+        reopen();
+        assertThat(scan(store, slot)).hasSize(3_000).isEqualTo(rows);
+        change(store, 0, 3, 6_000, (batch, key) -> batch.removeFromKeyList(slot, key));
+        assertThat(scan(store, slot)).isEqualTo(rows);
     }
 
     private interface Change {

@@ -3,6 +3,7 @@ package io.ringkv.node.store.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.store.log.index.KeyRef;
+import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
 import io.ringkv.node.store.log.segment.RowLocation;
@@ -14,7 +15,8 @@ import java.nio.charset.StandardCharsets;
 class SlotOrdersTest {
     private final PageMemory memory = new PageMemory();
     private final SlotIndex index = new SlotIndex(memory, 1);
-    private final SlotOrders orders = new SlotOrders(memory, index);
+    private final SlotOrders orders =
+            new SlotOrders(memory, index, database -> new OrderedKeys(memory));
 
     private void fill(int slot, int keys) {
         KeyRef key = new KeyRef(1);

@@ -119,6 +119,17 @@ public final class OrderedKeys {
         leaves.put(leaves.isEmpty() ? LOWEST : first, -1 - number);
     }
 
+    /** Returns a copy, which is far cheaper than sorting the same keys again. */
+    public OrderedKeys copy() {
+        OrderedKeys copy = new OrderedKeys(memory);
+        for (var entry = loaded(leaves.firstEntry()); entry != null; entry = after(entry)) {
+            int page = newLeaf();
+            appendTo(page, entry.getValue(), 0, Integer.MAX_VALUE);
+            copy.leaves.put(entry.getKey(), page);
+        }
+        return copy;
+    }
+
     /** Adds the keys of a saved leaf that overlaps earlier leaves. */
     public void addAll(KeyLeaf saved) {
         for (int i = 0; i < saved.count(); i++) {
