@@ -34,6 +34,9 @@ public final class Formats {
     /** The first format whose nodes run the commands of a coordinator's console. */
     public static final int CONSOLE = 3;
 
+    /** The first format whose incremental slot transfers may delete keys, and span several terms. */
+    public static final int LOG_TAILS = 4;
+
     /** The first format whose members can read ACL rules that name databases. */
     public static final int DATABASE_RULES = 4;
 

@@ -19,7 +19,8 @@ public enum Purpose {
     CHANGE_FEEDS(2, "change feeds"),
     SCRIPTS(1, "cached scripts"),
     REPLICATION(4, "replication"),
-    ROW_CACHE(3, "cached rows");
+    ROW_CACHE(3, "cached rows"),
+    LOG_TAIL(1, "recently changed keys");
 
     private final int eighths;
     private final String description;

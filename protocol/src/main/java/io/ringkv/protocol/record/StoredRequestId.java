@@ -39,6 +39,11 @@ public record StoredRequestId(
         return rowKey;
     }
 
+    /** Returns a key that sorts before the rows of all ids of this key, and after those of the previous key. */
+    public static byte[] lowerBoundOf(byte[] key) {
+        return withEscaped(key, 0);
+    }
+
     /** Returns a key that sorts after the rows of all ids of this key, and before those of the next key. */
     public static byte[] upperBoundOf(byte[] key) {
         byte[] upperBound = withEscaped(key, 1);

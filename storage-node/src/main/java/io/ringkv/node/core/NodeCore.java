@@ -247,6 +247,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.gossip.tick(now);
         parts.moveThrottle.tick(now, parts.data.served());
         parts.catchUp.queryFollowers(now);
+        parts.logTail.shrink();
         parts.primaryRoles.expire(now);
         parts.data.expire(now);
         parts.transactions.tick(now);

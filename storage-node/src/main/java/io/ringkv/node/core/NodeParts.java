@@ -51,9 +51,11 @@ import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.scrub.Repair;
 import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.slot.LogTail;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.transaction.Transactions;
+import io.ringkv.node.core.transfer.Differences;
 import io.ringkv.node.core.transfer.MoveThrottle;
 import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.TransferInstaller;
@@ -85,6 +87,7 @@ final class NodeParts {
     final DurableEffects durableEffects;
     final PrimaryRoles primaryRoles;
     final CatchUp catchUp;
+    final LogTail logTail;
     final StagedTransfers stagedTransfers;
     final TransferInstaller transferInstaller;
     final MoveThrottle moveThrottle;
@@ -172,7 +175,11 @@ final class NodeParts {
         transferInstaller = new TransferInstaller(
                 slots, rows, writer, stagedTransfers, config.bounds().transferChunkBytes());
         moveThrottle = new MoveThrottle(ports.random());
-        catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle, views);
+        logTail = new LogTail(config.bounds().logTailBytes(), memory);
+        slots.useTail(logTail);
+        Differences differences =
+                new Differences(logTail, memory, () -> views.view().format());
+        catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle, views, differences);
         primaryRoles = new PrimaryRoles(
                 config,
                 slots,
@@ -214,7 +221,8 @@ final class NodeParts {
         RowDigests rowDigests = new RowDigests(slots, rows, fence, views, network);
         reports = new ReplicaReports(
                 slots, fence, leases, views, rowDigests, durableEffects, capacity, ports);
-        chunkRequests = new ChunkRequests(slots, writer, catchUp.reader(), fence, network);
+        chunkRequests =
+                new ChunkRequests(slots, writer, catchUp.reader(), differences, fence, network);
         repair = new Repair(roleTable, rows, catchUp, readRepairQueue, ports, config.timing());
         handshakes = new Handshakes(
                 config,

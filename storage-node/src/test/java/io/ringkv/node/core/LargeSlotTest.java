@@ -11,10 +11,14 @@ import io.ringkv.node.core.rows.RowDeleter;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
 import io.ringkv.node.core.slot.LaggingSlots;
+import io.ringkv.node.core.slot.LogTail;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotScan;
 import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.transfer.ChangedKeys;
 import io.ringkv.node.core.transfer.ChunkReader;
+import io.ringkv.node.core.transfer.CommonPosition;
+import io.ringkv.node.core.transfer.Differences;
 import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.SyncedRange;
 import io.ringkv.node.core.transfer.TransferChunk;
@@ -26,6 +30,10 @@ import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -37,12 +45,15 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** No event loop turn reads more than a few chunks' worth of rows, however large the slot is, or keeps a cursor open over writes. */
 class LargeSlotTest {
@@ -181,12 +192,23 @@ class LargeSlotTest {
 
     /** Stages a whole transfer, with a write after each chunk, and starts its installation. */
     private void stage(@Nullable SyncedRange synced) {
+        stage(synced, null, () -> {});
+    }
+
+    private void stage(
+            @Nullable SyncedRange synced, @Nullable ChangedKeys differing, Runnable afterTurn) {
         byte[] after = null;
         do {
             try (ChunkReader reading = after == null
                     ? reader.beginSingleChunk(source.slot, synced)
                     : reader.begin(source.slot, after, synced)) {
-                source.turn(ROWS_PER_TURN, () -> reading.read(Integer.MAX_VALUE));
+                for (ChunkReader restricted = reading.restrictedTo(differing);
+                        !restricted.done();
+                        afterTurn.run()) {
+                    source.turn(
+                            ROWS_PER_TURN,
+                            () -> restricted.read(differing == null ? Integer.MAX_VALUE : 10));
+                }
                 TransferChunk chunk = reading.chunk();
                 assertThat(target.staged.add(target.slot, TERM, chunk, true)).isTrue();
                 after = chunk.through();
@@ -393,5 +415,53 @@ class LargeSlotTest {
         assertThat(source.scannedAfter).containsExactly(null, key(99).bytes());
         assertThat(deleter.delete(KEYS)).isEqualTo(KEYS - 200);
         assertThat(source.hasRows(RowSpace.DATA)).isFalse();
+    }
+
+    /** The target misses deletes. Returns the keys that the source's tail names. */
+    private ChangedKeys missDeletes(SyncedRange synced, boolean arePurged, MemoryAccount memory) {
+        LogTail tail = new LogTail(1 << 16, memory);
+        source.slots.useTail(tail);
+        source.slot.markSynced(TERM, sequence);
+        for (int i = 0; i < KEYS; i += 10) {
+            delete(i);
+        }
+        if (arePurged) {
+            purgeAll();
+        }
+        return new Differences(tail, memory, () -> Formats.NEWEST)
+                .since(source.slot, new CommonPosition(synced.version(), !arePurged));
+    }
+
+    @Test
+    void the_tail_names_deleted_keys_whose_tombstones_are_purged() {
+        SyncedRange synced = fillBoth();
+        try (ChangedKeys differing =
+                missDeletes(synced, true, new MemoryBudget(1 << 20).openAccount())) {
+            stage(synced, differing, () -> {});
+            assertThat(differing.needsAllKeys()).isFalse();
+        }
+        target.finishWork();
+        assertInSync();
+    }
+
+    /** Collecting the keys takes eight turns, and a chunk takes four. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "1, true", "16, false", "15, true", "16, true", "17, true", "18, true"})
+    void a_transfer_continues_with_a_scan_when_memory_runs_out(int turn, boolean arePurged) {
+        SyncedRange synced = fillBoth();
+        MemoryAccount memory = new MemoryBudget(1 << 20).openAccount();
+        int[] turns = {0};
+        try (ChangedKeys differing = missDeletes(synced, arePurged, memory)) {
+            stage(synced, differing, () -> {
+                if (++turns[0] == turn) {
+                    memory.reservation(Purpose.SCANS).add(1 << 20);
+                    IntStream.range(KEYS, KEYS + 10).forEach(this::put);
+                }
+            });
+            assertThat(memory.used(Purpose.SCANS)).isEqualTo(1 << 20);
+            assertThat(differing.needsAllKeys()).isEqualTo(arePurged);
+        }
+        target.finishWork();
+        assertInSync();
     }
 }

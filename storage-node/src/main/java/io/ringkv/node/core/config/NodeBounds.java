@@ -45,6 +45,7 @@ public record NodeBounds(
     private static final int PAGE_BYTES = 1 << 10;
 
     private static final int SINGLE_CHUNK_FACTOR = 64;
+    private static final long LOG_TAIL_CHUNKS = 128;
 
     public static final NodeBounds DEFAULT = of(Limits.DEFAULT, 256L << 20);
 
@@ -113,6 +114,11 @@ public record NodeBounds(
     /** Returns the size of the script cache. It does not shrink, because not all clients send a script again. */
     public long scriptSourceBytes() {
         return Math.max(4L << 20, Math.min(16L << 20, memoryBytes / 16));
+    }
+
+    /** Returns the size to which a shard's log tail may grow; at most 32 MiB with the default chunks. */
+    public long logTailBytes() {
+        return Math.min(LOG_TAIL_CHUNKS * transferChunkBytes, memoryBytes / 32);
     }
 
     /** Returns the limit for the keys that one scan collects. */

@@ -8,6 +8,9 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.transfer.ChangedKeys;
+import io.ringkv.node.core.transfer.CommonPosition;
+import io.ringkv.node.core.transfer.Differences;
 import io.ringkv.node.core.transfer.MoveThrottle;
 import io.ringkv.node.core.transfer.SyncedRange;
 import io.ringkv.node.core.transfer.TransferReader;
@@ -27,8 +30,8 @@ import java.util.Map;
 /**
  * Brings followers in sync. It queries a follower's state and then sends what the follower lacks, in the cheapest
  * correct way. An equal digest and position need no message. Equal digests alone need a term bump, which is one message
- * for all slots together. A follower with a prefix of this term, or of the state with which the term started, gets only
- * the newer keys (a partial sync). Any other follower gets the whole slot. The limit on a peer's unacknowledged bytes
+ * for all slots together. A follower that shares a log position with this node gets only the keys that either has
+ * changed since (a partial sync). Any other follower gets the whole slot. The limit on a peer's unacknowledged bytes
  * throttles slot transfers.
  */
 public final class CatchUp implements StatsSource {
@@ -40,6 +43,9 @@ public final class CatchUp implements StatsSource {
     private final DurableView views;
     private final TransferReader reader;
     private final TransferQueues transfers;
+    private final Differences differences;
+    private final DiscardedWrites discardedWrites;
+    private final int chunkBytes;
     private final Map<Peer, List<Follower>> termBumps = new LinkedHashMap<>();
     private final FollowersOutOfSync followersOutOfSync = new FollowersOutOfSync();
     private final List<Peer> peersBeingQueried = new ArrayList<>();
@@ -53,7 +59,11 @@ public final class CatchUp implements StatsSource {
             Rows rows,
             NodeBounds bounds,
             MoveThrottle throttle,
-            DurableView views) {
+            DurableView views,
+            Differences differences) {
+        this.differences = differences;
+        this.discardedWrites = new DiscardedWrites(differences);
+        this.chunkBytes = bounds.transferChunkBytes();
         this.views = views;
         this.slots = slots;
         this.reader =
@@ -71,7 +81,9 @@ public final class CatchUp implements StatsSource {
 
     @Override
     public Reply addStats(Reply stats) {
-        return stats.withItem(StatsSource.count("followers-out", followersOutOfSync.size()))
+        return differences
+                .addStats(stats)
+                .withItem(StatsSource.count("followers-out", followersOutOfSync.size()))
                 .withItem(StatsSource.count("copies-sent", transfers.finished()))
                 .withItem(StatsSource.count("copy-bytes-sent", transfers.bytes()));
     }
@@ -86,15 +98,17 @@ public final class CatchUp implements StatsSource {
         }
         boolean hasPrefix = report.syncedTerm() == role.term() && !report.transferring();
         if (follower.diverged()) {
-            startTransfer(follower, report, null);
+            startScan(follower, report, null);
         } else if (hasPrefix && !report.suspect() && matchesPrimary(report, role)) {
             follower.inSyncFrom(follower.peer().nextPosition());
             follower.recordMatch(report.position());
         } else if (!report.transferring() && report.digest() == slot.digest()) {
             bumpTerm(follower);
             follower.markQueried();
+        } else if (report.transferring()) {
+            startScan(follower, report, report.suspect() ? null : follower.syncedRange());
         } else {
-            startTransfer(follower, report, syncedRange(follower, report));
+            sendDifference(follower, report);
         }
     }
 
@@ -102,19 +116,46 @@ public final class CatchUp implements StatsSource {
         termBumps.computeIfAbsent(follower.peer(), p -> new ArrayList<>()).add(follower);
     }
 
-    private void startTransfer(Follower follower, SlotReport report, @Nullable SyncedRange synced) {
-        follower.syncedRange(synced);
-        follower.markQueried();
-        boolean mayContinue = views.view().format() >= CONTINUED_TRANSFERS_FORMAT;
-        transfers.add(new SlotTransfer(follower, report.syncedTerm(), reader, synced, mayContinue));
+    private void sendDifference(Follower follower, SlotReport report) {
+        Slot slot = follower.role().slot();
+        CommonPosition common = commonPosition(follower.role(), report);
+        if (common == null) {
+            startScan(follower, report, null);
+            return;
+        }
+        SyncedRange synced = common.wholeSlot();
+        boolean hasPrefix = common.version().sequence() == report.position();
+        SyncedRange scannable = hasPrefix && common.isScannable() ? synced : null;
+        follower.syncedRange(scannable);
+        if (!differences.isEnabled()) {
+            startScan(follower, report, scannable);
+        } else if (hasPrefix) {
+            startTransfer(follower, report, synced, differences.since(slot, common));
+        } else if (report.suspect() || slot.bytes() <= chunkBytes) {
+            // No node fetches from a suspect store, and a small slot is not worth the round trip.
+            startScan(follower, report, null);
+        } else {
+            discardedWrites.find(
+                    follower,
+                    common,
+                    keys -> startTransfer(follower, report, keys == null ? null : synced, keys));
+        }
     }
 
-    private static @Nullable SyncedRange syncedRange(Follower follower, SlotReport report) {
-        Version shared = commonVersion(follower.role(), report);
-        if (shared != null) {
-            return new SyncedRange(null, shared);
-        }
-        return report.transferring() && !report.suspect() ? follower.syncedRange() : null;
+    private void startScan(Follower follower, SlotReport report, @Nullable SyncedRange synced) {
+        follower.syncedRange(synced);
+        startTransfer(follower, report, synced, null);
+    }
+
+    private void startTransfer(
+            Follower follower,
+            SlotReport report,
+            @Nullable SyncedRange synced,
+            @Nullable ChangedKeys differing) {
+        follower.markQueried();
+        boolean mayContinue = views.view().format() >= CONTINUED_TRANSFERS_FORMAT;
+        transfers.add(new SlotTransfer(
+                follower, report.syncedTerm(), reader, synced, differing, mayContinue));
     }
 
     /**
@@ -127,28 +168,34 @@ public final class CatchUp implements StatsSource {
     }
 
     /**
-     * Returns the version up to which the replica's log equals this node's, and beyond which it has nothing. The
-     * version belongs to this term, or to the term from which this one was recovered. Returns null if it is unknown, or
-     * if tombstones above it have been purged. The digest at the end of the transfer detects a wrong version.
+     * Returns the position in the replica's synced term up to which its log equals this node's; null if that is unknown.
+     * The digest at the end of the transfer detects a wrong position.
      */
-    private static @Nullable Version commonVersion(PrimaryRole role, SlotReport report) {
+    private @Nullable CommonPosition commonPosition(PrimaryRole role, SlotReport report) {
         SlotReport recovered = role.recovered();
-        boolean inThisTerm =
-                report.syncedTerm() == role.term() && report.position() < role.lastSequence();
-        boolean inRecoveredTerm = recovered != null
-                && report.syncedTerm() == recovered.syncedTerm()
-                && report.position() <= recovered.position();
-        Version reached = new Version(report.syncedTerm(), report.position());
-        boolean hasTombstones = reached.compareTo(role.slot().watermarks().purged()) >= 0;
-        return !report.transferring() && hasTombstones && (inThisTerm || inRecoveredTerm)
-                ? reached
-                : null;
+        long term = report.syncedTerm();
+        if (term == role.term()) {
+            return report.position() < role.lastSequence()
+                    ? inOwnLog(role, term, report.position())
+                    : null;
+        }
+        if (recovered != null && term == recovered.syncedTerm()) {
+            return inOwnLog(role, term, Math.min(report.position(), recovered.position()));
+        }
+        return differences.inEarlierTerm(role.slot(), new Version(term, report.position()));
+    }
+
+    private static CommonPosition inOwnLog(PrimaryRole role, long term, long position) {
+        Version version = new Version(term, position);
+        return new CommonPosition(
+                version, version.compareTo(role.slot().watermarks().purged()) >= 0);
     }
 
     /** Sends the term bumps, and as many transfer chunks as the peers' limits allow. */
     public void endTurn(long now) {
         termBumps.forEach(CatchUp::sendTermBump);
         termBumps.clear();
+        discardedWrites.endTurn();
         transfers.endTurn(now);
     }
 
@@ -207,11 +254,11 @@ public final class CatchUp implements StatsSource {
 
     /** Queries every peer for the state of its out-of-sync slots, with one request for each peer. */
     public void queryFollowers(long now) {
+        installing.query(now >= nextCheckAt);
         if (now < nextCheckAt) {
             return;
         }
         nextCheckAt = now + RETRY_NANOS;
-        installing.query();
         for (Peer peer : followersOutOfSync.peers()) {
             peer.syncs().requestIfNeeded();
             boolean canQuery = peer.ready() && !peersBeingQueried.contains(peer);

@@ -42,6 +42,7 @@ public final class Follower {
     private long retryAt;
     private int refusals;
     private int timesSynced;
+    private int timesQueried;
     private long syncsBefore;
     private boolean diverged;
     private @Nullable SlotTransfer transfer;
@@ -118,6 +119,12 @@ public final class Follower {
 
     void markQueried() {
         state = State.REPORT_REQUESTED;
+        timesQueried++;
+    }
+
+    /** Returns a number that changes with each query; 0 while none is open. */
+    int openQuery() {
+        return state == State.REPORT_REQUESTED && !role.hasEnded() ? timesQueried : 0;
     }
 
     /** Starts a slot transfer. Refusals from this stream position on concern that transfer. */

@@ -35,11 +35,20 @@ final class InstallingFollowers {
         return follower.isInstalling() && !follower.role().hasEnded();
     }
 
-    /** Queries each follower whose last query has been answered. */
-    void query() {
-        List<Follower> due =
-                toQuery.stream().filter(InstallingFollowers::isInstalling).toList();
-        toQuery.clear();
+    /**
+     * Queries followers whose last query has been answered.
+     *
+     * @param all false for only those whose term is not active yet, so that clients may be waiting for them
+     */
+    void query(boolean all) {
+        if (toQuery.isEmpty()) {
+            return;
+        }
+        toQuery.removeIf(follower -> !isInstalling(follower));
+        List<Follower> due = toQuery.stream()
+                .filter(follower -> all || !follower.role().active())
+                .toList();
+        due.forEach(toQuery::remove);
         for (Follower follower : due) {
             SlotTerms slot = new SlotTerms();
             slot.add(follower.role().slot().number(), follower.role().term());

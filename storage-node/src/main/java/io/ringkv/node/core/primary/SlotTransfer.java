@@ -3,6 +3,7 @@ package io.ringkv.node.core.primary;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.slot.Slot;
+import io.ringkv.node.core.transfer.ChangedKeys;
 import io.ringkv.node.core.transfer.ChunkReader;
 import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.SyncedRange;
@@ -27,6 +28,7 @@ final class SlotTransfer {
     private final TransferReader reader;
     private final long syncedTerm;
     private final @Nullable SyncedRange synced;
+    private final @Nullable ChangedKeys differing;
     private final boolean mayContinue;
     private byte @Nullable [] after;
     private @Nullable ChunkReader chunkReader;
@@ -37,6 +39,7 @@ final class SlotTransfer {
     /**
      * @param syncedTerm the last term in which the follower was in sync
      * @param synced the range that the follower already has; null to send everything
+     * @param differing the keys to send, which this object closes; null to find them by a scan
      * @param mayContinue whether the follower knows {@link StagedTransfers#CONTINUED_MODE}
      */
     SlotTransfer(
@@ -44,7 +47,9 @@ final class SlotTransfer {
             long syncedTerm,
             TransferReader reader,
             @Nullable SyncedRange synced,
+            @Nullable ChangedKeys differing,
             boolean mayContinue) {
+        this.differing = differing;
         this.mayContinue = mayContinue;
         this.syncedTerm = syncedTerm;
         this.follower = follower;
@@ -76,7 +81,7 @@ final class SlotTransfer {
     int read(int stepsMax) {
         ChunkReader current = chunkReader;
         if (current == null) {
-            current = begin();
+            current = begin().restrictedTo(differing);
             chunkReader = current;
         }
         return current.read(stepsMax);
@@ -103,8 +108,15 @@ final class SlotTransfer {
         return chunkReader != null && chunkReader.done();
     }
 
-    /** Closes the reader of the current chunk. */
-    void discardChunk() {
+    /** Call this once the transfer is sent or obsolete. */
+    void close() {
+        discardChunk();
+        if (differing != null) {
+            differing.close();
+        }
+    }
+
+    private void discardChunk() {
         if (chunkReader != null) {
             chunkReader.close();
             chunkReader = null;
@@ -165,7 +177,10 @@ final class SlotTransfer {
      * there.
      */
     private void acknowledged(byte[] through, long sequence) {
-        if (!isObsolete() && !isStaged && (synced == null || !synced.continuesAfter(through))) {
+        boolean sendsAllKeys = synced == null
+                || !synced.continuesAfter(through)
+                || differing != null && differing.needsAllKeys();
+        if (!isObsolete() && !isStaged && sendsAllKeys) {
             follower.syncedRange(
                     new SyncedRange(through, new Version(follower.role().term(), sequence)));
         }

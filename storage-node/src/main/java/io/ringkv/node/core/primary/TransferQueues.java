@@ -22,6 +22,9 @@ final class TransferQueues {
     /** Even a small chunk causes work, and the receiver also serves clients. */
     private static final int CHUNKS_IN_FLIGHT = 4;
 
+    /** After a failover, thousands of slots may each wait for a few keys to reach a voter. */
+    private static final int SMALL_CHUNKS_IN_FLIGHT = 128;
+
     /** The budget of one event loop turn: other requests wait while keys are read. */
     private static final int KEYS_PER_TURN = 1_000;
 
@@ -71,8 +74,12 @@ final class TransferQueues {
         });
     }
 
-    private boolean isFull(Peer peer) {
-        return peer.transferChunks() >= CHUNKS_IN_FLIGHT
+    private boolean isFull(Peer peer, SlotTransfer next) {
+        boolean isUrgentAndSmall = !next.follower().role().active()
+                && next.follower().isVoter()
+                && peer.transferBytes() < bounds.transferChunkBytes();
+        return peer.transferChunks()
+                        >= (isUrgentAndSmall ? SMALL_CHUNKS_IN_FLIGHT : CHUNKS_IN_FLIGHT)
                 || peer.transferBytes() >= bounds.transferInFlightBytes();
     }
 
@@ -87,9 +94,9 @@ final class TransferQueues {
         while (!waiting.isEmpty()) {
             SlotTransfer transfer = waiting.element();
             if (transfer.isObsolete()) {
-                transfer.discardChunk();
+                transfer.close();
                 waiting.remove();
-            } else if (isFull(peer)
+            } else if (isFull(peer, transfer)
                     || throttled && !throttle.allows(now)
                     || !readNextChunk(transfer)) {
                 return true;
@@ -101,6 +108,7 @@ final class TransferQueues {
                 }
                 if (transfer.isSent()) {
                     waiting.remove();
+                    transfer.close();
                     finished++;
                     installing.addIfInstalling(transfer.follower());
                 }

@@ -2,6 +2,7 @@ package io.ringkv.node.core.recovery;
 
 import io.ringkv.node.core.primary.Promises;
 import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
 
@@ -16,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param conflicting if this node is the source, a disk at the same position but with another digest; null if there is
  *     none. One of the two disks has lost a row. An existing row wins over a missing one (rule B2), so this node
  *     fetches the rows that it lacks and keeps those that the other disk lacks
- * @param commonVersion the version up to which this node has the same content as the source, because both were in sync
- *     with the same term; null if that is unknown. Only newer keys are then fetched, which are usually few. This node's
- *     rows stay, even if the source has lost one of them. If the version is wrong, the digest shows it, and the next
- *     fetch takes the whole slot
+ * @param commonVersion this node's log position, if the source may have passed it; otherwise null. Only keys that have
+ *     changed since are then fetched, which are usually few. This node's rows stay, even if the source has lost one of
+ *     them. If the version is wrong, the digest shows it, and the next fetch takes the whole slot
  */
 record RecoveredState(
         Disk source,
@@ -27,7 +27,8 @@ record RecoveredState(
         @Nullable Disk conflicting,
         @Nullable Version commonVersion) {
     /** @param byTerm false if rule T2 is switched off, so that only positions count */
-    static RecoveredState among(Promises promises, Disk self, int slot, boolean byTerm) {
+    static RecoveredState among(
+            Promises promises, Disk self, int slot, boolean byTerm, int format) {
         SlotReport own = promises.of(self);
         Disk source = self;
         SlotReport best = own == null ? new SlotReport(slot, -1, -1, true, false, 0) : own;
@@ -39,7 +40,7 @@ record RecoveredState(
         }
         return source.equals(self)
                 ? new RecoveredState(self, best, findConflicting(promises, best), null)
-                : new RecoveredState(source, best, null, commonVersion(own, best));
+                : new RecoveredState(source, best, null, commonVersion(own, best, format));
     }
 
     private static boolean isAhead(SlotReport report, SlotReport best, boolean byTerm) {
@@ -69,9 +70,14 @@ record RecoveredState(
         return null;
     }
 
-    private static @Nullable Version commonVersion(@Nullable SlotReport own, SlotReport best) {
-        return own != null && !own.transferring() && own.syncedTerm() == best.syncedTerm()
-                ? new Version(own.syncedTerm(), own.position())
-                : null;
+    /** A source with a log tail checks a position of an earlier term itself, and sends all keys if it does not know it. */
+    private static @Nullable Version commonVersion(
+            @Nullable SlotReport own, SlotReport best, int format) {
+        if (own == null || own.transferring()) {
+            return null;
+        }
+        boolean isUsable = own.syncedTerm() == best.syncedTerm()
+                || own.syncedTerm() > 0 && format >= Formats.LOG_TAILS;
+        return isUsable ? new Version(own.syncedTerm(), own.position()) : null;
     }
 }

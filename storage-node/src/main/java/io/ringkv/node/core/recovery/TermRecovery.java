@@ -194,7 +194,11 @@ public final class TermRecovery implements StatsSource {
 
     private void choose(PrimaryRole role) {
         RecoveredState recoveredState = RecoveredState.among(
-                role.promises(), self, role.slot().number(), config.rules().isEnabled(Rule.T2));
+                role.promises(),
+                self,
+                role.slot().number(),
+                config.rules().isEnabled(Rule.T2),
+                views.view().format());
         role.recovered(recoveredState.report());
         boolean isLocal = recoveredState.source().equals(self);
         Disk conflicting = recoveredState.conflicting();

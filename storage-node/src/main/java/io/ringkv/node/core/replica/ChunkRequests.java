@@ -3,8 +3,12 @@ package io.ringkv.node.core.replica;
 import io.ringkv.node.core.cluster.InboundPeer;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.transfer.ChangedKeys;
 import io.ringkv.node.core.transfer.ChunkReader;
+import io.ringkv.node.core.transfer.CommonPosition;
+import io.ringkv.node.core.transfer.Differences;
 import io.ringkv.node.core.transfer.SyncedRange;
+import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.transfer.TransferReader;
 import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.protocol.ErrorCode;
@@ -14,27 +18,54 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.record.Version;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Handles {@code FETCH_SLOT}: sends a chunk of a slot to a new primary that recovers its state from this replica. If
- * the request names a version, only newer keys are sent. All requests share a budget of keys in each event loop turn.
+ * the request names a version, only keys that have changed since then are sent.
+ * All requests share a budget of keys in each event loop turn.
  */
 public final class ChunkRequests {
     private static final int KEYS_PER_TURN = 1_000;
 
-    private record PendingFetch(
-            InboundPeer from, long sequence, Slot slot, long term, ChunkReader chunkReader) {}
+    /** What all requests of one fetch have in common. */
+    private record Fetch(
+            InboundPeer from,
+            Slot slot,
+            long term,
+            @Nullable Version newerThan) {}
+
+    private record PendingChunk(
+            Fetch fetch,
+            long sequence,
+            ChunkReader reader,
+            @Nullable ChangedKeys differing) {
+        void close() {
+            reader.close();
+            if (differing != null) {
+                differing.close();
+            }
+        }
+    }
+
+    /** The keys that a fetch has yet to request. */
+    private record Remainder(byte[] after, ChangedKeys differing) {}
 
     private final SlotTable slots;
     private final TransferWriter writer;
     private final TransferReader reader;
+    private final Differences differences;
     private final Fence fence;
     private final Network network;
-    private final Deque<PendingFetch> pending = new ArrayDeque<>();
+    private final Deque<PendingChunk> pending = new ArrayDeque<>();
+    private final Map<Fetch, Remainder> remainders = new LinkedHashMap<>();
     /** For each slot, the term of the last primary that started to fetch all of it. */
     private final Map<Integer, Long> fullFetchTerms = new LinkedHashMap<>();
 
@@ -42,11 +73,13 @@ public final class ChunkRequests {
             SlotTable slots,
             TransferWriter writer,
             TransferReader reader,
+            Differences differences,
             Fence fence,
             Network network) {
         this.slots = slots;
         this.writer = writer;
         this.reader = reader;
+        this.differences = differences;
         this.fence = fence;
         this.network = network;
     }
@@ -63,16 +96,58 @@ public final class ChunkRequests {
         if (after == null && newerThan == null) {
             recountIfRetried(slot, term);
         }
-        Version newerThanVersion = newerThan == null ? null : Version.parse(newerThan);
-        SyncedRange synced =
-                newerThanVersion == null ? null : new SyncedRange(null, newerThanVersion);
+        Fetch fetch =
+                new Fetch(from, slot, term, newerThan == null ? null : Version.parse(newerThan));
         boolean isSingleChunk =
                 after == null && TransferReader.SINGLE_CHUNK.equals(request.option(Option.MODE));
-        writer.recounts().afterwards(slot, () -> {
-            ChunkReader chunkReader = isSingleChunk
-                    ? reader.beginSingleChunk(slot, synced)
-                    : reader.begin(slot, after, synced);
-            pending.add(new PendingFetch(from, sequence, slot, term, chunkReader));
+        writer.recounts().afterwards(slot, () -> begin(fetch, sequence, after, isSingleChunk));
+    }
+
+    private void begin(Fetch fetch, long sequence, byte @Nullable [] after, boolean isSingleChunk) {
+        ChangedKeys differing = after == null ? changedKeys(fetch) : takeRemainder(fetch, after);
+        Version newerThan = fetch.newerThan;
+        boolean isScannable = newerThan != null
+                && (newerThan.isNone() || newerThan.term() == fetch.slot.syncedTerm());
+        SyncedRange synced = newerThan != null && (isScannable || differing != null)
+                ? new SyncedRange(null, newerThan)
+                : null;
+        ChunkReader chunkReader = isSingleChunk
+                ? reader.beginSingleChunk(fetch.slot, synced)
+                : reader.begin(fetch.slot, after, synced);
+        pending.add(
+                new PendingChunk(fetch, sequence, chunkReader.restrictedTo(differing), differing));
+    }
+
+    /** Returns null if the log tail is of no use for this fetch. */
+    private @Nullable ChangedKeys changedKeys(Fetch fetch) {
+        Version reached = fetch.newerThan;
+        if (reached == null || reached.isNone() || !differences.isEnabled()) {
+            return null;
+        }
+        CommonPosition common = reached.term() == fetch.slot.syncedTerm()
+                ? new CommonPosition(reached, true)
+                : differences.inEarlierTerm(fetch.slot, reached);
+        return common != null && common.version().equals(reached)
+                ? differences.since(fetch.slot, common)
+                : null;
+    }
+
+    private @Nullable ChangedKeys takeRemainder(Fetch fetch, byte[] after) {
+        Remainder remainder = remainders.get(fetch);
+        if (remainder == null || !Arrays.equals(remainder.after, after)) {
+            return null;
+        }
+        remainders.remove(fetch);
+        return remainder.differing;
+    }
+
+    private void dropRemainders(Predicate<Fetch> isOver) {
+        remainders.entrySet().removeIf(entry -> {
+            boolean drops = isOver.test(entry.getKey());
+            if (drops) {
+                entry.getValue().differing.close();
+            }
+            return drops;
         });
     }
 
@@ -104,28 +179,41 @@ public final class ChunkRequests {
     }
 
     public void endTurn() {
+        if (!remainders.isEmpty()) {
+            // A primary that abandons a fetch goes on to bring this replica in sync, or loses its
+            // term.
+            dropRemainders(fetch -> !isValid(fetch.from, fetch.slot, fetch.term)
+                    || fetch.slot.syncedTerm() == fetch.term);
+        }
         int keyBudget = KEYS_PER_TURN;
         while (keyBudget > 0 && !pending.isEmpty()) {
-            PendingFetch fetch = pending.element();
-            keyBudget -= fetch.chunkReader.read(keyBudget);
-            if (fetch.chunkReader.done()) {
+            PendingChunk next = pending.element();
+            keyBudget -= next.reader.read(keyBudget);
+            if (next.reader.done()) {
                 pending.remove();
-                sendChunk(fetch);
+                send(next);
             }
         }
     }
 
-    private void sendChunk(PendingFetch fetch) {
-        try (ChunkReader chunkReader = fetch.chunkReader) {
-            if (isValid(fetch.from, fetch.slot, fetch.term)) {
-                network.sendReply(
-                        fetch.from.connection(),
-                        fetch.sequence,
-                        Reply.ok().withBlock(chunkReader.chunk().encode()));
-            } else {
-                refuse(fetch.from, fetch.sequence, fetch.slot);
-            }
+    private void send(PendingChunk read) {
+        Fetch fetch = read.fetch;
+        if (!isValid(fetch.from, fetch.slot, fetch.term)) {
+            read.close();
+            refuse(fetch.from, read.sequence, fetch.slot);
+            return;
         }
+        TransferChunk chunk = read.reader.chunk();
+        byte[] through = chunk.through();
+        if (through == null || read.differing == null) {
+            read.close();
+        } else {
+            read.reader.close();
+            dropRemainders(fetch::equals);
+            remainders.put(fetch, new Remainder(through, read.differing));
+        }
+        network.sendReply(
+                fetch.from.connection(), read.sequence, Reply.ok().withBlock(chunk.encode()));
     }
 
     /** Whether the next turn should start at once. */
@@ -134,10 +222,11 @@ public final class ChunkRequests {
     }
 
     public void disconnected(long connection) {
-        pending.removeIf(fetch -> {
-            boolean closed = fetch.from.connection() == connection;
+        dropRemainders(fetch -> fetch.from.connection() == connection);
+        pending.removeIf(chunk -> {
+            boolean closed = chunk.fetch.from.connection() == connection;
             if (closed) {
-                fetch.chunkReader.close();
+                chunk.close();
             }
             return closed;
         });

@@ -15,11 +15,20 @@ final class StoredIds implements AutoCloseable {
     private final RowCursor rows;
     private byte @Nullable [] key;
 
-    /** @param after exclusive; null for the first key */
-    StoredIds(Rows rows, int slot, byte @Nullable [] after) {
-        this.rows = rows.scan(
-                RowSpace.REQUEST, slot, after == null ? null : StoredRequestId.upperBoundOf(after));
+    private StoredIds(RowCursor rows) {
+        this.rows = rows;
         next();
+    }
+
+    /** @param key exclusive; null for the first key */
+    static StoredIds after(Rows rows, int slot, byte @Nullable [] key) {
+        return new StoredIds(rows.scan(
+                RowSpace.REQUEST, slot, key == null ? null : StoredRequestId.upperBoundOf(key)));
+    }
+
+    /** @param key inclusive */
+    static StoredIds from(Rows rows, int slot, byte[] key) {
+        return new StoredIds(rows.scan(RowSpace.REQUEST, slot, StoredRequestId.lowerBoundOf(key)));
     }
 
     private void next() {
@@ -31,11 +40,19 @@ final class StoredIds implements AutoCloseable {
         return key;
     }
 
-    /** Returns the id rows of a key, and advances past that key. Keys must be passed in ascending order. */
-    List<byte[]> of(byte[] wanted) {
-        while (key != null && Arrays.compareUnsigned(key, wanted) < 0) {
+    /** Advances past the ids of all lower keys. Returns false if they are too many. */
+    boolean skipTo(byte[] wanted, int idsMax) {
+        for (int skipped = 0; key != null && Arrays.compareUnsigned(key, wanted) < 0; skipped++) {
+            if (skipped == idsMax) {
+                return false;
+            }
             next();
         }
+        return true;
+    }
+
+    /** Returns the id rows of a key, and advances past that key. The ids of all lower keys must have been passed. */
+    List<byte[]> of(byte[] wanted) {
         if (!Arrays.equals(wanted, key)) {
             return List.of();
         }

@@ -19,7 +19,7 @@ public final class StoredKeys implements AutoCloseable {
     /** @param after exclusive; null for the first key */
     public StoredKeys(Rows rows, int slot, byte @Nullable [] after) {
         this.rows = rows.scan(RowSpace.DATA, slot, after);
-        this.ids = new StoredIds(rows, slot, after);
+        this.ids = StoredIds.after(rows, slot, after);
         this.hasRow = this.rows.next();
     }
 
@@ -32,9 +32,9 @@ public final class StoredKeys implements AutoCloseable {
     public static List<StoredKey> of(
             Rows rows, int slot, byte @Nullable [] after, Collection<byte[]> keys) {
         List<StoredKey> found = new ArrayList<>(keys.size());
-        try (StoredIds ids = new StoredIds(rows, slot, after)) {
+        try (KeyLookup lookup = new KeyLookup(rows, slot, after)) {
             for (byte[] key : keys) {
-                found.add(new StoredKey(key, rows.rawStored(slot, key), ids.of(key)));
+                found.add(lookup.of(key));
             }
         }
         return found;

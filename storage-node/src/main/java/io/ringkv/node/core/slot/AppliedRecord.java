@@ -15,7 +15,9 @@ public final class AppliedRecord {
     public static void apply(
             Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
         Row row = record.row();
-        if (row.isFloor() || row.isPurge()) {
+        boolean isWatermark = row.isFloor() || row.isPurge();
+        slot.addToTail(isWatermark ? null : key.bytes());
+        if (isWatermark) {
             // Raising a watermark flushes the batch. Flush first, so that the slot state stored
             // with the earlier changes does not include this record.
             rows.flush();

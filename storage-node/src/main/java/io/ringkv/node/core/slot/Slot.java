@@ -32,6 +32,8 @@ public final class Slot {
     private final StoredBytes totalBytes;
     private long syncedTerm;
     private long position;
+    private @Nullable LogTail tail;
+    private long newestChange = LogTail.NONE;
     private boolean transferring;
     private long transferTerm;
     private byte @Nullable [] transferredThrough;
@@ -73,6 +75,7 @@ public final class Slot {
     /** Marks the slot as in sync with this term, up to this sequence. */
     public void markSynced(long term, long newPosition) {
         InvariantViolation.require(term >= syncedTerm, "a synced term never decreases");
+        addToTail(null);
         syncedTerm = term;
         position = newPosition;
         transferring = false;
@@ -101,6 +104,31 @@ public final class Slot {
         }
     }
 
+    void useTail(LogTail shared) {
+        tail = shared;
+    }
+
+    /**
+     * Call this before the slot leaves its log position, and for each key of an incremental transfer.
+     *
+     * @param key the key that changes; null for none
+     */
+    public void addToTail(byte @Nullable [] key) {
+        if (tail != null && syncedTerm != 0) {
+            long term = transferring ? LogTail.NO_TERM : syncedTerm;
+            newestChange = tail.append(newestChange, term, position, key);
+        }
+    }
+
+    /** Call this when keys change without being added to the tail. */
+    public void clearTail() {
+        newestChange = LogTail.NONE;
+    }
+
+    long newestChange() {
+        return newestChange;
+    }
+
     void applied(long sequence) {
         position = sequence;
         changes.changed(number);
@@ -114,6 +142,7 @@ public final class Slot {
     /** Resets the slot after it has moved away and its rows are gone. */
     public void reset() {
         watchers.forEach(SlotWatcher::replaced);
+        clearTail();
         syncedTerm = 0;
         position = 0;
         transferring = false;
@@ -171,6 +200,7 @@ public final class Slot {
     }
 
     public void startTransfer(long term) {
+        addToTail(null);
         transferring = true;
         transferTerm = term;
         changes.metadataChanged(number);
@@ -191,6 +221,7 @@ public final class Slot {
     }
 
     public void startInstalling() {
+        addToTail(null);
         transferring = true;
         installing = true;
         changes.metadataChanged(number);

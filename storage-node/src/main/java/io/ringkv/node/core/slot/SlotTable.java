@@ -117,6 +117,13 @@ public final class SlotTable {
         return slots[slot];
     }
 
+    /** From now on, all slots add their changes to this tail. */
+    public void useTail(LogTail tail) {
+        for (Slot slot : slots) {
+            slot.useTail(tail);
+        }
+    }
+
     public Slot[] all() {
         return slots;
     }

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.transfer;
 
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.KeyLookup;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.rows.StoredKey;
 import io.ringkv.node.core.rows.StoredKeys;
@@ -28,7 +29,8 @@ public final class ChunkReader implements SlotWatcher, AutoCloseable {
     private final Rows rows;
     private final Slot slot;
     private final byte @Nullable [] after;
-    private final @Nullable Version newerThan;
+    private @Nullable Version newerThan;
+    private @Nullable ChangedKeys differing;
     private final byte @Nullable [] last;
     private final ChunkLimits limits;
     /** The keys that were written after they had been passed. */
@@ -62,6 +64,15 @@ public final class ChunkReader implements SlotWatcher, AutoCloseable {
         slot.watch(this);
     }
 
+    /** Reads only these keys instead of scanning, as long as they are complete. Call it before {@link #read}. */
+    public ChunkReader restrictedTo(@Nullable ChangedKeys keys) {
+        differing = keys;
+        if (keys != null && after != null) {
+            keys.sentThrough(after);
+        }
+        return this;
+    }
+
     /**
      * Continues for a number of steps. A key takes one step, and a large one takes more. Returns the steps taken, which
      * are fewer only at the end of the chunk.
@@ -70,39 +81,99 @@ public final class ChunkReader implements SlotWatcher, AutoCloseable {
         if (done || stepsMax <= 0) {
             return 0;
         }
+        ChangedKeys keys = differing;
+        if (keys == null) {
+            return scan(stepsMax);
+        }
+        int steps = keys.collect(stepsMax);
+        if (steps == stepsMax) {
+            return steps;
+        }
+        if (keys.isComplete()) {
+            return steps + lookUp(keys, stepsMax - steps);
+        }
+        if (keys.needsAllKeys()) {
+            // A chunk is either incremental or not, so one that has started ends here.
+            done = through != null;
+            if (!done) {
+                newerThan = null;
+                differing = null;
+            }
+        }
+        return steps + scan(stepsMax - steps);
+    }
+
+    private byte @Nullable [] passed() {
+        return through == null ? after : through;
+    }
+
+    private int lookUp(ChangedKeys keys, int stepsMax) {
         int steps = 0;
-        // No cursor stays open between turns: the store would have to keep what is overwritten.
-        try (StoredKeys keys =
-                new StoredKeys(rows, slot.number(), through == null ? after : through)) {
+        try (KeyLookup lookup = new KeyLookup(rows, slot.number(), passed())) {
             while (!done && steps < stepsMax) {
-                StoredKey stored = keys.next();
-                if (stored == null || isAfter(last, stored.key())) {
-                    through = last;
-                    done = true;
-                } else if (isFull()) {
-                    done = true;
-                } else {
-                    steps += 1 + add(stored) / SlotScan.BYTES_PER_STEP;
+                byte[] key = keys.after(passed());
+                if (key == null) {
+                    endRange();
+                } else if (admits(key)) {
+                    steps += pass(lookup.of(key), true);
                 }
             }
         }
         return steps;
     }
 
-    private boolean isFull() {
-        return bytes >= limits.bytes() || read.size() >= limits.keys() || seen >= limits.keysSeen();
+    private int scan(int stepsMax) {
+        int steps = 0;
+        // No cursor stays open between turns: the store would have to keep what is overwritten.
+        try (StoredKeys keys = new StoredKeys(rows, slot.number(), passed())) {
+            StoredKey stored = keys.next();
+            while (!done && steps < stepsMax) {
+                byte[] discarded = differing == null ? null : differing.after(passed());
+                if (discarded != null && (stored == null || isAfter(discarded, stored.key()))) {
+                    steps += admits(discarded)
+                            ? pass(new StoredKey(discarded, null, List.of()), true)
+                            : 0;
+                } else if (stored == null) {
+                    endRange();
+                } else if (admits(stored.key())) {
+                    boolean isSent = newerThan == null
+                            || isNewer(stored, newerThan)
+                            || Arrays.equals(discarded, stored.key());
+                    steps += pass(stored, isSent);
+                    stored = steps < stepsMax ? keys.next() : null;
+                }
+            }
+        }
+        return steps;
     }
 
-    /** Returns the size of the key. */
-    private int add(StoredKey stored) {
+    /** Returns whether the next key belongs to this chunk, and ends the chunk if not. */
+    private boolean admits(byte[] key) {
+        if (isAfter(last, key)) {
+            endRange();
+        } else {
+            done = bytes >= limits.bytes()
+                    || read.size() >= limits.keys()
+                    || seen >= limits.keysSeen();
+        }
+        return !done;
+    }
+
+    private void endRange() {
+        through = last;
+        done = true;
+    }
+
+    /** Returns the steps that the key has taken. */
+    private int pass(StoredKey stored, boolean isSent) {
         int size = TransferChunk.bytes(stored);
-        if (newerThan == null || isNewer(stored, newerThan)) {
+        if (isSent) {
             read.add(stored);
             bytes += size;
         }
         seen++;
         through = stored.key();
-        return size;
+        return 1 + size / SlotScan.BYTES_PER_STEP;
     }
 
     /** A chunk may wait long for its peer. If too many of its keys are written meanwhile, it ends earlier. */
@@ -146,7 +217,7 @@ public final class ChunkReader implements SlotWatcher, AutoCloseable {
             }
         }
         for (StoredKey stored : StoredKeys.of(rows, slot.number(), after, changed)) {
-            if (stored.row() == null && stored.ids().isEmpty()) {
+            if (differing == null && stored.row() == null && stored.ids().isEmpty()) {
                 current.remove(stored.key());
             } else {
                 current.put(stored.key(), stored);

@@ -15,7 +15,7 @@ import java.util.List;
  * A chunk of a slot transfer: everything stored for one key range. The last chunk carries the log position of the whole
  * transfer and the digest that the receiver must reach.
  *
- * @param incremental the chunk has only keys that changed after the receiver's position
+ * @param incremental the chunk has only keys that may differ at the receiver; one without row and ids is deleted there
  * @param marks the primary's watermarks, below which it has dropped request ids and tombstones
  * @param after exclusive; null for the start of the slot, where the receiver starts a new transfer
  * @param through inclusive; null for the end of the slot, which completes the transfer

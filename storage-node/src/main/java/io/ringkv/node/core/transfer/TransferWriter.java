@@ -73,6 +73,11 @@ public final class TransferWriter {
             slot.startTransfer(term);
             rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         }
+        if (chunk.incremental()) {
+            chunk.keys().forEach(incomingKey -> slot.addToTail(incomingKey.key()));
+        } else {
+            slot.clearTail();
+        }
         raiseSessionFloor(slot, chunk.marks().floorMs());
         if (replaces) {
             dropOldContent(slot, chunk);

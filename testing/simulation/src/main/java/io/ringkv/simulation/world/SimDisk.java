@@ -55,6 +55,11 @@ public final class SimDisk implements NodeDisk {
         this.settings = settings;
     }
 
+    /** Returns how many rows were read by key or by a scan of one slot. */
+    public long rowsRead() {
+        return store.rowsRead();
+    }
+
     /** Returns the store for the next process on this disk. Opening it syncs what the previous process wrote. */
     public KeyValueStore store() {
         syncAll();

@@ -25,6 +25,7 @@ final class SimStore implements KeyValueStore {
     private MemoryStore durable = new MemoryStore();
     private MemoryStore live = new MemoryStore();
     private final List<Written> unsynced = new ArrayList<>();
+    private long rowsRead;
 
     SimStore(SimSettings settings, SimDisk.Stored stored) {
         this.settings = settings;
@@ -33,6 +34,7 @@ final class SimStore implements KeyValueStore {
 
     @Override
     public byte @Nullable [] get(RowSpace space, int slot, byte[] key) {
+        rowsRead += space == RowSpace.SLOT ? 0 : 1;
         return live.get(space, slot, key);
     }
 
@@ -64,7 +66,7 @@ final class SimStore implements KeyValueStore {
 
     @Override
     public RowCursor scan(RowSpace space, int slot, byte @Nullable [] afterKey) {
-        return live.scan(space, slot, afterKey);
+        return new CountingCursor(live.scan(space, slot, afterKey));
     }
 
     @Override
@@ -90,6 +92,10 @@ final class SimStore implements KeyValueStore {
     @Override
     public void close() {
         // The disk outlives the process.
+    }
+
+    long rowsRead() {
+        return rowsRead;
     }
 
     int unsyncedBatches() {
@@ -228,6 +234,41 @@ final class SimStore implements KeyValueStore {
         @Override
         public void close() {
             clear();
+        }
+    }
+
+    private final class CountingCursor implements RowCursor {
+        private final RowCursor rows;
+
+        CountingCursor(RowCursor rows) {
+            this.rows = rows;
+        }
+
+        @Override
+        public boolean next() {
+            boolean hasRow = rows.next();
+            rowsRead += hasRow ? 1 : 0;
+            return hasRow;
+        }
+
+        @Override
+        public int slot() {
+            return rows.slot();
+        }
+
+        @Override
+        public byte[] key() {
+            return rows.key();
+        }
+
+        @Override
+        public byte[] row() {
+            return rows.row();
+        }
+
+        @Override
+        public void close() {
+            rows.close();
         }
     }
 }
