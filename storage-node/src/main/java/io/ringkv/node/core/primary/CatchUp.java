@@ -45,7 +45,6 @@ public final class CatchUp implements StatsSource {
     private final TransferQueues transfers;
     private final Differences differences;
     private final DiscardedWrites discardedWrites;
-    private final int chunkBytes;
     private final Map<Peer, List<Follower>> termBumps = new LinkedHashMap<>();
     private final FollowersOutOfSync followersOutOfSync = new FollowersOutOfSync();
     private final List<Peer> peersBeingQueried = new ArrayList<>();
@@ -63,7 +62,6 @@ public final class CatchUp implements StatsSource {
             Differences differences) {
         this.differences = differences;
         this.discardedWrites = new DiscardedWrites(differences);
-        this.chunkBytes = bounds.transferChunkBytes();
         this.views = views;
         this.slots = slots;
         this.reader =
@@ -127,12 +125,12 @@ public final class CatchUp implements StatsSource {
         boolean hasPrefix = common.version().sequence() == report.position();
         SyncedRange scannable = hasPrefix && common.isScannable() ? synced : null;
         follower.syncedRange(scannable);
-        if (!differences.isEnabled()) {
+        if (!differences.isEnabled() || common.version().isNone()) {
             startScan(follower, report, scannable);
         } else if (hasPrefix) {
             startTransfer(follower, report, synced, differences.since(slot, common));
-        } else if (report.suspect() || slot.bytes() <= chunkBytes) {
-            // No node fetches from a suspect store, and a small slot is not worth the round trip.
+        } else if (report.suspect()) {
+            // No node fetches from a suspect store.
             startScan(follower, report, null);
         } else {
             discardedWrites.find(
