@@ -14,6 +14,7 @@ import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -24,6 +25,8 @@ import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -373,5 +376,24 @@ class ReplicaTest {
         node.requestFrom("n2", replicate(1, record(5, 1, "a")));
         Reply reply = node.send(9, Messages.get().option(Option.LEVEL, "one").build());
         assertThat(new String(reply.block())).isEqualTo("a");
+    }
+
+    /** This replica has left term 5 at position 2, and has not seen term 4. */
+    @ParameterizedTest
+    @CsvSource({"5.1, true", "5.2, true", "5.3, false", "4.1, false"})
+    void a_fetch_from_an_earlier_term_is_incremental_if_this_replica_has_passed_its_position(
+            String position, boolean isIncremental) {
+        bringInSync();
+        node.requestFrom("n2", replicate(1, record(5, 1, "a"), record(5, 2, "b")));
+        node.push(view(6, 6, "n2", "n2").withFormat(Formats.LOG_TAILS));
+        node.requestFrom("n2", termBump(3, 6, 0, node.core.digest(SLOT)));
+        Request fetch = Request.builder(Verb.FETCH_SLOT)
+                .option(Option.SLOT, SLOT)
+                .option(Option.TERM, 6)
+                .option(Option.VERSION, position)
+                .build();
+        TransferChunk chunk = TransferChunk.decode(node.requestFrom("n2", fetch).block());
+        assertThat(chunk.incremental()).isEqualTo(isIncremental);
+        assertThat(chunk.keys()).hasSize(position.equals("5.2") ? 0 : 1);
     }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -195,5 +196,15 @@ class TermRecoveryTest {
         recovering.promiseFrom("n3", report(4, 9, 33));
         assertThat(recovering.sentTo("n3", Verb.FETCH_SLOT)).hasSize(1);
         assertThat(recovering.sentTo("n2", Verb.FETCH_SLOT)).isEmpty();
+    }
+
+    @Test
+    void a_source_with_a_log_tail_is_told_a_position_of_an_earlier_term() {
+        node.becomesPrimary();
+        node.client(put("a"));
+        node.push(view(6, 6, "n2", "n1"));
+        node.push(view(7, 7, "n1", "n1").withFormat(Formats.LOG_TAILS));
+        node.promiseFrom("n2", report(6, 3, 33));
+        assertThat(node.newestTo("n2", Verb.FETCH_SLOT).option(Option.VERSION)).isEqualTo("5.1");
     }
 }
