@@ -35,7 +35,9 @@ class MemoryBudgetTest {
                         Stream.of(Purpose.values()).map(purpose -> fill(account, purpose)))
                 .toList();
         assertThat(used()).isBetween(TOTAL * 3 / 4, TOTAL);
-        assertThat(Purpose.values()).allMatch(purpose -> budget.used(purpose) >= MIB);
+        long unit = 32 << 10;
+        long guaranteed = budget.reserveBytes() / Purpose.values().length / unit * unit;
+        assertThat(Purpose.values()).allMatch(purpose -> budget.used(purpose) >= guaranteed);
         all.forEach(Reservation::releaseAll);
         assertThat(used()).isZero();
     }
