@@ -37,6 +37,9 @@ public final class Formats {
     /** The first format whose nodes cache replies, so that they can retry every request of their clients. */
     public static final int REPLY_CACHE = 4;
 
+    /** The first format whose incremental slot transfers may delete keys, and span several terms. */
+    public static final int LOG_TAILS = 4;
+
     /** The first format whose members can read ACL rules that name databases. */
     public static final int DATABASE_RULES = 4;
 
