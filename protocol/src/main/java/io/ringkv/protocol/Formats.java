@@ -28,6 +28,9 @@ public final class Formats {
     /** The first format whose members take part in cross-slot transactions. */
     public static final int TRANSACTIONS = 3;
 
+    /** The first format whose views list the Sentinels. */
+    public static final int SENTINELS = 4;
+
     /** A primary region, and reads that go to the nearest replica. */
     public static final int REGIONS = 3;
 

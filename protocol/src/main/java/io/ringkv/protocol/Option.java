@@ -102,6 +102,8 @@ public enum Option {
     FORMAT(OptionKind.NUMBER),
     /** The sender's port for Redis Cluster clients; 0 if it has none. */
     CLUSTER_PORT(OptionKind.NUMBER),
+    /** The sender's port for Sentinel clients, if it has one. */
+    SENTINEL_PORT(OptionKind.NUMBER),
     /** How many shards the sender's node is configured with; 1 by default. */
     SHARDS(OptionKind.NUMBER),
     /** Nodes that the sender could reach neither directly nor through other nodes, as comma-separated ids. */

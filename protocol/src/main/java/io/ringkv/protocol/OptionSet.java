@@ -30,6 +30,7 @@ import static io.ringkv.protocol.Option.PRIMARY_REGION;
 import static io.ringkv.protocol.Option.REQUEST_ID;
 import static io.ringkv.protocol.Option.ROLE;
 import static io.ringkv.protocol.Option.ROUND;
+import static io.ringkv.protocol.Option.SENTINEL_PORT;
 import static io.ringkv.protocol.Option.SETTLED;
 import static io.ringkv.protocol.Option.SICK;
 import static io.ringkv.protocol.Option.SLOT;
@@ -163,6 +164,7 @@ final class OptionSet {
             TERM,
             FORMAT,
             CLUSTER_PORT,
+            SENTINEL_PORT,
             Option.SHARDS,
             Option.USERS);
     static final OptionSet CHANGE = of(PLAN, IF_EPOCH);

@@ -1,6 +1,7 @@
 package io.ringkv.coordinator.core;
 
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
+import io.ringkv.coordinator.core.liveness.SentinelSelector;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.status.ViewChanges;
@@ -153,6 +154,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.detector.extendGracePeriod(parts.now);
         }
         parts.detector.tick(parts.now);
+        parts.proposals.propose(() -> SentinelSelector.records(view(), parts.nodeStates));
         parts.recoveries.tick(parts.now);
         parts.maintenance.tick(parts.now);
         parts.formatUpgrade.tickAsLeader(parts.now);

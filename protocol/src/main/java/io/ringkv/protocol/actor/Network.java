@@ -81,6 +81,24 @@ public interface Network extends ClientNetwork {
         throw new UnsupportedOperationException("this process has no clients");
     }
 
+    /** Returns the open connections that speak RESP, with or without those that have sent {@code READONLY}. */
+    default List<Long> redisClients(boolean includeReadOnly) {
+        return List.of();
+    }
+
+    /** Like {@link #disconnect}, but without the pending replies, and without a log entry. */
+    default void abort(long connection) {
+        disconnect(connection, null);
+    }
+
+    /**
+     * From the first call on, reads no more from Redis clients, and closes each once it has the replies to what was read. A
+     * blocked client gets no reply. Returns whether that has finished.
+     */
+    default boolean drainRedisClients() {
+        return true;
+    }
+
     /** Returns the approximate number of bytes that are buffered for sending on an accepted connection. */
     default long unsentBytes(long connection) {
         return 0;

@@ -30,7 +30,8 @@ final class NodeView {
                                 .toList(),
                         shards.gaps(),
                         shards.coordinators())
-                .withFormat(shards.format());
+                .withFormat(shards.format())
+                .withSentinels(shards.sentinels());
     }
 
     private Member node(Member first) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The cluster's metadata at one epoch; immutable. Until the cluster has formed, no slot has an assignment. Newer views
@@ -26,6 +27,7 @@ public final class View {
     private final EpochGaps gaps;
     private final List<Coordinator> coordinators;
     private final int format;
+    private final List<Sentinel> sentinels;
 
     /** The text form, created lazily and cached, because many clients may request it and encoding is not cheap. */
     private volatile byte @Nullable [] encoded;
@@ -81,7 +83,8 @@ public final class View {
                 Assignments.of(assignedSlots),
                 gaps,
                 coordinators,
-                Formats.FIRST);
+                Formats.FIRST,
+                List.of());
     }
 
     View(
@@ -94,7 +97,8 @@ public final class View {
             Assignments assignments,
             EpochGaps gaps,
             List<Coordinator> coordinators,
-            int format) {
+            int format,
+            List<Sentinel> sentinels) {
         this.clusterId = clusterId;
         this.clusterName = clusterName;
         this.epoch = epoch;
@@ -105,6 +109,7 @@ public final class View {
         this.gaps = gaps;
         this.coordinators = List.copyOf(coordinators);
         this.format = format;
+        this.sentinels = List.copyOf(sentinels);
     }
 
     /** Returns the initial view: epoch 0, without members. */
@@ -117,7 +122,20 @@ public final class View {
         return format;
     }
 
+    /** Returns the nodes with a Sentinel port that can serve clients. Each of them names the first as the master. */
+    public List<Sentinel> sentinels() {
+        return sentinels;
+    }
+
+    public View withSentinels(List<Sentinel> newSentinels) {
+        return with(format, newSentinels);
+    }
+
     public View withFormat(int newFormat) {
+        return with(newFormat, sentinels);
+    }
+
+    private View with(int newFormat, List<Sentinel> newSentinels) {
         return new View(
                 clusterId,
                 clusterName,
@@ -128,7 +146,8 @@ public final class View {
                 assignments,
                 gaps,
                 coordinators,
-                newFormat);
+                newFormat,
+                newSentinels);
     }
 
     byte @Nullable [] encoded() {
@@ -216,6 +235,17 @@ public final class View {
     public boolean isUp(Disk voter) {
         Member holder = holder(voter);
         return holder != null && holder.isUp();
+    }
+
+    /** Compares the live nodes that a node reaches, itself included, with the others. A node in a minority gets less than 0. */
+    public int reachableMinusUnreachable(String node, Predicate<String> isUnreachable) {
+        int difference = 1;
+        for (Member member : members) {
+            if (member.shard() == 0 && member.isUp() && !member.id().equals(node)) {
+                difference += isUnreachable.test(member.id()) ? -1 : 1;
+            }
+        }
+        return difference;
     }
 
     Assignments assignments() {

@@ -4,6 +4,7 @@ import io.ringkv.protocol.Formats;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Writes and reads the individual lines in the text form of a view, or of a change to a view. */
 final class ViewLines {
@@ -25,7 +26,14 @@ final class ViewLines {
         text.append(' ').append(view.epoch()).append(' ').append(view.replicas());
         text.append(' ').append(view.virtualNodes());
         // Readers of format 1 ignore this word, and it is only sent once all of them are upgraded.
-        text.append(view.format() == Formats.FIRST ? "" : " " + view.format()).append('\n');
+        text.append(view.format() == Formats.FIRST ? "" : " " + view.format());
+        // Released clients ignore further words, but would reject a new kind of line.
+        if (!view.sentinels().isEmpty()) {
+            text.append(view.sentinels().stream()
+                    .map(Sentinel::toString)
+                    .collect(Collectors.joining(",", " ", "")));
+        }
+        text.append('\n');
         if (!view.gaps().isEmpty()) {
             text.append("gaps ").append(view.gaps()).append('\n');
         }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Parses the lines of a view, or of a change to a view. */
 final class ViewText {
@@ -95,6 +96,11 @@ final class ViewText {
                 assignments,
                 gaps,
                 coordinators,
-                cluster.length > 6 ? Integer.parseInt(cluster[6]) : Formats.FIRST);
+                cluster.length > 6 ? Integer.parseInt(cluster[6]) : Formats.FIRST,
+                cluster.length > 7
+                        ? Stream.of(cluster[7].split(",", -1))
+                                .map(Sentinel::parse)
+                                .toList()
+                        : List.of());
     }
 }

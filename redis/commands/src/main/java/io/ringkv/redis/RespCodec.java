@@ -9,6 +9,7 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.codec.ClientCodec;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.sentinel.SentinelCommands;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.MessageWriter;
 import io.ringkv.redis.session.Session;
@@ -49,7 +50,7 @@ public final class RespCodec implements ClientCodec {
         this.login = login;
         this.reader = new CommandReader(limits, bytes -> mayHold.test(bytes + sessionBytes()));
         this.session = new Session(
-                RedisCommands.TABLE,
+                client.usesSentinel() ? SentinelCommands.TABLE : RedisCommands.TABLE,
                 client,
                 login,
                 limits,

@@ -19,10 +19,14 @@ public final class HealthEndpoint implements Endpoint {
     private static final long STALL_SECONDS_MAX = 60;
     private static final int TIMEOUT_SECONDS = 2;
 
+    /** A stopping process waits only for a load balancer that probes at least this often. */
+    private static final long PROBE_INTERVAL_NANOS_MAX = 1_000_000_000L;
+
     private final ServerLoop loop;
     private final Request readinessProbe;
     private final Function<Reply, String> notReadyReason;
     private volatile boolean stopping;
+    private volatile long probedAt = System.nanoTime() - PROBE_INTERVAL_NANOS_MAX;
 
     /**
      * @param readinessProbe the request that probes readiness
@@ -60,7 +64,15 @@ public final class HealthEndpoint implements Endpoint {
                 : HttpReply.text(503, "the event loop has been stalled for " + seconds + " s");
     }
 
+    /** Returns how long a load balancer needs to notice a change of readiness; 0 if none is probing. */
+    public long noticeNanos() {
+        return System.nanoTime() - probedAt < PROBE_INTERVAL_NANOS_MAX
+                ? PROBE_INTERVAL_NANOS_MAX
+                : 0;
+    }
+
     private CompletionStage<HttpReply> ready() {
+        probedAt = System.nanoTime();
         if (stopping) {
             return CompletableFuture.completedStage(
                     HttpReply.text(503, "this process is stopping"));

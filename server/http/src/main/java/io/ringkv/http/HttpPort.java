@@ -206,6 +206,11 @@ public final class HttpPort implements AutoCloseable {
         health.stopping();
     }
 
+    /** See {@link HealthEndpoint#noticeNanos}. */
+    public long noticeNanos() {
+        return health.noticeNanos();
+    }
+
     @Override
     public void close() {
         thread.stop();

@@ -56,6 +56,9 @@ final class AcceptedConnection extends PausableConnection {
     private long serverHelloSequence = -1;
     private boolean isServer;
 
+    /** Set on a stopping node for a connection that is not known to speak RESP yet. */
+    private boolean refusesResp;
+
     AcceptedConnection(
             long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
         super(id, owner);
@@ -90,8 +93,8 @@ final class AcceptedConnection extends PausableConnection {
     }
 
     /** Uses RESP from the first byte, so that a plain text line is parsed as a RESP inline command. */
-    void forceResp(boolean onClusterPort) {
-        negotiator.useResp(onClusterPort);
+    void forceResp(PortKind port) {
+        negotiator.useResp(port);
     }
 
     /** Applies a changed user list, and closes the connection if its user was deleted, or may no longer run its FOLLOW or its blocking command. */
@@ -109,6 +112,34 @@ final class AcceptedConnection extends PausableConnection {
     void closeGracefully() {
         cancelWaitQuietly();
         closeAfterReplies();
+    }
+
+    boolean isRedisClient(boolean includeReadOnly) {
+        return negotiator.isResp()
+                && !closing()
+                && (includeReadOnly || !negotiator.client().readOnly());
+    }
+
+    /** Makes a Redis client's connection close after the replies to all that has been read from it. */
+    void drainIfResp() {
+        if (negotiator.isResp()) {
+            discardFurtherInput();
+            cancelWaitQuietly();
+            scheduleFlush();
+        } else {
+            refuseResp();
+        }
+    }
+
+    void refuseResp() {
+        refusesResp = true;
+    }
+
+    /** Whether an exit could cost a Redis client replies. One that still sends would get a reset, which discards them. */
+    boolean owesRedisReplies() {
+        return negotiator.isResp()
+                && !refusesResp
+                && (!closing() || responder.unsentBytes() > 0 || hasDiscardedInput());
     }
 
     private void cancelWaitQuietly() {
@@ -195,6 +226,10 @@ final class AcceptedConnection extends PausableConnection {
                 break;
             }
             if (found == null) {
+                return;
+            }
+            if (refusesResp && negotiator.isResp()) {
+                close();
                 return;
             }
             long now = slice.countRequest(found);
@@ -289,7 +324,7 @@ final class AcceptedConnection extends PausableConnection {
             }
             closeNow(request.verb() + " cannot be read: " + malformed.getMessage());
         }
-        if (isInputClosed()) {
+        if (isInputClosed() || discardsInput()) {
             cancelWaitQuietly();
         }
     }
@@ -403,6 +438,9 @@ final class AcceptedConnection extends PausableConnection {
             }
         } else {
             resumeIfPossible();
+            if (discardsInput() && !paused() && pipeline.isEmpty()) {
+                close();
+            }
         }
     }
 

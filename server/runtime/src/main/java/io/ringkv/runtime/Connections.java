@@ -73,7 +73,12 @@ final class Connections implements Network {
     private final InProcessClients inProcess;
     private final PasswordWorker passwordWorker;
     private final PasswordRequests passwordRequests;
-    private Users users = Users.NONE;
+    private boolean isDraining;
+
+    /** Other loops read this and the users. */
+    private volatile boolean isDrained;
+
+    private volatile Users users = Users.NONE;
     private @Nullable ServerTls tls;
 
     Connections(
@@ -191,11 +196,14 @@ final class Connections implements Network {
     public void enforceUsers(Users changed) {
         users = changed;
         inProcess.updateUsers(changed);
-        for (Connection connection : table.all()) {
-            if (connection instanceof AcceptedConnection accepted) {
-                accepted.updateUsers(changed);
-            }
-        }
+        accepted().forEach(connection -> connection.updateUsers(changed));
+    }
+
+    private List<AcceptedConnection> accepted() {
+        return table.all().stream()
+                .filter(AcceptedConnection.class::isInstance)
+                .map(AcceptedConnection.class::cast)
+                .toList();
     }
 
     /** Enables TLS for all new connections. */
@@ -230,7 +238,10 @@ final class Connections implements Network {
         AcceptedConnection accepted =
                 new AcceptedConnection(table.newId(), this, channel, limits, table.nodeLimits());
         if (port != PortKind.MAIN) {
-            accepted.forceResp(port == PortKind.REDIS_CLUSTER);
+            accepted.forceResp(port);
+        }
+        if (isDraining) {
+            accepted.refuseResp();
         }
         if (!shards.connectionLimit().admitsClients()) {
             accepted.admitServersOnly();
@@ -352,6 +363,38 @@ final class Connections implements Network {
         } else {
             accepted.closeNow(reason);
         }
+    }
+
+    @Override
+    public List<Long> redisClients(boolean includeReadOnly) {
+        return accepted().stream()
+                .filter(connection -> connection.isRedisClient(includeReadOnly))
+                .map(Connection::id)
+                .toList();
+    }
+
+    @Override
+    public void abort(long connection) {
+        if (table.get(connection) instanceof AcceptedConnection accepted) {
+            accepted.close();
+            // The socket lingers, but its client may already repeat the commands elsewhere.
+            later(actor -> {
+                actor.abandoned(connection);
+                actor.cancelWait(connection);
+            });
+        }
+    }
+
+    /** Waits for the clients of the other shards too, because their requests may need this one. */
+    @Override
+    public boolean drainRedisClients() {
+        if (!isDraining) {
+            isDraining = true;
+            later(actor -> accepted().forEach(AcceptedConnection::drainIfResp));
+            return false;
+        }
+        isDrained = accepted().stream().noneMatch(AcceptedConnection::owesRedisReplies);
+        return shards.loops().stream().allMatch(each -> each.connections().isDrained);
     }
 
     @Override

@@ -21,6 +21,8 @@ abstract class PausableConnection extends Connection {
     private boolean paused;
     private boolean draining;
     private boolean inputClosed;
+    private boolean discardsInput;
+    private boolean hasDiscardedInput;
 
     /** The input that was read during a pause. It is not appended to the input buffer, which would be copied each time. */
     private final Deque<ByteBuf> readAhead = new ArrayDeque<>(0);
@@ -62,6 +64,19 @@ abstract class PausableConnection extends Connection {
 
     final boolean isInputClosed() {
         return inputClosed;
+    }
+
+    /** From now on, only the input that has been read already is decoded. */
+    final void discardFurtherInput() {
+        discardsInput = true;
+    }
+
+    final boolean discardsInput() {
+        return discardsInput;
+    }
+
+    final boolean hasDiscardedInput() {
+        return hasDiscardedInput;
     }
 
     final boolean isReadBlocked() {
@@ -111,6 +126,11 @@ abstract class PausableConnection extends Connection {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+        if (discardsInput) {
+            hasDiscardedInput = true;
+            ((ByteBuf) message).release();
+            return;
+        }
         if (closing() || draining || !readsAhead && readAhead.isEmpty()) {
             super.channelRead(context, message);
             return;

@@ -9,7 +9,10 @@ public enum PortKind {
     REDIS("--redis-port"),
 
     /** Only RESP, as one node of a Redis Cluster. */
-    REDIS_CLUSTER("--cluster-port");
+    REDIS_CLUSTER("--cluster-port"),
+
+    /** Only RESP, with the commands of a Redis Sentinel. */
+    SENTINEL("--sentinel-port");
 
     private final String option;
 

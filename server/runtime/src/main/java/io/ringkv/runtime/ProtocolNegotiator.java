@@ -94,9 +94,12 @@ final class ProtocolNegotiator {
     }
 
     /** Uses RESP, without further detection. */
-    void useResp(boolean onClusterPort) {
+    void useResp(PortKind port) {
         isDetected = true;
-        client = newClient.apply(onClusterPort);
+        client = newClient.apply(port == PortKind.REDIS_CLUSTER);
+        if (port == PortKind.SENTINEL) {
+            client.useSentinel();
+        }
         codec = new RespCodec(
                 client, login, clientLimits, inputShare::tryHold, System::currentTimeMillis);
     }
@@ -136,7 +139,7 @@ final class ProtocolNegotiator {
             } else {
                 isDetected = true;
                 if (RespCodec.startsWith(first)) {
-                    useResp(false);
+                    useResp(PortKind.MAIN);
                 }
             }
         }

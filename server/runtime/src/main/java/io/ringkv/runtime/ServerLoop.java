@@ -3,6 +3,7 @@ package io.ringkv.runtime;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -148,6 +149,11 @@ public final class ServerLoop implements AutoCloseable {
     /** Returns the account of this loop and its actor, which is closed with the loop; callable from any thread. */
     public MemoryAccount memory() {
         return connections.memory();
+    }
+
+    /** Returns the users that the actor enforces; callable from any thread. */
+    public Users users() {
+        return connections.users();
     }
 
     /** Whether the caller runs on the loop, and so must not wait for it. */

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class ShardGroup {
     private final MemoryBudget memory;
     private final Activity activity = new Activity();
-    private final ConnectionLimit connectionLimit = new ConnectionLimit();
+    private final ConnectionLimit connectionLimit;
     private final NavigableMap<Integer, ServerLoop> running = new ConcurrentSkipListMap<>();
     private final Set<Integer> servingClients = ConcurrentHashMap.newKeySet();
     private final Map<Long, SiblingClients.Client> clients = new ConcurrentHashMap<>();
@@ -30,7 +30,17 @@ public final class ShardGroup {
     private int lastChosen;
 
     public ShardGroup(MemoryBudget memory) {
+        this(memory, new ConnectionLimit());
+    }
+
+    private ShardGroup(MemoryBudget memory, ConnectionLimit connectionLimit) {
         this.memory = memory;
+        this.connectionLimit = connectionLimit;
+    }
+
+    /** Returns a new group with other ports, which shares the memory budget and the connection limit of this one. */
+    public ShardGroup withSameLimits() {
+        return new ShardGroup(memory, connectionLimit);
     }
 
     MemoryBudget memory() {

@@ -1,19 +1,26 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.follow.Subscriptions;
 import io.ringkv.node.core.move.PrimaryHandoff;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.view.Sentinel;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+
 /**
- * The graceful shutdown of a node: it hands off its primary roles, drains in-flight requests, and unregisters. Each
+ * The graceful shutdown of a node: it hands off its primary roles and its Sentinel clients, answers and closes its Redis
+ * clients, drains other in-flight requests, and unregisters. Each
  * step has a timeout, so that the node also stops when no other node can take over.
  */
 final class GracefulShutdown {
     private static final long HANDOFF_TIMEOUT_NANOS = 4_000_000_000L;
+    private static final long CLIENTS_TIMEOUT_NANOS = 2_000_000_000L;
     private static final long DRAIN_TIMEOUT_NANOS = 1_000_000_000L;
     private static final long UNREGISTER_TIMEOUT_NANOS = 1_000_000_000L;
     /** A node whose registration is still pending has no roles to hand off, so it can afford this longer timeout. */
@@ -21,11 +28,15 @@ final class GracefulShutdown {
 
     private enum Step {
         HANDOFF,
+        DRAINING_CLIENTS,
         DRAINING_REQUESTS,
         UNREGISTERING,
         STOPPED
     }
 
+    private final String node;
+    private final Network network;
+    private final DurableView views;
     private final PrimaryHandoff handoff;
     private final DataRequests dataRequests;
     private final OperationReplies replies;
@@ -34,23 +45,23 @@ final class GracefulShutdown {
     private @Nullable Runnable onFinished;
     private Step step = Step.HANDOFF;
     private long stepStartedAt;
+    private long servesUntil;
 
-    GracefulShutdown(
-            PrimaryHandoff handoff,
-            DataRequests dataRequests,
-            OperationReplies replies,
-            Subscriptions subscriptions,
-            CoordinatorLink coordinator) {
-        this.handoff = handoff;
-        this.dataRequests = dataRequests;
-        this.replies = replies;
-        this.subscriptions = subscriptions;
-        this.coordinator = coordinator;
+    GracefulShutdown(NodeParts parts) {
+        this.node = parts.config.node();
+        this.network = parts.network;
+        this.views = parts.views;
+        this.handoff = parts.handoff;
+        this.dataRequests = parts.data;
+        this.replies = parts.replies;
+        this.subscriptions = parts.subscriptions;
+        this.coordinator = parts.coordinator;
     }
 
-    /** @param finished runs once, when the process may exit */
-    void begin(long now, Runnable finished) {
+    /** See {@link NodeCore#shutDown}. */
+    void begin(long now, long serveNanosMin, Runnable finished) {
         if (onFinished == null) {
+            servesUntil = now + serveNanosMin;
             onFinished = finished;
             stepStartedAt = now;
             coordinator.leave(now);
@@ -65,11 +76,13 @@ final class GracefulShutdown {
         long waited = now - stepStartedAt;
         switch (step) {
             case HANDOFF -> {
-                if (handoff.termSwitch().done() || waited > HANDOFF_TIMEOUT_NANOS) {
-                    dataRequests.stopAdmitting();
-                    advance(now, Step.DRAINING_REQUESTS);
+                boolean isDone = handoff.termSwitch().done() && !awaitsSentinelSwitch();
+                if ((isDone && now >= servesUntil) || waited > HANDOFF_TIMEOUT_NANOS) {
+                    advance(now, Step.DRAINING_CLIENTS);
+                    drainClients(now);
                 }
             }
+            case DRAINING_CLIENTS -> drainClients(now);
             case DRAINING_REQUESTS -> {
                 boolean registrationResolved =
                         !coordinator.registrationInFlight() || waited > REGISTRATION_TIMEOUT_NANOS;
@@ -84,6 +97,22 @@ final class GracefulShutdown {
                 }
             }
             case STOPPED -> {}
+        }
+    }
+
+    private boolean awaitsSentinelSwitch() {
+        List<Sentinel> sentinels = views.view().sentinels();
+        return coordinator.registered()
+                && sentinels.size() > 1
+                && sentinels.get(0).node().equals(node);
+    }
+
+    /** Redis clients reconnect after a close, but raise an error reply. So they are gone before any request is refused. */
+    private void drainClients(long now) {
+        if (network.drainRedisClients() || now - stepStartedAt > CLIENTS_TIMEOUT_NANOS) {
+            network.redisClients(true).forEach(network::abort);
+            dataRequests.stopAdmitting();
+            advance(now, Step.DRAINING_REQUESTS);
         }
     }
 

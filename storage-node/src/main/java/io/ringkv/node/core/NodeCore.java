@@ -16,6 +16,7 @@ import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A storage node as a state machine without IO. This class only dispatches each event to the responsible component. The
@@ -25,10 +26,12 @@ import java.util.List;
 public final class NodeCore implements Actor, DiskEvents {
     private final NodeParts parts;
     private final RequestRouter router;
+    private final GracefulShutdown shutdown;
 
     private NodeCore(NodeParts parts) {
         this.parts = parts;
         this.router = new RequestRouter(parts);
+        this.shutdown = new GracefulShutdown(parts);
     }
 
     /** Reads the store once, and builds a node that waits for {@link #start}. */
@@ -181,11 +184,17 @@ public final class NodeCore implements Actor, DiskEvents {
     /**
      * Starts a graceful shutdown: hands off this node's primary roles, and unregisters it until the next start.
      *
+     * @param serveNanosMin how long clients are still served, even if the handoff is faster
      * @param onFinished runs once, within an event loop turn, when the process may exit
      */
-    public void shutDown(long now, Runnable onFinished) {
+    public void shutDown(long now, long serveNanosMin, Runnable onFinished) {
         parts.data.cancelLongOperations();
-        parts.shutdown.begin(now, onFinished);
+        shutdown.begin(now, serveNanosMin, onFinished);
+    }
+
+    /** Sets the listener that learns whether this node is cut off from most others. Call this before the start. */
+    public void onIsolationChange(Consumer<Boolean> listener) {
+        parts.isolation.onChange(listener);
     }
 
     /** The epoch of this node's current view. */
@@ -243,6 +252,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.users.tick(now);
         parts.leases.tick(now);
         parts.peers.tick(now);
+        parts.isolation.tick(now);
         parts.probes.tick(now);
         parts.gossip.tick(now);
         parts.moveThrottle.tick(now, parts.data.served());
@@ -321,7 +331,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.coordinator.reportActive();
         parts.handoff.termSwitch().endTurn(now);
         parts.promotion.termSwitch().endTurn(now);
-        parts.shutdown.endTurn(now);
+        shutdown.endTurn(now);
         parts.frameSender.endTurn();
         parts.frameReceiver.endTurn();
     }

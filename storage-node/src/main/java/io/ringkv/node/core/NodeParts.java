@@ -2,6 +2,7 @@ package io.ringkv.node.core;
 
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.clients.ClientServices;
+import io.ringkv.node.core.clients.Isolation;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.DurableView;
@@ -105,7 +106,7 @@ final class NodeParts {
     final Promotion promotion;
     final MovedSlotCleanup movedSlotCleanup;
     final SizeReport sizeReport;
-    final GracefulShutdown shutdown;
+    final Isolation isolation;
     final SuspectSlots suspectSlots;
     final Repair repair;
     final NodeInfo info;
@@ -334,7 +335,7 @@ final class NodeParts {
         movedSlotCleanup = new MovedSlotCleanup(
                 config, slots, roleTable, rows, views, moveThrottle, coordinator);
         sizeReport = new SizeReport(primaryRoles, coordinator);
-        shutdown = new GracefulShutdown(handoff, data, replies, subscriptions, coordinator);
+        isolation = new Isolation(config, ports, views, peers, coordinator);
         data.reads()
                 .leases()
                 .suspendWhile(() -> handoff.termSwitch().isHandingOff()

@@ -23,7 +23,12 @@ import java.util.List;
 final class NodeHttp {
     private NodeHttp() {}
 
-    static HttpPort open(NodeSettings settings, NodeMetrics metrics, ServerTls tls, ServerLoop loop)
+    static HttpPort open(
+            NodeSettings settings,
+            NodeMetrics metrics,
+            ServerTls tls,
+            ServerLoop loop,
+            Readiness readiness)
             throws IOException {
         return HttpPort.open(
                 settings.listen(),
@@ -31,7 +36,7 @@ final class NodeHttp {
                 loop.boundPort(),
                 settings.limits().valueBytesMax(),
                 loop.memory(),
-                new HealthEndpoint(loop, Request.of(Verb.STATS), new Readiness()::problem),
+                new HealthEndpoint(loop, Request.of(Verb.STATS), readiness::problem),
                 List.of(
                         new LoopMetrics("node", loop),
                         new RequestMetrics(loop),

@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The options of every process with a storage node: its zone and weight, its store and its limits. The command itself
@@ -57,6 +58,31 @@ public final class NodeOptions {
             description =
                     "Port on which this node serves Redis Cluster clients; 0 picks a free port (default: --port plus 10000).")
     private @Nullable String clusterPort;
+
+    @Option(
+            names = "--sentinel-port",
+            defaultValue = "0",
+            paramLabel = "PORT",
+            description =
+                    "Port on which this node answers as a Redis Sentinel, usually 26379 (default: 0, for none).")
+    private String sentinelPort = "0";
+
+    /** For the quickstart, like {@code --redis-port-if-free}. */
+    @Option(names = "--sentinel-port-if-free", hidden = true)
+    private boolean sentinelPortIfFree;
+
+    @Option(
+            names = "--sentinel-name",
+            defaultValue = "mymaster",
+            paramLabel = "NAMES",
+            description =
+                    "Master names that Sentinel clients ask for, separated by commas (default: ${DEFAULT-VALUE}).")
+    private String sentinelNames = "mymaster";
+
+    @Option(
+            names = "--sentinel-auth",
+            description = "Requires the same login on the Sentinel port as on the main port.")
+    private boolean sentinelAuth;
 
     @Option(
             names = "--region",
@@ -191,6 +217,7 @@ public final class NodeOptions {
                 shards(problems, kind),
                 listen,
                 redisPorts(problems, listen),
+                sentinel(problems, listen),
                 coordinators,
                 location,
                 problems.number("--weight", weight, 1, 100),
@@ -249,6 +276,22 @@ public final class NodeOptions {
                     "--redis-port=" + standalone + " is also the --cluster-port; choose another");
         }
         return new RedisPorts.Requested(standalone, redisPortIfFree, cluster);
+    }
+
+    private SentinelPort.Requested sentinel(Problems problems, Listen listen) {
+        int port = problems.number("--sentinel-port", sentinelPort, 0, Port.MAX);
+        checkSentinelPortIsNot(problems, "--port", Integer.toString(listen.port()));
+        checkSentinelPortIsNot(problems, "--redis-port", redisPort);
+        checkSentinelPortIsNot(problems, "--cluster-port", clusterPort);
+        List<String> names = Stream.of(sentinelNames.split(",", -1)).distinct().toList();
+        names.forEach(name -> problems.name("--sentinel-name", name));
+        return new SentinelPort.Requested(port, sentinelPortIfFree, names, sentinelAuth);
+    }
+
+    private void checkSentinelPortIsNot(Problems problems, String option, @Nullable String port) {
+        if (!sentinelPortIfFree && !sentinelPort.equals("0") && sentinelPort.equals(port)) {
+            problems.add("--sentinel-port=" + port + " is also the " + option + "; choose another");
+        }
     }
 
     private GossipSettings gossipSettings(Problems problems) {

@@ -35,6 +35,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private final ServerLoop loop;
     private final ServerTls tls;
     private final RedisPorts redisPorts;
+    private final SentinelPort sentinel;
     private final RunningShards shards;
     private final HttpPort http;
     private final HistorySampler history;
@@ -59,6 +60,7 @@ public final class NodeProcess implements ServerCommand.Running {
         try {
             loop.bind(listen.host(), listen.port());
             redisPorts = RedisPorts.open(loop, settings);
+            sentinel = SentinelPort.open(settings, group, tls, onFailure);
         } catch (IOException e) {
             loop.close();
             tls.close();
@@ -70,6 +72,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 tls,
                 listen.advertisedAddress(loop.boundPort()),
                 redisPorts.cluster(),
+                sentinel.port(),
                 new SecureRandom().nextLong(1, 1L << 62),
                 new SharedSubscriptions(memory),
                 event -> {
@@ -78,7 +81,11 @@ public final class NodeProcess implements ServerCommand.Running {
                 });
         shards = new RunningShards(host, group, directories, first, onFailure);
         http = NodeHttp.open(
-                settings, new NodeMetrics(loop, openStore, shards::stalledNanos), tls, loop);
+                settings,
+                new NodeMetrics(loop, openStore, shards::stalledNanos),
+                tls,
+                loop,
+                new Readiness(shards::isIsolated));
         history = new HistorySampler(
                 loop, () -> openStore.directory().disk().usage().usable());
     }
@@ -109,9 +116,11 @@ public final class NodeProcess implements ServerCommand.Running {
     private void startShards() {
         try {
             shards.startExisting();
+            sentinel.start(openStore.directory().nodeId(), shards::currentView, loop::users);
             history.start();
         } catch (StoreException e) {
             http.close();
+            sentinel.close();
             loop.close();
             tls.close();
             openStore.directory().close();
@@ -141,13 +150,14 @@ public final class NodeProcess implements ServerCommand.Running {
                 + " to join its cluster"
                 + (openStore.newlyCreated().isEmpty() ? "" : " with " + openStore.newlyCreated())
                 + (count.configured() == 1 ? "" : "; " + count.configured() + " shards")
+                + (sentinel.port() == 0 ? "" : "; Sentinel port " + sentinel.port())
                 + (redisPorts.standalone() == 0 ? "" : "; Redis port " + redisPorts.standalone());
     }
 
     @Override
     public void stop() {
         http.stopping();
-        shards.handOffSlots();
+        shards.handOffSlots(http.noticeNanos());
         close();
     }
 
@@ -155,6 +165,7 @@ public final class NodeProcess implements ServerCommand.Running {
     public void close() {
         history.close();
         http.close();
+        sentinel.close();
         shards.close();
         tls.close();
         LOG.info("stopped");

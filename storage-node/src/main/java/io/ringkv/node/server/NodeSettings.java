@@ -32,6 +32,7 @@ public record NodeSettings(
         @Nullable Integer shards,
         Listen listen,
         RedisPorts.Requested redisPorts,
+        SentinelPort.Requested sentinel,
         List<NodeConfig.Endpoint> coordinators,
         String zone,
         int weight,

@@ -3,15 +3,25 @@ package io.ringkv.node.server;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.StartPhase;
 
+import java.util.function.BooleanSupplier;
+
 /**
- * A node is ready once it has joined and is in sync, so that a rolling update waits for it. It then stays ready: a
+ * A node is ready once it has joined and is in sync, so that a rolling update waits for it. It then stays ready unless it is isolated: a
  * failover or a lost coordinator would otherwise take all nodes out of a load balancer at once.
  */
 final class Readiness {
+    private final BooleanSupplier isIsolated;
     private volatile boolean wasReady;
+
+    Readiness(BooleanSupplier isIsolated) {
+        this.isIsolated = isIsolated;
+    }
 
     /** Returns why the node is not ready, from its {@code STATS}; empty if it is. */
     String problem(Reply stats) {
+        if (isIsolated.getAsBoolean()) {
+            return "this node is isolated from most others";
+        }
         String phase = stats.field("phase");
         if (StartPhase.SERVING.name().equals(phase)) {
             wasReady = true;

@@ -158,11 +158,20 @@ final class RunningShards {
         return running.values().stream().mapToLong(Shard::stalledNanos).sum();
     }
 
-    void handOffSlots() {
+    boolean isIsolated() {
+        return running.values().stream().anyMatch(Shard::isIsolated);
+    }
+
+    /** See {@link Shard#currentView}. */
+    View currentView() {
+        return running.firstEntry().getValue().currentView();
+    }
+
+    void handOffSlots(long serveNanosMin) {
         stopping = true;
         List<Shard> shards = all();
         CountDownLatch finished = new CountDownLatch(shards.size());
-        shards.forEach(shard -> shard.beginShutdown(finished::countDown));
+        shards.forEach(shard -> shard.beginShutdown(serveNanosMin, finished::countDown));
         try {
             if (!finished.await(HANDOFF_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 LOG.warn("this node stops before all of its slots were handed over");

@@ -14,6 +14,7 @@ import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.shared.SharedSubscriptions;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.runtime.ServerLoop;
@@ -41,6 +42,7 @@ final class Shard {
             ServerTls tls,
             Address advertised,
             int clusterPort,
+            int sentinelPort,
             long incarnation,
             SharedSubscriptions subscriptions,
             Journal journal) {}
@@ -71,6 +73,9 @@ final class Shard {
         }
     }
 
+    /** The default node timeout, after which the coordinator names another node. */
+    private static final long STALL_NANOS = 3_000_000_000L;
+
     private final OpenStore store;
     private final ServerLoop loop;
     private final ServerLoop pulseLoop;
@@ -79,6 +84,7 @@ final class Shard {
     private final FileNodeDisk disk;
     private final BackgroundThreads background;
     private final DiskWatch diskWatch;
+    private volatile boolean isIsolated;
 
     /**
      * Reads the whole store once.
@@ -137,6 +143,7 @@ final class Shard {
                 host.advertised.host(),
                 host.advertised.port(),
                 host.clusterPort,
+                host.sentinelPort,
                 settings.coordinators(),
                 settings.zone(),
                 settings.weight(),
@@ -172,9 +179,22 @@ final class Shard {
     }
 
     void start() {
+        core.onIsolationChange(isolated -> isIsolated = isolated);
         loop.run(core);
         pulseLoop.run(new Pulse(config, pulseLoop.network(), loop::turnAgeNanos, disk::newestView));
         diskWatch.start();
+    }
+
+    boolean isIsolated() {
+        return isIsolated;
+    }
+
+    /** Returns the newest view, or {@link View#none} if this shard may be missing newer ones. Any thread may call it. */
+    View currentView() {
+        View view = disk.newestView();
+        Member self = view.member(config.id());
+        boolean hasJoined = self != null && self.incarnation() == config.incarnation();
+        return hasJoined && !isIsolated && loop.turnAgeNanos() < STALL_NANOS ? view : View.none();
     }
 
     long stalledNanos() {
@@ -182,8 +202,8 @@ final class Shard {
     }
 
     /** @param onFinished runs once this shard has handed off its slots, or has given up */
-    void beginShutdown(Runnable onFinished) {
-        loop.execute(actor -> core.shutDown(loop.now(), onFinished));
+    void beginShutdown(long serveNanosMin, Runnable onFinished) {
+        loop.execute(actor -> core.shutDown(loop.now(), serveNanosMin, onFinished));
     }
 
     /** The loop does the last writes, so the sync after it covers everything. */

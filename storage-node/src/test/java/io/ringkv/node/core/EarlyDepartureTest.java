@@ -18,7 +18,7 @@ class EarlyDepartureTest {
     private final AtomicBoolean stopped = new AtomicBoolean();
 
     private void leave() {
-        node.turn(() -> node.core.shutDown(node.now(), () -> stopped.set(true)));
+        node.turn(() -> node.core.shutDown(node.now(), 0, () -> stopped.set(true)));
         node.seconds(0.1);
     }
 

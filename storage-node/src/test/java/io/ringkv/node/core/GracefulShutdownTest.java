@@ -28,7 +28,7 @@ class GracefulShutdownTest {
     }
 
     private void leave() {
-        node.turn(() -> node.core.shutDown(node.now(), () -> stopped.set(true)));
+        node.turn(() -> node.core.shutDown(node.now(), 0, () -> stopped.set(true)));
     }
 
     /** The coordinator hands the slot off to n2, as requested. */
@@ -87,6 +87,16 @@ class GracefulShutdownTest {
         node.disconnect(node.coordinator());
         leave();
         node.seconds(0.1);
+        assertThat(stopped).isTrue();
+    }
+
+    @Test
+    void it_serves_until_a_load_balancer_has_noticed() {
+        node.disconnect(node.coordinator());
+        node.turn(() -> node.core.shutDown(node.now(), 1_000_000_000L, () -> stopped.set(true)));
+        node.seconds(0.9);
+        assertThat(stopped).isFalse();
+        node.seconds(0.3);
         assertThat(stopped).isTrue();
     }
 }

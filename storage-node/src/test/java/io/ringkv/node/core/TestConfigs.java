@@ -107,6 +107,7 @@ public final class TestConfigs {
                 "n1",
                 5000,
                 0,
+                0,
                 coordinators.stream()
                         .map(host -> new NodeConfig.Endpoint(host, 5000))
                         .toList(),

@@ -21,6 +21,7 @@ public final class HeartbeatReader {
         node.unhealthyReason = heartbeat.option(Option.SICK);
         node.format = (int) heartbeat.longOption(Option.FORMAT, Formats.FIRST);
         node.clusterPort = (int) heartbeat.longOption(Option.CLUSTER_PORT, 0);
+        node.sentinelPort = (int) heartbeat.longOption(Option.SENTINEL_PORT, 0);
         node.usersVersion = heartbeat.longOption(Option.USERS, 0);
         node.suspects = ids(heartbeat, Option.SUSPECTS);
         node.unconnectedPeers.report(ids(heartbeat, Option.UNCONNECTED));

@@ -37,6 +37,9 @@ public final class NodeStates {
         /** The node's port for Redis Cluster clients; 0 for none. */
         public int clusterPort;
 
+        /** The node's port for Sentinel clients; 0 for none, and -1 before its first heartbeat. */
+        int sentinelPort = -1;
+
         /** How many shards the node is configured with; 0 if unknown. Only the state of its first shard has this. */
         public int shards;
 

@@ -8,6 +8,7 @@ import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.Sentinel;
 import io.ringkv.protocol.view.SlotMap;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
@@ -39,6 +40,7 @@ public final class Metadata implements MetadataRecord.Handler {
     private final SlotMap<SlotState> slots = new SlotMap<>();
     private Target target = Target.NONE;
     private int format = Formats.FIRST;
+    private List<Sentinel> sentinels = List.of();
     private Users users = Users.NONE;
     private View view = View.none();
 
@@ -140,7 +142,8 @@ public final class Metadata implements MetadataRecord.Handler {
                         assignedSlots,
                         gaps,
                         coordinators)
-                .withFormat(format);
+                .withFormat(format)
+                .withSentinels(sentinels);
     }
 
     @Override
@@ -324,6 +327,11 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     @Override
+    public void sentinels(MetadataRecord.SentinelsChanged record) {
+        sentinels = record.sentinels();
+    }
+
+    @Override
     public void writes(MetadataRecord.WritesSeen record) {
         writesSeen = true;
     }
@@ -365,6 +373,7 @@ public final class Metadata implements MetadataRecord.Handler {
         epoch = source.epoch();
         gaps = source.gaps();
         format = source.format();
+        sentinels = source.sentinels();
         members.clear();
         source.members().forEach(member -> members.put(member.id(), member));
         slots.clear();

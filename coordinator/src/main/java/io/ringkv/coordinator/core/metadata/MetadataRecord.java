@@ -5,6 +5,7 @@ import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
+import io.ringkv.protocol.view.Sentinel;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
@@ -53,6 +54,8 @@ public sealed interface MetadataRecord {
         void format(FormatRaised record);
 
         void users(UsersChanged record);
+
+        void sentinels(SentinelsChanged record);
     }
 
     void accept(Handler handler);
@@ -228,6 +231,14 @@ public sealed interface MetadataRecord {
         @Override
         public void accept(Handler handler) {
             handler.writes(this);
+        }
+    }
+
+    /** The new {@link View#sentinels}. */
+    record SentinelsChanged(List<Sentinel> sentinels) implements MetadataRecord {
+        @Override
+        public void accept(Handler handler) {
+            handler.sentinels(this);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
+import io.ringkv.protocol.view.Sentinel;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.ViewCodec;
@@ -62,6 +63,7 @@ final class RecordCodec {
             case "target" -> new MetadataRecord.TargetSet(Target.decode(line));
             case "active" -> new MetadataRecord.TermsActive(terms(line));
             case "coordinators" -> new MetadataRecord.CoordinatorsChanged(coordinators(line));
+            case "sentinels" -> new MetadataRecord.SentinelsChanged(sentinels(line));
             case "format" -> new MetadataRecord.FormatRaised(line.number());
             case "leap" -> new MetadataRecord.EpochJumped(line.longNumber());
             case "acknowledged" -> new MetadataRecord.LossAcknowledged(line.longNumber());
@@ -155,6 +157,14 @@ final class RecordCodec {
             coordinators.add(new Coordinator(line.word(), line.word(), line.number()));
         }
         return coordinators;
+    }
+
+    private static List<Sentinel> sentinels(RecordLine line) {
+        List<Sentinel> sentinels = new ArrayList<>();
+        while (line.hasMore()) {
+            sentinels.add(Sentinel.parse(line.word()));
+        }
+        return sentinels;
     }
 
     private static List<SlotTerms.Entry> terms(RecordLine line) {
@@ -294,6 +304,12 @@ final class RecordCodec {
         @Override
         public void users(MetadataRecord.UsersChanged r) {
             words("users", toBase64(r.users()));
+        }
+
+        @Override
+        public void sentinels(MetadataRecord.SentinelsChanged r) {
+            words("sentinels");
+            words(r.sentinels().toArray());
         }
 
         @Override

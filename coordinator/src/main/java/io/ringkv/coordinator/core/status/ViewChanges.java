@@ -93,6 +93,10 @@ public final class ViewChanges {
         if (record instanceof MetadataRecord.FormatRaised raised) {
             return "data format " + raised.format() + " enabled";
         }
+        if (record instanceof MetadataRecord.SentinelsChanged changed
+                && !changed.sentinels().isEmpty()) {
+            return "Sentinel clients use " + changed.sentinels().get(0).node();
+        }
         if (record instanceof MetadataRecord.TargetSet) {
             return "rebalancing plan updated";
         }

@@ -12,6 +12,7 @@ import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ClientFilter;
 import io.ringkv.redis.session.ClientState;
@@ -25,28 +26,8 @@ import java.util.Objects;
 
 /** {@code CLIENT}: the connection's own name and modes, and the other clients of the cluster. */
 public final class ClientCommands {
-    public static final List<Command> ALL = CommandGroup.CONNECTION.of(container(
-                    "CLIENT",
-                    session(
-                                    "ID",
-                                    2,
-                                    call -> call.reply(
-                                            out -> out.integer(call.client().id())))
-                            .flags(UNRESTRICTED)
-                            .summary(
-                                    "Returns the id of the connection, which is unique in the cluster."),
-                    session("GETNAME", 2, ClientCommands::getName)
-                            .flags(UNRESTRICTED)
-                            .summary("Returns the name of the connection."),
-                    session("SETNAME name", 3, ClientCommands::setName)
-                            .flags(UNRESTRICTED, STATEFUL)
-                            .summary("Names the connection."),
-                    session("SETINFO (LIB-NAME name|LIB-VER version)", 4, ClientCommands::setInfo)
-                            .flags(UNRESTRICTED, STATEFUL)
-                            .summary("Records the client library."),
-                    session("INFO", 2, ClientCommands::info)
-                            .flags(UNRESTRICTED)
-                            .summary("Describes the connection."),
+    public static final List<Command> ALL = CommandGroup.CONNECTION.of(identification()
+            .subcommands(
                     session("LIST [TYPE type] [ID id...]", -2, ClientCommands::selectClients)
                             .flags(ADMIN)
                             .summary("Lists the clients of all nodes."),
@@ -84,6 +65,32 @@ public final class ClientCommands {
             .summary("Inspects and controls connections."));
 
     private ClientCommands() {}
+
+    /** Declares {@code CLIENT} with only the subcommands that name and describe the connection itself. */
+    public static Declaration identification() {
+        return container(
+                "CLIENT",
+                session(
+                                "ID",
+                                2,
+                                call -> call.reply(
+                                        out -> out.integer(call.client().id())))
+                        .flags(UNRESTRICTED)
+                        .summary(
+                                "Returns the id of the connection, which is unique in the cluster."),
+                session("GETNAME", 2, ClientCommands::getName)
+                        .flags(UNRESTRICTED)
+                        .summary("Returns the name of the connection."),
+                session("SETNAME name", 3, ClientCommands::setName)
+                        .flags(UNRESTRICTED, STATEFUL)
+                        .summary("Names the connection."),
+                session("SETINFO (LIB-NAME name|LIB-VER version)", 4, ClientCommands::setInfo)
+                        .flags(UNRESTRICTED, STATEFUL)
+                        .summary("Records the client library."),
+                session("INFO", 2, ClientCommands::info)
+                        .flags(UNRESTRICTED)
+                        .summary("Describes the connection."));
+    }
 
     private static void getName(Call call) {
         String name = call.client().name();

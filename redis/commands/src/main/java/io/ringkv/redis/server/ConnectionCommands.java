@@ -14,6 +14,7 @@ import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -111,12 +112,14 @@ public final class ConnectionCommands {
         if (auth == null && !call.login().isAuthenticated()) {
             throw new RespException(HELLO_NEEDS_LOGIN);
         }
-        String mode = call.client().clusterMode() ? "cluster" : "standalone";
+        String mode = client.usesSentinel()
+                ? "sentinel"
+                : client.clusterMode() ? "cluster" : "standalone";
         boolean useResp3 = resp3;
         boolean resp3Before = client.resp3();
         // The reply uses the new protocol version. No later command is read before it is written.
         client.resp3(resp3);
-        if (auth == null) {
+        if (auth == null || ignoresCredentials(call)) {
             client.name(name);
             call.reply(out -> writeHello(client.id(), useResp3, mode, out));
             return;
@@ -168,6 +171,10 @@ public final class ConnectionCommands {
         if (call.count() > 3) {
             throw RespException.syntax();
         }
+        if (ignoresCredentials(call)) {
+            call.ok();
+            return;
+        }
         if (call.count() == 2 && call.login().users().defaultUser().nopass()) {
             throw new RespException("ERR AUTH <password> called without any password configured for"
                     + " the default user. Are you sure your configuration is correct?");
@@ -177,6 +184,11 @@ public final class ConnectionCommands {
             auth.argument(call.bytes(i));
         }
         call.send(auth, ReplyHandlers.OK);
+    }
+
+    /** Some clients send their password to a Sentinel that needs none, and give up at an error. */
+    private static boolean ignoresCredentials(Call call) {
+        return call.client().usesSentinel() && call.login().users().equals(Users.NONE);
     }
 
     private static void select(Call call) throws RespException {

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** {@code INFO}, with the sections and fields that clients and tools read. */
-final class InfoCommand {
+public final class InfoCommand {
     /** The Redis version whose commands RingKV implements. Some programs refuse to work with older ones. */
-    static final String REDIS_VERSION = "7.2.0";
+    public static final String REDIS_VERSION = "7.2.0";
 
     private InfoCommand() {}
 

@@ -44,6 +44,9 @@ public final class ServerCommands {
                     .flags(LOADING, STALE, DANGEROUS, UNRESTRICTED)
                     .summary("Returns statistics of this node."),
             PubSubCommands.MONITOR,
+            local("ROLE", 1, (args, nowMs, out) -> role(out))
+                    .flags(NOSCRIPT, LOADING, STALE, FAST, UNRESTRICTED)
+                    .summary("Returns master, because every node accepts writes."),
             local("TIME", 1, ServerCommands::time)
                     .flags(LOADING, STALE, FAST, UNRESTRICTED)
                     .summary("Returns the time in seconds and microseconds since 1970."),
@@ -72,6 +75,13 @@ public final class ServerCommands {
     private static final int SLOWLOG_DEFAULT_COUNT = 10;
 
     private ServerCommands() {}
+
+    private static void role(RespWriter out) {
+        out.array(3);
+        out.bulk("master");
+        out.integer(0);
+        out.array(0);
+    }
 
     private static void time(Args args, long nowMs, RespWriter out) {
         out.array(2);

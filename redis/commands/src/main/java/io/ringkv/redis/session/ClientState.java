@@ -62,6 +62,7 @@ public final class ClientState {
     private int database;
     private int lastWriteReplicas;
     private boolean usesText;
+    private boolean usesSentinel;
     private String lastCommand = "NULL";
     private ReplyMode replyMode = ReplyMode.ON;
     private boolean silent;
@@ -136,7 +137,7 @@ public final class ClientState {
     }
 
     /** Whether the client has sent {@code READONLY}, and so accepts stale reads from replicas. */
-    boolean readOnly() {
+    public boolean readOnly() {
         return readOnly;
     }
 
@@ -166,6 +167,15 @@ public final class ClientState {
     /** Marks the connection as one of the text protocol, in which each request has exactly one reply. */
     public void useText() {
         usesText = true;
+    }
+
+    /** Marks the connection as one to the Sentinel port, which has commands of its own. */
+    public void useSentinel() {
+        usesSentinel = true;
+    }
+
+    public boolean usesSentinel() {
+        return usesSentinel;
     }
 
     public boolean usesText() {

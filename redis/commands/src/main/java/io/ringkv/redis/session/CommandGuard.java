@@ -21,7 +21,7 @@ final class CommandGuard {
     static @Nullable String refusal(Args args, Session session) {
         String denied = session.login().isUnrestricted()
                 ? null
-                : denied(args, session.login(), session.client().database());
+                : denied(args, session.login(), session.client());
         if (denied != null) {
             return denied;
         }
@@ -42,14 +42,17 @@ final class CommandGuard {
         return null;
     }
 
-    private static @Nullable String denied(Args args, Login login, int database) {
+    private static @Nullable String denied(Args args, Login login, ClientState client) {
         if (!login.users().areKnown() && !args.name().equals("quit")) {
             return "LOADING " + Login.USERS_UNKNOWN;
         }
         if (!login.isAuthenticated()) {
             return args.command().has(Flag.NO_AUTH) ? null : "NOAUTH Authentication required.";
         }
-        Denial denial = CommandPermissions.denial(login.user(), args, database);
+        // Every user must be able to find a node.
+        Denial denial = client.usesSentinel()
+                ? null
+                : CommandPermissions.denial(login.user(), args, client.database());
         if (denial == null) {
             return null;
         }

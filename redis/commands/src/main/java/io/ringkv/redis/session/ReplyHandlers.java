@@ -1,8 +1,13 @@
 package io.ringkv.redis.session;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -107,5 +112,12 @@ public final class ReplyHandlers {
             case FATAL -> "ERR " + reply.text();
             case AUTH -> "NOPERM " + reply.text();
         };
+    }
+
+    /** Returns the reply that {@link #RAW} passes on, in the protocol version of the request. */
+    public static Reply encode(Request request, Consumer<RespWriter> writer) {
+        ByteBuf bytes = Unpooled.buffer();
+        writer.accept(new RespWriter().to(bytes, request.longOption(Option.RESP, 2) == 3));
+        return Reply.ok().withBlock(ByteBufUtil.getBytes(bytes));
     }
 }

@@ -216,6 +216,7 @@ public final class Signatures {
             renamenx 3 writes key=1 key=2
             reset 1 stateful
             restore -4 writes key=1
+            role 1
             rpop -2 writes key=1
             rpoplpush 3 writes key=1 key=2
             rpush -3 writes key=1

@@ -1,8 +1,5 @@
 package io.ringkv.node.core.clients;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.pubsub.LocalSubscribers;
@@ -16,6 +13,7 @@ import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.message.Topic;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
@@ -56,7 +54,7 @@ final class PubSubRequests {
                         args.message(),
                         reply -> respond.accept(
                                 reply.isOk()
-                                        ? resp(
+                                        ? ReplyHandlers.encode(
                                                 request,
                                                 out -> out.integer(
                                                         reply.longField(Broker.RECEIVERS, 0)))
@@ -81,14 +79,10 @@ final class PubSubRequests {
                 unsubscribe(connection, request, respond);
             default ->
                 broker.whenReady(
-                        () -> respond.accept(resp(request, out -> query(request, out))), respond);
+                        () -> respond.accept(
+                                ReplyHandlers.encode(request, out -> query(request, out))),
+                        respond);
         }
-    }
-
-    private static Reply resp(Request request, Consumer<RespWriter> writer) {
-        ByteBuf bytes = Unpooled.buffer();
-        writer.accept(new RespWriter().to(bytes, request.longOption(Option.RESP, 2) == 3));
-        return Reply.ok().withBlock(ByteBufUtil.getBytes(bytes));
     }
 
     private static Topic.Kind kind(Args args) {
@@ -120,7 +114,7 @@ final class PubSubRequests {
                 return;
             }
             List<Topic> added = new ArrayList<>();
-            Reply confirmations = resp(
+            Reply confirmations = ReplyHandlers.encode(
                     request,
                     out -> topics.forEach(topic -> {
                         if (subscribers.subscribe(
@@ -148,7 +142,7 @@ final class PubSubRequests {
         List<Topic> topics = args.count() > 1
                 ? topics(args)
                 : List.copyOf(subscribers.topics(connection, kind(args)));
-        Reply confirmations = resp(request, out -> {
+        Reply confirmations = ReplyHandlers.encode(request, out -> {
             if (topics.isEmpty()) {
                 confirm(connection, args, null, out);
             }

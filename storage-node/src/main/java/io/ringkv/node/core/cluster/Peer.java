@@ -151,7 +151,7 @@ public final class Peer {
     }
 
     /** Whether a connection has failed, and no later one is open. The first attempt to connect is no failure. */
-    boolean isUnreachable() {
+    public boolean isUnreachable() {
         return hasFailed && !ready;
     }
 

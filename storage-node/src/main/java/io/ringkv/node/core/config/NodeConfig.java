@@ -14,6 +14,7 @@ import java.util.List;
  * @param id the id of the shard; see {@link Shards}
  * @param shards how many shards the node is configured with; the data of any further ones moves away
  * @param clusterPort the port for Redis Cluster clients; 0 for none
+ * @param sentinelPort the port for Sentinel clients; 0 for none
  * @param incarnation unique id of this run of the process
  * @param previous the incarnation that last registered with this disk, 0 for none; a coordinator that knows a later one
  *     recognises the disk as an old copy
@@ -34,6 +35,7 @@ public record NodeConfig(
         String host,
         int port,
         int clusterPort,
+        int sentinelPort,
         List<Endpoint> coordinators,
         String zone,
         int weight,
@@ -82,6 +84,7 @@ public record NodeConfig(
                 host,
                 port,
                 clusterPort,
+                sentinelPort,
                 coordinators,
                 zone,
                 weight,

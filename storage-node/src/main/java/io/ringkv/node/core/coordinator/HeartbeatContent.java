@@ -89,6 +89,9 @@ public final class HeartbeatContent {
         if (config.shards() > 1 && coordinatorFormat >= Formats.SHARDS) {
             heartbeat.option(Option.SHARDS, config.shards());
         }
+        if (config.sentinelPort() != 0 && coordinatorFormat >= Formats.SENTINELS) {
+            heartbeat.option(Option.SENTINEL_PORT, config.sentinelPort());
+        }
         if (leaving || state.diskFull) {
             heartbeat.option(Option.SICK, leaving ? "leaving" : "disk-full");
         }

@@ -230,7 +230,7 @@ class SubscriptionsTest {
     @Test
     void a_subscriber_is_notified_when_the_node_shuts_down() {
         follow();
-        primary.node.turn(() -> primary.node.core.shutDown(primary.node.now(), () -> {}));
+        primary.node.turn(() -> primary.node.core.shutDown(primary.node.now(), 0, () -> {}));
         primary.runFor(10);
         assertThat(events()).containsExactly("END");
         assertThat(primary.node.network.closed()).contains(1L);

@@ -302,7 +302,7 @@ class PrimaryHandoffTest {
     void at_shutdown_all_slots_are_handed_off_at_once() {
         ScriptedNode node = primaryOfManyPreferring("n1");
         node.client(put("a"));
-        node.turn(() -> node.core.shutDown(node.now(), () -> {}));
+        node.turn(() -> node.core.shutDown(node.now(), 0, () -> {}));
         node.seconds(0.01);
         assertThat(hasRequestedHandoff(node)).isFalse();
         node.acknowledges("n2", 2);
@@ -333,7 +333,7 @@ class PrimaryHandoffTest {
         node.coordinatorReplies(node.toCoordinator(Verb.HAND_OVER), refused);
         long before = handoffCount(node);
         AtomicBoolean stopped = new AtomicBoolean();
-        node.turn(() -> node.core.shutDown(node.now(), () -> stopped.set(true)));
+        node.turn(() -> node.core.shutDown(node.now(), 0, () -> stopped.set(true)));
         node.seconds(0.1);
         assertThat(handoffCount(node)).isEqualTo(before + 1);
         assertThat(stopped).isFalse();

@@ -110,7 +110,7 @@ class LeasesTest {
     @Test
     void leases_are_released_before_a_handoff() {
         acquireLease();
-        primary.turn(() -> primary.core.shutDown(primary.now(), () -> {}));
+        primary.turn(() -> primary.core.shutDown(primary.now(), 0, () -> {}));
         primary.seconds(0.02);
         assertThat(primary.newestTo("n2", Verb.CONFIRM).option(Option.MODE)).isNull();
     }

@@ -211,7 +211,7 @@ class LongOperationsTest {
     @Test
     void a_script_is_forwarded_to_the_next_primary_when_its_node_stops() {
         node.client(eval(SLOW_INCR));
-        node.turn(() -> node.core.shutDown(node.now(), () -> {}));
+        node.turn(() -> node.core.shutDown(node.now(), 0, () -> {}));
         node.seconds(0.1);
         assertThat(node.toCoordinator(Verb.HAND_OVER)).isNotNull();
         node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
@@ -222,7 +222,7 @@ class LongOperationsTest {
     @Test
     void a_stopping_node_without_a_successor_refuses_the_script_eventually() {
         node.client(eval(SLOW_INCR));
-        node.turn(() -> node.core.shutDown(node.now(), () -> {}));
+        node.turn(() -> node.core.shutDown(node.now(), 0, () -> {}));
         node.coordinatorReplies(
                 node.toCoordinator(Verb.HEARTBEAT), Reply.error(ErrorCode.UNAVAILABLE, "no"));
         node.seconds(4.5);

@@ -24,8 +24,10 @@ final class ClientProcess implements AutoCloseable {
     private final Process process;
 
     ClientProcess(Class<?> main, String... arguments) throws IOException {
-        dir = Files.createTempDirectory("ringkv-client");
-        outputFile = dir.resolve("said");
+        this(javaCommand(main, arguments));
+    }
+
+    static List<String> javaCommand(Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
@@ -34,6 +36,12 @@ final class ClientProcess implements AutoCloseable {
                 System.getProperty("java.class.path"),
                 main.getName()));
         command.addAll(Arrays.asList(arguments));
+        return command;
+    }
+
+    ClientProcess(List<String> command) throws IOException {
+        dir = Files.createTempDirectory("ringkv-client");
+        outputFile = dir.resolve("said");
         process = Tool.builder(dir, command)
                 .redirectErrorStream(true)
                 .redirectOutput(outputFile.toFile())
@@ -59,6 +67,10 @@ final class ClientProcess implements AutoCloseable {
         }
     }
 
+    String output() throws IOException {
+        return Files.readString(outputFile);
+    }
+
     void pause() {
         Tool.signal(dir, "-STOP", process);
     }
@@ -78,7 +90,9 @@ final class ClientProcess implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        List<ProcessHandle> workers = process.descendants().toList();
         process.destroyForcibly().onExit().join();
+        workers.forEach(ProcessHandle::destroyForcibly);
         Tool.delete(dir);
     }
 }

@@ -25,10 +25,14 @@ public final class RespWire implements AutoCloseable {
     }
 
     public RespWire(int port, Duration timeout) throws IOException {
+        this("127.0.0.1", port, timeout);
+    }
+
+    public RespWire(String host, int port, Duration timeout) throws IOException {
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) timeout.toMillis());
-            socket.connect(new InetSocketAddress("127.0.0.1", port), (int) timeout.toMillis());
+            socket.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
             in = new BufferedInputStream(socket.getInputStream());
         } catch (IOException e) {
             socket.close();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** A page of the manual. Generated parts stand between two comments, and the text around them is edited by hand. */
-final class Page {
+public final class Page {
     private static final String UPDATE = "ringkv.docs.update";
     private static final String END = "<!-- end of generated part -->";
 
@@ -19,7 +19,7 @@ final class Page {
     private final Path file;
 
     /** @param name the path below {@code docs/} */
-    Page(String name) {
+    public Page(String name) {
         this.name = "docs/" + name;
         this.file = Tool.ROOT.resolve(this.name);
     }
@@ -44,7 +44,7 @@ final class Page {
     }
 
     /** Returns the content of each fenced block of this language. */
-    List<String> codeBlocks(String language) throws IOException {
+    public List<String> codeBlocks(String language) throws IOException {
         return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$")
                 .matcher(read())
                 .results()

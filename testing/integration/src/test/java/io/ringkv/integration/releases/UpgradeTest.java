@@ -10,6 +10,8 @@ import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Release;
 import io.ringkv.integration.harness.RespTable;
 import io.ringkv.integration.harness.RespWire;
+import io.ringkv.integration.harness.Sentinels;
+import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.integration.harness.Writers;
 import io.ringkv.protocol.Reply;
@@ -33,6 +35,7 @@ class UpgradeTest {
     /** Starts each server with the old jars, until a marker file with its name says that it is upgraded. */
     private static final class Machines implements RealCluster.Machines {
         private final Release release;
+        private final Sentinels sentinels = new Sentinels();
         private Path dir = Path.of("");
 
         Machines(Release release) {
@@ -67,7 +70,11 @@ class UpgradeTest {
         void upgrade(RealServer server) throws IOException {
             Files.createFile(dir.resolve("upgraded-" + server.name()));
             assertThat(server.stop(TIMEOUT)).isZero();
-            server.start();
+            if (server.name().equals("coordinator")) {
+                server.start();
+            } else {
+                server.start("--sentinel-port=" + sentinels.portOf(server.name()));
+            }
         }
     }
 
@@ -101,6 +108,15 @@ class UpgradeTest {
             assertThat(ask(first, "ZCARD " + LargeCommandWriter.KEY).toString()).contains("3000");
             bank.audit(cluster.dir(), first, List.of(backup));
             assertThat(ask(first, "SET_USER app db=1").isOk()).isTrue();
+            machines.sentinels.awaitAgreement(cluster.nodes());
+            // The released client reads a view that lists Sentinels.
+            Tool.runOrFail(
+                    cluster.dir(),
+                    cluster.dir().resolve("old/bin/kv").toString(),
+                    "put",
+                    "k",
+                    "v",
+                    "--server=" + first.address());
             assertCannotGoBack(cluster, first);
         }
     }

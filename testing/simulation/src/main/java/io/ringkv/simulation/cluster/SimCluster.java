@@ -61,6 +61,7 @@ public final class SimCluster {
     private final Map<String, MemoryBudget> budgets = new TreeMap<>();
     private final Map<String, Integer> shardCounts = new TreeMap<>();
     private final Map<String, Integer> nextShardCounts = new TreeMap<>();
+    private int sentinelPort;
     private final Map<String, Site> sites = new TreeMap<>();
     private final Set<SimHost> stopping = new HashSet<>();
     private final Set<String> full = new TreeSet<>();
@@ -164,6 +165,11 @@ public final class SimCluster {
         sites.put(node.name(), site);
     }
 
+    /** Sets the Sentinel port that nodes report from their next start on. */
+    public void setSentinelPort(int port) {
+        sentinelPort = port;
+    }
+
     /** Sets the number of the node's shards for its next start. */
     public void setShards(SimHost node, int count) {
         nextShardCounts.put(node.name(), count);
@@ -187,6 +193,7 @@ public final class SimCluster {
                 count,
                 incarnation(disks.of(node)),
                 sites.getOrDefault(node.name(), Site.DEFAULT),
+                sentinelPort,
                 node == nodes.get(0) ? settings.cluster().clockAheadMs() : 0,
                 coordinators.all(),
                 memory,
@@ -311,7 +318,7 @@ public final class SimCluster {
         });
         stopping.addAll(shardsOf(node));
         for (SimHost host : shardsOf(node)) {
-            host.deliver(actor -> ((NodeCore) actor).shutDown(host.clock(), () -> {
+            host.deliver(actor -> ((NodeCore) actor).shutDown(host.clock(), 0, () -> {
                 stopping.remove(host);
                 if (shardsOf(node).stream().noneMatch(stopping::contains)) {
                     onExit.run();

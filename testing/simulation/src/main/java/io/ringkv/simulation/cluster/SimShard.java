@@ -33,6 +33,7 @@ final class SimShard {
             int shards,
             long incarnation,
             SimCluster.Site site,
+            int sentinelPort,
             long clockAheadMs,
             List<SimHost> coordinators,
             MemoryBudget memory,
@@ -114,6 +115,7 @@ final class SimShard {
                 Shards.nodeOf(host.name()),
                 host.port(),
                 0,
+                start.sentinelPort,
                 start.coordinators.stream()
                         .map(coordinator ->
                                 new NodeConfig.Endpoint(coordinator.name(), coordinator.port()))

@@ -67,6 +67,8 @@ final class ConnectionEnd {
 
     private final Deque<Message> mailbox = new ArrayDeque<>(0);
     private @Nullable ClientState client;
+    private boolean isDraining;
+    private boolean isSilent;
 
     ConnectionEnd(
             SimNetwork network,
@@ -108,6 +110,27 @@ final class ConnectionEnd {
         return client == null || !open ? null : client.info(id, Login.ofServer(), 0);
     }
 
+    boolean isReadOnly() {
+        return client != null && client.readOnly();
+    }
+
+    private boolean isBlocked() {
+        return client != null && client.isBlocked();
+    }
+
+    /** Ignores further input of a Redis client, and cancels its wait. Returns whether all replies have been sent. */
+    boolean drain() {
+        if (!isDraining && isBlocked()) {
+            world.after(0, () -> owner.deliver(actor -> actor.cancelWait(id)));
+        }
+        isDraining = true;
+        return isSilent
+                || (resp != null
+                        && resp.acceptsMessages()
+                        && !isBlocked()
+                        && !received.isReadable());
+    }
+
     void deliver(Message message) {
         mailbox.add(message);
         sendMessages();
@@ -129,7 +152,7 @@ final class ConnectionEnd {
 
     void send(ByteBuf bytes) {
         ConnectionEnd to = other;
-        if (!open || !to.open) {
+        if (!open || !to.open || isSilent) {
             return;
         }
         long at = Math.max(deliverNotBefore, world.now() + network.delay(owner, to.owner));
@@ -155,7 +178,7 @@ final class ConnectionEnd {
     }
 
     void read(ByteBuf bytes) {
-        if (!open) {
+        if (!open || isDraining) {
             return;
         }
         owner.deliver(actor -> {
@@ -178,6 +201,7 @@ final class ConnectionEnd {
             if (resp == null) {
                 ReplyEncoder.encode(ready, bytes);
             } else {
+                isSilent |= isDraining && isBlocked() && ready.isError();
                 resp.write(ready, bytes);
                 repliedAfterCancel = isWaitCancelled;
             }

@@ -47,6 +47,10 @@ public final class SimNetwork {
 
     private final Partitions cuts;
     private final Map<String, Supplier<List<SimHost>>> servingShards = new TreeMap<>();
+
+    /** The last run of each host that has stopped taking Redis clients. */
+    private final Map<String, Long> drainingGenerations = new TreeMap<>();
+
     private long nextEndpointId = 1;
     private boolean isHealed;
 
@@ -237,7 +241,9 @@ public final class SimNetwork {
             if (!local.open || host.generation() != generation) {
                 return;
             }
-            if (!to.running()) {
+            boolean isRefused = local.redisClient != null
+                    && drainingGenerations.getOrDefault(to.name(), -1L) == to.generation();
+            if (!to.running() || isRefused) {
                 route(to, host, () -> breakEnd(local));
                 return;
             }
@@ -333,6 +339,26 @@ public final class SimNetwork {
                     }
                 });
             }
+        }
+
+        @Override
+        public List<Long> redisClients(boolean includeReadOnly) {
+            return endpoints.values().stream()
+                    .filter(end -> end.owner == host && end.open && end.resp != null)
+                    .filter(end -> includeReadOnly || !end.isReadOnly())
+                    .map(end -> end.id)
+                    .toList();
+        }
+
+        @Override
+        public boolean drainRedisClients() {
+            drainingGenerations.put(host.name(), host.generation());
+            for (long connection : redisClients(true)) {
+                if (Objects.requireNonNull(endpoints.get(connection)).drain()) {
+                    abort(connection);
+                }
+            }
+            return redisClients(true).isEmpty();
         }
 
         @Override

@@ -74,6 +74,7 @@ final class CoreNode implements Network, NodeDisk {
                 "n" + number,
                 5000,
                 0,
+                0,
                 List.of(new NodeConfig.Endpoint("coordinator", 5000)),
                 "",
                 1,

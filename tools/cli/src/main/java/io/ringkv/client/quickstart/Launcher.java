@@ -163,6 +163,7 @@ final class Launcher {
         command.addAll(List.of("--data-dir", home.resolve(DATA).toString()));
         command.addAll(extraOptions);
         command.addAll(RedisAccess.optionsOf(name));
+        command.addAll(SentinelAccess.optionsOf(name));
         File log = log(name).toFile();
         logOffsets.put(name, log.length());
         ProcessBuilder builder = new ProcessBuilder(command);

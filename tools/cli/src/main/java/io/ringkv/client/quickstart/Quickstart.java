@@ -96,6 +96,7 @@ public final class Quickstart {
         if (!new StartWait(dir, launcher, suggestedCommands, this::print).await()) {
             return FAILED;
         }
+        print(SentinelAccess.explanation(servers(), launcher));
         print(RedisAccess.of(servers(), launcher).explanation());
         return 0;
     }

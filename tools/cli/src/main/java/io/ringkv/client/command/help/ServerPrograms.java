@@ -63,6 +63,9 @@ public final class ServerPrograms {
         "--eviction=noeviction|allkeys-lru|volatile-lru|volatile-ttl",
         "--redis-port=PORT",
         "--cluster-port=PORT",
+        "--sentinel-port=PORT",
+        "--sentinel-name=NAMES",
+        "--sentinel-auth",
         "--sweep-interval=TIME",
         "--gossip-interval=TIME",
         "--gossip-fanout=N"
