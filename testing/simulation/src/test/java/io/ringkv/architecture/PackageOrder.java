@@ -109,6 +109,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "rdb",
                             "session",
                             "server",
+                            "sentinel",
                             "upgrade"),
                     List.of(
                             "wire",

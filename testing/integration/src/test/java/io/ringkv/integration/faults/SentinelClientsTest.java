@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -31,6 +32,8 @@ class SentinelClientsTest extends FaultTestBase {
 
     private static final int SENTINEL_PORT = 26_379;
     private static final int ROUNDS = 10;
+    private static final Pattern ERROR_REPLY =
+            Pattern.compile("(TRYAGAIN|CLUSTERDOWN|UNKNOWN|LOADING) ");
     private static final String PYTHON = "/usr/bin/python3";
     private static final Path SCRIPTS =
             Tool.ROOT.resolve("testing/integration/src/test/resources/resp");
@@ -76,10 +79,9 @@ class SentinelClientsTest extends FaultTestBase {
         assertThat(List.of(first, second, third)).doesNotHaveDuplicates();
         assertAcknowledgedKeysExist();
         for (ClientProcess process : processes) {
-            assertThat(process.output().lines())
+            assertThat(process.output().lines().filter(ERROR_REPLY.asPredicate()))
                     .as("error replies")
-                    .noneMatch(
-                            line -> line.matches(".*\\b(TRYAGAIN|CLUSTERDOWN|UNKNOWN|LOADING) .*"));
+                    .isEmpty();
         }
     }
 
