@@ -12,7 +12,8 @@ public final class Formats {
     /**
      * The newest format that this build supports. Format 2 adds key expiry, counters, APPEND, key scans, multi-key
      * operations, databases and users. Format 3 adds collections, shards, cross-slot transactions and ACL rules that name
-     * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases.
+     * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases,
+     * the reply cache, log tails and Sentinels.
      */
     public static final int NEWEST = 4;
 
@@ -27,6 +28,9 @@ public final class Formats {
 
     /** The first format whose members take part in cross-slot transactions. */
     public static final int TRANSACTIONS = 3;
+
+    /** The first format whose views list the Sentinels. */
+    public static final int SENTINELS = 4;
 
     /** A primary region, and reads that go to the nearest replica. */
     public static final int REGIONS = 3;

@@ -2,6 +2,7 @@ package io.ringkv.node.core;
 
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.clients.ClientServices;
+import io.ringkv.node.core.clients.Isolation;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.DurableView;
@@ -53,7 +54,6 @@ import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.scrub.Repair;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.serving.RequestPath;
-
 import io.ringkv.node.core.slot.LogTail;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
@@ -112,7 +112,7 @@ final class NodeParts {
     final Promotion promotion;
     final MovedSlotCleanup movedSlotCleanup;
     final SizeReport sizeReport;
-    final GracefulShutdown shutdown;
+    final Isolation isolation;
     final SuspectSlots suspectSlots;
     final Repair repair;
     final NodeInfo info;
@@ -232,7 +232,8 @@ final class NodeParts {
                 durableEffects,
                 capacity,
                 ports);
-        chunkRequests = new ChunkRequests(slots, writer, catchUp.reader(), differences, fence, network);
+        chunkRequests =
+                new ChunkRequests(slots, writer, catchUp.reader(), differences, fence, network);
         repair = new Repair(roleTable, rows, catchUp, readRepairQueue, ports, config.timing());
         peerRequests =
                 new PeerRequests(network, handshakes, stream, reports, replyCache, chunkRequests);
@@ -347,7 +348,7 @@ final class NodeParts {
         movedSlotCleanup = new MovedSlotCleanup(
                 config, slots, roleTable, rows, views, moveThrottle, coordinator);
         sizeReport = new SizeReport(primaryRoles, coordinator);
-        shutdown = new GracefulShutdown(handoff, requests, replies, subscriptions, coordinator);
+        isolation = new Isolation(config, ports, views, peers, coordinator);
         requests.reads
                 .leases()
                 .suspendWhile(() -> handoff.termSwitch().isHandingOff()

@@ -10,6 +10,7 @@ import io.ringkv.integration.harness.Tool;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.request.StoredReply;
+import io.ringkv.node.core.retry.ReplyCache;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.Libraries;
 

@@ -156,10 +156,6 @@ public final class SimPipelineClient {
         boolean hasNoMajority = error.contains("of the key's replicas can be reached");
         boolean hasLostCache = lastRestartAt >= sentAt - TIMEOUT_NANOS
                 && (error.startsWith("UNKNOWN") || error.contains("primary is changing"));
-        return hasTimedOut
-                || hasNoMajority
-                || hasLostCache
-                || error.startsWith("OOM")
-                || error.contains("this node is stopping");
+        return hasTimedOut || hasNoMajority || hasLostCache || error.startsWith("OOM");
     }
 }
