@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.message.Message;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -208,5 +209,19 @@ class OutputBudgetTest {
             assertThat(line(in)).isEqualTo(VALUE_LINE);
             in.skipNBytes(VALUE_BYTES + 2);
         }
+    }
+
+    @Test
+    void theObjectOfEachMatchedMessageIsReserved() throws Exception {
+        read(connect(), 1);
+        Message message = new Message(Message.Kind.PUBLISHED, new byte[1], new byte[1]);
+        CompletableFuture<Long> reserved = new CompletableFuture<>();
+        loop.execute(unused -> {
+            for (int i = 0; i < 10_000; i++) {
+                loop.network().deliver(actor.lastAccepted, message.matchedBy(new byte[1]));
+            }
+            reserved.complete(budget.used(Purpose.UNREAD_MESSAGES));
+        });
+        assertThat(reserved.get()).isGreaterThan(10_000 * 32);
     }
 }

@@ -25,6 +25,8 @@ final class TestActor implements Actor {
     final AtomicLong replies = new AtomicLong();
     final AtomicLong connects = new AtomicLong();
     final AtomicLong peakDelayed = new AtomicLong();
+    volatile long lastAccepted;
+
     /** Whether the actor reports work for another event loop turn. */
     volatile boolean isBusy;
 
@@ -67,7 +69,9 @@ final class TestActor implements Actor {
     public void start(long now) {}
 
     @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {}
+    public void accepted(long now, long connection, boolean fromLoopback) {
+        lastAccepted = connection;
+    }
 
     @Override
     public void request(long now, long connection, long sequence, Request request) {

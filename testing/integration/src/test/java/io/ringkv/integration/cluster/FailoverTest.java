@@ -16,12 +16,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Every role is killed or paused while clients write. The cluster recovers without an operator. */
 @Tag("process")
@@ -61,6 +64,38 @@ class FailoverTest {
             writers.close();
 
             assertThat(writers.check()).isEqualTo(KEYS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRedisClientOfAnotherNodeSeesEveryPipelinedWriteAppliedOnce(boolean isKilled)
+            throws IOException {
+        RealServer victim = cluster.nodes().get(1);
+        List<String> keys = cluster.keysOf(victim, 50).stream()
+                .map(key -> "{" + key + "}" + isKilled)
+                .toList();
+        String round = keys.stream()
+                .map(key -> RespWire.command(List.of("INCR", key))
+                        + RespWire.command(List.of("GET", key)))
+                .collect(Collectors.joining());
+        try (RespWire wire = new RespWire(cluster.nodes().get(0).port())) {
+            wire.send(round.repeat(4));
+            int roundsLeft = 20;
+            for (int count = 1; roundsLeft > 0; count++) {
+                wire.send(round);
+                if (count == 20 && isKilled) {
+                    victim.kill9();
+                } else if (count == 20) {
+                    victim.expectFailure();
+                    victim.process().destroy();
+                }
+                for (String key : keys) {
+                    assertThat(wire.readReply()).as(key).isEqualTo(":" + count + "\r\n");
+                    assertThat(wire.readReply()).as(key).endsWith("\n" + count + "\r\n");
+                }
+                roundsLeft -= victim.isRunning() ? 0 : 1;
+            }
         }
     }
 
