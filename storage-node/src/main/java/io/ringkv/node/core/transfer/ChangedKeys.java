@@ -10,6 +10,7 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
@@ -53,7 +54,7 @@ public final class ChangedKeys implements SlotWatcher, AutoCloseable {
         return add(discarded, key);
     }
 
-    private boolean add(TreeSet<byte[]> keys, byte[] key) {
+    private boolean add(NavigableSet<byte[]> keys, byte[] key) {
         if (keys.add(key) && !memory.tryAdd(bytes(key))) {
             keys.remove(key);
             return false;
@@ -136,7 +137,7 @@ public final class ChangedKeys implements SlotWatcher, AutoCloseable {
                 : here;
     }
 
-    private static byte @Nullable [] after(TreeSet<byte[]> keys, byte @Nullable [] key) {
+    private static byte @Nullable [] after(NavigableSet<byte[]> keys, byte @Nullable [] key) {
         return key == null ? keys.ceiling(new byte[0]) : keys.higher(key);
     }
 
