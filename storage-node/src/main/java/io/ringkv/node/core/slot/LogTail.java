@@ -8,7 +8,6 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * The keys that this shard has changed most recently, from which a replica catches up without a scan (rule B1). All slots
@@ -157,9 +156,12 @@ public final class LogTail {
         /** Returns null if no key has changed. */
         public byte @Nullable [] key() {
             int length = block.getShort(at + LENGTH_AT);
-            return length < 0
-                    ? null
-                    : Arrays.copyOfRange(block.array(), at + KEY_AT, at + KEY_AT + length);
+            if (length < 0) {
+                return null;
+            }
+            byte[] key = new byte[length];
+            block.get(at + KEY_AT, key);
+            return key;
         }
     }
 }
