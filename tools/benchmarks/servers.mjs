@@ -11,6 +11,7 @@ export const WORK = process.env.WORK;
 export const HOST = "127.0.0.1";
 const RINGKV_PORT = Number(process.env.BASE_PORT ?? 5700);
 const VALKEY_PORT = Number(process.env.REDIS_PORT ?? 6390);
+export const PORTS = [RINGKV_PORT, VALKEY_PORT].flatMap((first) => Array.from({ length: 6 }, (_, i) => first + i));
 const WAIT_MS = 300_000;
 
 const running = new Set();
@@ -40,7 +41,8 @@ export class Server {
   start(...more) {
     const log = openSync(this.log, "a");
     const [program, ...words] = [...this.command, ...more].map(String);
-    const child = spawn(program, words, { stdio: ["ignore", log, log] }).on("exit", (code) => {
+    const gid = process.env.FAULT === "partition" ? this.port : undefined; // See partition.mjs.
+    const child = spawn(program, words, { stdio: ["ignore", log, log], gid }).on("exit", (code) => {
       if (running.delete(child)) throw new Error(`${this.name} exited with ${code}:\n${readFileSync(this.log)}`);
     });
     running.add((this.child = child));
@@ -71,10 +73,13 @@ export async function ringkvStandalone() {
   return server;
 }
 
-export async function ringkvCluster() {
+/** @param optionsOf returns further options for the node with a port */
+export async function ringkvCluster(optionsOf = () => []) {
   const coordinator = kv("coordinator", "c1", RINGKV_PORT);
   const address = `${HOST}:${RINGKV_PORT}`;
-  const nodes = [1, 2, 3].map((i) => kv("node", `n${i}`, RINGKV_PORT + i, "--id", `n${i}`, "--coordinator", address));
+  const nodes = [1, 2, 3].map((i) =>
+    kv("node", `n${i}`, RINGKV_PORT + i, "--id", `n${i}`, "--coordinator", address, ...optionsOf(RINGKV_PORT + i)),
+  );
   const ask = (line) => text(connect(RINGKV_PORT, HOST).end(`${line}\n`));
   const cluster = {
     servers: [coordinator, ...nodes],
