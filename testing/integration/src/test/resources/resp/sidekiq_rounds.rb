@@ -29,14 +29,8 @@ begin
   until File.exist?(stop)
     waiting = Set.new
     while waiting.size < JOBS_PER_ROUND
-      begin
-        Job.perform_async(begun += 1)
-        waiting << begun
-      rescue Redis::CommandError => error
-        raise unless error.message.match?(/^(TRYAGAIN|CLUSTERDOWN|UNKNOWN) /) && File.exist?("#{stop}.fault")
-
-        sleep 0.05
-      end
+      Job.perform_async(begun += 1)
+      waiting << begun
     end
     until waiting.empty?
       line = worker.gets or abort("the worker exited")

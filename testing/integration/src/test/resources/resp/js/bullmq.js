@@ -8,9 +8,9 @@ const JOBS_PER_ROUND = 3;
 const [stop, producerPort, workerPort] = process.argv.slice(2);
 const at = (port) => ({ host: "127.0.0.1", port: Number(port) });
 
-function tolerateAfterFault(error) {
+function fail(error) {
   console.error(error);
-  if (!existsSync(`${stop}.fault`) || !/\b(TRYAGAIN|CLUSTERDOWN|UNKNOWN) |lock/i.test(error.message)) process.exit(1);
+  process.exit(1);
 }
 
 const ran = new Set();
@@ -18,22 +18,13 @@ const queue = new Queue("mail", { connection: at(producerPort) });
 new Worker("mail", async (job) => ran.add(await pause(20, job.data)), {
   connection: at(workerPort),
   concurrency: 2,
-  // A job whose fetch ended UNKNOWN counts as stalled, by default only after half a minute.
-  lockDuration: 2000,
-  stalledInterval: 1000,
-  maxStalledCount: 1000,
-}).on("error", tolerateAfterFault);
+}).on("error", fail);
 
 for (let begun = 0; !existsSync(stop); ) {
   const acknowledged = [];
   while (acknowledged.length < JOBS_PER_ROUND) {
-    try {
-      await queue.add("send", ++begun, { delay: acknowledged.length === 0 ? 50 : 0, removeOnComplete: 10 });
-      acknowledged.push(begun);
-    } catch (error) {
-      tolerateAfterFault(error);
-      await pause(50);
-    }
+    await queue.add("send", ++begun, { delay: acknowledged.length === 0 ? 50 : 0, removeOnComplete: 10 });
+    acknowledged.push(begun);
   }
   while (!acknowledged.every((job) => ran.has(job))) await pause(20);
   console.log(acknowledged.join(" "));
