@@ -1,7 +1,7 @@
 package io.ringkv.protocol.record;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,36 +22,53 @@ public record CachedReply(long session, long number, long client, byte[] reply) 
         return bytes;
     }
 
-    public static void encode(List<CachedReply> replies, ByteBuffer out) {
-        out.putInt(replies.size());
+    /** Returns the position after the replies. */
+    public static int encode(List<CachedReply> replies, byte[] to, int start) {
+        Bytes.putInt(to, start, replies.size());
+        int at = start + Integer.BYTES;
         for (int i = 0; i < replies.size(); i++) {
             CachedReply each = replies.get(i);
-            out.putLong(each.session).putLong(each.number).putLong(each.client);
-            out.putInt(each.reply.length).put(each.reply);
+            Bytes.putLong(to, at, each.session);
+            Bytes.putLong(to, at + 8, each.number);
+            Bytes.putLong(to, at + 16, each.client);
+            Bytes.putInt(to, at + 24, each.reply.length);
+            System.arraycopy(each.reply, 0, to, at + FIXED_BYTES, each.reply.length);
+            at += FIXED_BYTES + each.reply.length;
         }
+        return at;
     }
 
-    /** Throws IllegalArgumentException if the input is truncated. */
-    public static List<CachedReply> decode(ByteBuffer in) {
-        int count = require(in, Integer.BYTES).getInt();
-        List<CachedReply> replies = new ArrayList<>(1);
+    /** Throws IllegalArgumentException if the block is truncated. */
+    public static List<CachedReply> decode(byte[] block, int start) {
+        require(block, start, Integer.BYTES);
+        int count = Bytes.getInt(block, start);
+        int at = start + Integer.BYTES;
+        if (count == 1) {
+            return List.of(decodeOne(block, at));
+        }
+        List<CachedReply> replies = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            long session = require(in, FIXED_BYTES).getLong();
-            long number = in.getLong();
-            long client = in.getLong();
-            int length = in.getInt();
-            require(in, length);
-            byte[] reply = new byte[length];
-            in.get(reply);
-            replies.add(new CachedReply(session, number, client, reply));
+            replies.add(decodeOne(block, at));
+            at += FIXED_BYTES + replies.get(i).reply.length;
         }
         return replies;
     }
 
-    private static ByteBuffer require(ByteBuffer in, int bytes) {
-        if (bytes < 0 || bytes > in.remaining()) {
+    private static CachedReply decodeOne(byte[] block, int at) {
+        require(block, at, FIXED_BYTES);
+        int from = at + FIXED_BYTES;
+        int length = Bytes.getInt(block, at + 24);
+        require(block, from, length);
+        return new CachedReply(
+                Bytes.getLong(block, at),
+                Bytes.getLong(block, at + 8),
+                Bytes.getLong(block, at + 16),
+                Arrays.copyOfRange(block, from, from + length));
+    }
+
+    private static void require(byte[] block, int at, int bytes) {
+        if (bytes < 0 || bytes > block.length - at) {
             throw new IllegalArgumentException("a cached reply is truncated");
         }
-        return in;
     }
 }

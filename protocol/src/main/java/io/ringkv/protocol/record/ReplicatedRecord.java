@@ -4,7 +4,6 @@ import io.ringkv.hashing.Slots;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -194,12 +193,7 @@ public record ReplicatedRecord(
                 p += id.bytes();
             }
         }
-        if (!replies.isEmpty()) {
-            ByteBuffer out = ByteBuffer.wrap(to).position(p);
-            CachedReply.encode(replies, out);
-            p = out.position();
-        }
-        return p;
+        return replies.isEmpty() ? p : CachedReply.encode(replies, to, p);
     }
 
     /** Decodes the records of a block. Throws IllegalArgumentException if an operation is incomplete. */
@@ -273,9 +267,8 @@ public record ReplicatedRecord(
         }
 
         private List<CachedReply> takeReplies() {
-            ByteBuffer in = ByteBuffer.wrap(block).position(at);
-            List<CachedReply> replies = CachedReply.decode(in);
-            at = in.position();
+            List<CachedReply> replies = CachedReply.decode(block, at);
+            at += CachedReply.wireBytes(replies);
             return replies;
         }
 

@@ -34,6 +34,7 @@ public final class Handshakes {
     private final Set<Long> coordinators = new LinkedHashSet<>();
     private final ClusterClock clock;
     private final CoordinatorRedirect redirect;
+    private @Nullable InboundPeer lastChecked;
 
     public Handshakes(
             NodeConfig config,
@@ -58,6 +59,7 @@ public final class Handshakes {
     }
 
     public void disconnected(long connection) {
+        lastChecked = null;
         loopback.remove(connection);
         coordinators.remove(connection);
         InboundPeer closed = inboundByConnection.remove(connection);
@@ -73,8 +75,11 @@ public final class Handshakes {
 
     /** Whether this is another node's newest connection. */
     public boolean isCurrentPeer(long connection) {
-        InboundPeer peer = inboundPeer(connection);
-        return peer != null && !peer.superseded();
+        // Each request of a frame asks for the same connection.
+        if (lastChecked == null || lastChecked.connection() != connection) {
+            lastChecked = inboundPeer(connection);
+        }
+        return lastChecked != null && !lastChecked.superseded();
     }
 
     /** Whether a coordinator opened this connection. Coordinators may send {@code PROBE}. */

@@ -42,6 +42,7 @@ public final class FrameReceiver {
     }
 
     private final Network network;
+    private final BinaryReplies codec = new BinaryReplies();
     private final Map<Long, Outbox> outboxes = new LinkedHashMap<>();
 
     public FrameReceiver(Network network) {
@@ -110,7 +111,7 @@ public final class FrameReceiver {
                         + (int) reply.blockBytes()
                         + BinaryReplies.HEADER_BYTES);
             }
-            BinaryReplies.write(reply, outbox.replies.writeLong(~sequence));
+            codec.write(reply, outbox.replies.writeLong(~sequence));
             if (outbox.replies.readableBytes() >= Frames.BYTES_MAX) {
                 flush(connection, outbox);
                 // A large value has grown the buffer.

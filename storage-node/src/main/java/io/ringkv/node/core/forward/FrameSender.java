@@ -15,9 +15,7 @@ import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.redis.upgrade.Format2Bridge;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The sending side of forwarding: batches the requests of a turn for each primary, and dispatches the replies. */
 public final class FrameSender implements Peers.Listener {
@@ -25,7 +23,7 @@ public final class FrameSender implements Peers.Listener {
     private static final int REQUESTS_MAX = 256;
 
     private final Peers peers;
-    private final Map<String, Channel> channels = new TreeMap<>();
+    private final Map<String, Channel> channels = new LinkedHashMap<>();
 
     public FrameSender(Peers peers) {
         this.peers = peers;
@@ -110,20 +108,17 @@ public final class FrameSender implements Peers.Listener {
     public void lost(long now, Peer peer) {
         Channel channel = channels.remove(peer.id());
         if (channel != null) {
-            List<Peer.ReplyHandler> handlers = List.copyOf(channel.inFlight.values());
-            channel.inFlight.clear();
-            handlers.forEach(Peer.ReplyHandler::lost);
+            channel.inFlight.loseAll();
         }
     }
 
     /** The forwarded requests on the current connection to one peer. */
     private final class Channel {
-        final Map<Long, Peer.ReplyHandler> inFlight = new LinkedHashMap<>();
+        final PendingHandlers inFlight = new PendingHandlers();
         final BinaryReplies codec = new BinaryReplies();
         private final Peer peer;
         private final ByteBuf frame = Unpooled.buffer();
         private long firstId;
-        private long nextId;
 
         Channel(Peer peer) {
             this.peer = peer;
@@ -131,13 +126,15 @@ public final class FrameSender implements Peers.Listener {
 
         void add(Request request, Forwarded forwarded, Peer.ReplyHandler handler) {
             Frames.writeRequest(request, forwarded, frame);
-            inFlight.put(nextId++, handler);
-            if (frame.readableBytes() >= Frames.BYTES_MAX || nextId - firstId == REQUESTS_MAX) {
+            inFlight.add(handler);
+            if (frame.readableBytes() >= Frames.BYTES_MAX
+                    || inFlight.nextId() - firstId == REQUESTS_MAX) {
                 flush();
             }
         }
 
         void flush() {
+            long nextId = inFlight.nextId();
             if (firstId == nextId) {
                 return;
             }

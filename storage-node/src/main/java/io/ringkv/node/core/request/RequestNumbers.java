@@ -11,6 +11,7 @@ import io.ringkv.protocol.Request;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -35,7 +36,7 @@ public final class RequestNumbers implements Peers.Listener {
         this.session = random.nextLong();
         this.peers = peers;
         this.localCache = localCache;
-        this.released = new Released(session, 0, new long[0]);
+        this.released = Released.allThrough(session, 0);
     }
 
     public long session() {
@@ -53,9 +54,10 @@ public final class RequestNumbers implements Peers.Listener {
         replyBytes += reply.blockBytes();
     }
 
-    /** A release lists the open requests, so it is less frequent while there are many. */
+    /** A release has a bit for each request since the oldest open one, so it is less frequent while that is far back. */
     public void endTurn(long now) {
-        boolean isDue = lastNumber - released.through() >= RELEASE_REQUESTS + released.open().length
+        boolean isDue = lastNumber - released.through()
+                        >= RELEASE_REQUESTS + released.open().length() / Byte.SIZE
                 || replyBytes >= RELEASE_BYTES
                 || now - releasedAt >= RELEASE_NANOS;
         if (!isDue) {
@@ -64,10 +66,9 @@ public final class RequestNumbers implements Peers.Listener {
         releasedAt = now;
         replyBytes = 0;
         if (unreleased.removeIf(RetryState::tryRelease) || lastNumber > released.through()) {
-            released = new Released(
-                    session,
-                    lastNumber,
-                    unreleased.stream().mapToLong(RetryState::number).toArray());
+            BitSet open = new BitSet();
+            unreleased.forEach(state -> open.set(Math.toIntExact(lastNumber - state.number())));
+            released = new Released(session, lastNumber, open);
             localCache.release(released);
             Request update = update();
             peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(update));

@@ -12,12 +12,14 @@ import io.ringkv.protocol.Status;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
-import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * The binary format of replies between nodes. The reply of a Redis command stays in RESP.
@@ -45,15 +47,21 @@ public final class BinaryReplies {
     private static final Limits UNLIMITED = Limits.DEFAULT.withValueBytesMax(1 << 30);
 
     private final ReplyDecoder text = new ReplyDecoder(UNLIMITED);
-    private final ByteBuf scratch = Unpooled.buffer();
+    private final byte[] header = new byte[HEADER_BYTES];
 
     byte[] encode(Reply reply) {
-        long blockBytes = reply.blockBytes();
-        ByteBuf out = blockBytes <= MemoryBudget.SMALL_BYTES
-                ? scratch.clear()
-                : Unpooled.buffer((int) blockBytes + HEADER_BYTES);
-        write(reply, out);
-        return ByteBufUtil.getBytes(out);
+        int length = encodeHeader(reply);
+        if (length < 0) {
+            ByteBuf out = Unpooled.buffer((int) reply.blockBytes() + HEADER_BYTES);
+            write(reply, out);
+            return ByteBufUtil.getBytes(out);
+        }
+        byte[] block = reply.block();
+        byte[] encoded = Arrays.copyOf(header, length + (block == null ? 0 : block.length));
+        if (block != null) {
+            System.arraycopy(block, 0, encoded, length, block.length);
+        }
+        return encoded;
     }
 
     Reply decode(byte[] encoded) {
@@ -64,7 +72,20 @@ public final class BinaryReplies {
         }
     }
 
-    public static void write(Reply reply, ByteBuf out) {
+    public void write(Reply reply, ByteBuf out) {
+        int length = encodeHeader(reply);
+        byte[] block = reply.block();
+        if (length < 0) {
+            ReplyEncoder.encode(reply, out.writeByte(TEXT));
+        } else if (block == null) {
+            out.writeBytes(header, 0, length);
+        } else {
+            out.writeBytes(header, 0, length).writeBytes(block);
+        }
+    }
+
+    /** Encodes all that precedes the bytes of the block, and returns its length; -1 if the reply must be sent as text. */
+    private int encodeHeader(Reply reply) {
         Fields fields = reply.fields();
         Version version = fields.version("v");
         Version lastCommit = fields.version(LAST_COMMIT);
@@ -79,22 +100,35 @@ public final class BinaryReplies {
                                 + (lastCommit == null ? 0 : 1)
                                 + (acks == null ? 0 : 1);
         if (!isCommon) {
-            ReplyEncoder.encode(reply, out.writeByte(TEXT));
-            return;
+            return -1;
         }
-        out.writeByte((isValue ? VALUE : 0)
+        header[0] = (byte) ((isValue ? VALUE : 0)
                 | (version == null ? 0 : HAS_VERSION)
                 | (lastCommit == null ? 0 : HAS_LAST_COMMIT)
                 | (acks == null ? 0 : HAS_ACKS)
                 | (block == null ? 0 : HAS_BLOCK));
-        writeIfPresent(version, out);
-        writeIfPresent(lastCommit, out);
+        int at = putIfPresent(lastCommit, putIfPresent(version, 1));
         if (acks != null) {
-            writeField(acks.getBytes(StandardCharsets.US_ASCII), out);
+            at = putLength(acks.length(), at);
+            for (int i = 0; i < acks.length(); i++) {
+                header[at++] = (byte) acks.charAt(i);
+            }
         }
-        if (block != null) {
-            writeField(block, out);
+        return block == null ? at : putLength(block.length, at);
+    }
+
+    private int putLength(int length, int at) {
+        Bytes.putInt(header, at, length);
+        return at + Integer.BYTES;
+    }
+
+    private int putIfPresent(@Nullable Version version, int at) {
+        if (version == null) {
+            return at;
         }
+        Bytes.putLong(header, at, version.term());
+        Bytes.putLong(header, at + Long.BYTES, version.sequence());
+        return at + 2 * Long.BYTES;
     }
 
     public Reply read(ByteBuf in) throws ProtocolException {
@@ -120,17 +154,13 @@ public final class BinaryReplies {
         return acks == null ? reply : reply.with("acks", acks);
     }
 
-    private static void writeIfPresent(@Nullable Version version, ByteBuf out) {
-        if (version != null) {
-            out.writeLong(version.term()).writeLong(version.sequence());
-        }
-    }
-
     public static void writeField(byte[] bytes, ByteBuf out) {
         out.writeInt(bytes.length).writeBytes(bytes);
     }
 
     public static byte[] readField(ByteBuf in) {
-        return ByteBufUtil.getBytes(in.readSlice(in.readInt()));
+        byte[] field = new byte[Objects.checkIndex(in.readInt(), in.readableBytes() + 1)];
+        in.readBytes(field);
+        return field;
     }
 }

@@ -1,15 +1,15 @@
 package io.ringkv.node.core.retry;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.CachedReply;
 
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.stream.LongStream;
 
 /** The block of {@code REPLY_CACHE}. The replies of a slot come with what their cache has released, since they lack that. */
 public record CacheUpdate(List<Released> released, List<SlotReplies> slots) {
@@ -22,54 +22,41 @@ public record CacheUpdate(List<Released> released, List<SlotReplies> slots) {
     }
 
     public byte[] encode() {
-        int bytes = 0;
+        ByteBuf out = Unpooled.buffer();
         for (Released each : released) {
-            bytes += 1 + Integer.BYTES + (2 + each.open().length) * Long.BYTES;
+            out.writeByte(RELEASED).writeLong(each.session()).writeLong(each.through());
+            BinaryReplies.writeField(each.open().toByteArray(), out);
         }
         for (SlotReplies each : slots) {
-            bytes += 1 + Short.BYTES + 3 * Long.BYTES + CachedReply.wireBytes(each.replies());
+            out.writeByte(SLOT)
+                    .writeShort(each.slot())
+                    .writeLong(each.term())
+                    .writeLong(each.position())
+                    .writeLong(each.since());
+            out.ensureWritable(CachedReply.wireBytes(each.replies()));
+            out.writerIndex(CachedReply.encode(each.replies(), out.array(), out.writerIndex()));
         }
-        ByteBuffer out = ByteBuffer.allocate(bytes);
-        for (Released each : released) {
-            out.put(RELEASED)
-                    .putLong(each.session())
-                    .putLong(each.through())
-                    .putInt(each.open().length);
-            Arrays.stream(each.open()).forEach(out::putLong);
-        }
-        for (SlotReplies each : slots) {
-            out.put(SLOT)
-                    .putShort((short) each.slot())
-                    .putLong(each.term())
-                    .putLong(each.position())
-                    .putLong(each.since());
-            CachedReply.encode(each.replies(), out);
-        }
-        return out.array();
+        return ByteBufUtil.getBytes(out);
     }
 
-    /** Throws IllegalArgumentException if the block is truncated. */
+    /** Throws IllegalArgumentException or IndexOutOfBoundsException if the block is truncated. */
     public static CacheUpdate decode(byte[] block) {
         CacheUpdate update = new CacheUpdate(new ArrayList<>(), new ArrayList<>());
-        ByteBuffer in = ByteBuffer.wrap(block);
-        try {
-            while (in.hasRemaining()) {
-                if (in.get() == RELEASED) {
-                    update.released.add(new Released(
-                            in.getLong(),
-                            in.getLong(),
-                            LongStream.generate(in::getLong).limit(in.getInt()).toArray()));
-                } else {
-                    update.slots.add(new SlotReplies(
-                            in.getShort(),
-                            in.getLong(),
-                            in.getLong(),
-                            in.getLong(),
-                            CachedReply.decode(in)));
-                }
+        ByteBuf in = Unpooled.wrappedBuffer(block);
+        while (in.isReadable()) {
+            if (in.readByte() == RELEASED) {
+                update.released.add(new Released(
+                        in.readLong(), in.readLong(), BitSet.valueOf(BinaryReplies.readField(in))));
+            } else {
+                SlotReplies slot = new SlotReplies(
+                        in.readShort(),
+                        in.readLong(),
+                        in.readLong(),
+                        in.readLong(),
+                        CachedReply.decode(block, in.readerIndex()));
+                in.skipBytes(CachedReply.wireBytes(slot.replies()));
+                update.slots.add(slot);
             }
-        } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("an update of the reply cache is truncated", e);
         }
         return update;
     }

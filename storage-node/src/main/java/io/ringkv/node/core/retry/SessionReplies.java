@@ -154,7 +154,7 @@ final class SessionReplies {
     }
 
     void removeIf(Predicate<Entry> condition) {
-        List<Entry> kept = new ArrayList<>();
+        List<Entry> kept = new ArrayList<>(entries.size());
         long keptBytes = 0;
         for (Entry entry : entries) {
             if (!condition.test(entry)) {

@@ -32,7 +32,7 @@ class FramesTest {
                 Reply.notFound(),
                 Reply.error(ErrorCode.NOT_PRIMARY, "ask another node").with("epoch", 9));
         ByteBuf frame = Unpooled.buffer();
-        replies.forEach(reply -> BinaryReplies.write(reply, frame));
+        replies.forEach(reply -> new BinaryReplies().write(reply, frame));
         BinaryReplies codec = new BinaryReplies();
         for (Reply reply : replies) {
 
