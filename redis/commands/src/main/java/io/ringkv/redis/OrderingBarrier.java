@@ -33,8 +33,7 @@ public final class OrderingBarrier {
         Verb verb = request.has(Option.CROSS_SLOT)
                 ? Verb.TRANSACTION
                 : needsOrder(request) ? request.verb() : null;
-        if (othersInFlight && verb != inFlightVerb
-                || pushes.hasDeferred() && !PushOrder.isOrderedBySlot(request)) {
+        if (othersInFlight && (verb != inFlightVerb || pushes.mustPauseFor(request))) {
             waiting = request;
             return false;
         }
@@ -55,9 +54,9 @@ public final class OrderingBarrier {
         return waiting != null;
     }
 
-    /** Returns the memory that the values of the waiting request take. */
+    /** Returns the memory that the waiting and deferred requests take. */
     public long heldBytes() {
-        return waiting == null ? 0 : waiting.valueBytes();
+        return pushes.deferredBytes() + (waiting == null ? 0 : waiting.valueBytes());
     }
 
     /** Removes and returns the waiting request, if there is one. */

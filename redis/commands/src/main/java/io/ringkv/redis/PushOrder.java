@@ -2,72 +2,84 @@ package io.ringkv.redis;
 
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
-import java.util.BitSet;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Defers a push to a list or stream until the earlier writes of its connection have their replies, so that a worker finds
- * the data of its job. Later requests for other slots go ahead, so a pipeline of many jobs still takes only two round trips.
+ * Defers a push to a list or stream until the earlier writes of its connection to other slots have their replies, so that a worker finds
+ * the data of its job. Later requests for other slots go ahead, so a pipeline of many jobs stays batched.
  */
 public final class PushOrder {
 
-    /** A request waits for the earlier ones of the lower kinds. */
+    /** Beyond this, the connection is not read until its requests have their replies. */
+    private static final long DEFERRED_BYTES_MAX = 256 << 10;
+
+    private static final int REQUEST_BYTES = 256;
+    private static final int COMPACT_AFTER = 1_024;
+
+    /** A request waits for the earlier writes of the lower kinds. */
     private enum Kind {
-        READ,
+        /** Nothing waits for a read, or for the LTRIM or EXPIRE that follows a push. */
+        NEUTRAL,
         DATA,
-        /** A script, or a transaction that has both data and a push. */
-        MIXED,
+        SCRIPT,
+        TRANSACTION_WITH_PUSH,
         PUSH
     }
 
-    private record Deferred(long sequence, Request request, Kind kind, int slot) {}
+    private static final class Entry {
+        final long sequence;
+        final Request request;
+        final Kind kind;
+        private int slot = -1;
 
-    /** The sequences of the requests of one kind that have no reply yet. The pipeline depth bounds their range. */
-    private static final class Window {
-        private static final int SHIFT_MIN = 4_096;
-
-        private BitSet open = new BitSet();
-        private long base;
-
-        void add(long sequence) {
-            if (open.isEmpty()) {
-                base = sequence;
-            } else if (sequence - base > 2 * SHIFT_MIN && open.nextSetBit(0) >= SHIFT_MIN) {
-                open = open.get(SHIFT_MIN, open.length());
-                base += SHIFT_MIN;
-            }
-            open.set((int) (sequence - base));
+        Entry(long sequence, Request request, Kind kind) {
+            this.sequence = sequence;
+            this.request = request;
+            this.kind = kind;
         }
 
-        void remove(long sequence) {
-            if (sequence >= base && sequence - base < open.length()) {
-                open.clear((int) (sequence - base));
-            }
+        /** Most pipelines have no push, and never need this. */
+        int slot() {
+            slot = slot < 0 ? request.slot() : slot;
+            return slot;
         }
 
-        boolean hasAnyBefore(long sequence) {
-            return !open.isEmpty() && base + open.nextSetBit(0) < sequence;
+        long bytes() {
+            return REQUEST_BYTES + request.valueBytes();
         }
     }
 
-    private final Window data = new Window();
-    private final Window mixed = new Window();
-    private final Deque<Deferred> deferred = new ArrayDeque<>(0);
+    /** The writes that a push may have to wait for, by sequence. The pipeline depth bounds their range. */
+    private final List<@Nullable Entry> open = new ArrayList<>(0);
+
+    private final Deque<Entry> deferred = new ArrayDeque<>(0);
     private final Map<Integer, Integer> deferredBySlot = new LinkedHashMap<>(0);
+    private long firstSequence;
+    private int oldestOpen;
+    private long deferredBytes;
+    private byte @Nullable [] lastPushedKey;
 
-    /** The database of all writes without a reply, if that is a single slot, which keeps their order; otherwise 0. */
-    private int database;
+    /** Whether the request must wait until all earlier ones have their replies, because it cannot be deferred. */
+    boolean mustPauseFor(Request request) {
+        boolean mayWait = !deferred.isEmpty() || !open.isEmpty() && isPush(request);
+        return mayWait && (deferredBytes > DEFERRED_BYTES_MAX || !isOrderedBySlot(request));
+    }
 
-    /** Whether the request can be deferred, or go ahead of deferred ones, because its slot is all that it depends on. */
-    static boolean isOrderedBySlot(Request request) {
+    private static boolean isOrderedBySlot(Request request) {
         return request.verb().isData()
                 && request.hasKey()
                 && !request.has(Option.CROSS_SLOT)
@@ -75,84 +87,120 @@ public final class PushOrder {
                 && request.isIn(request.slot());
     }
 
-    private static Kind kindOf(Request request) {
-        if (!request.writes()) {
-            return Kind.READ;
+    private static boolean isPush(Request request) {
+        return request.invocation() instanceof Args args && args.command().has(Flag.PUSH);
+    }
+
+    private Kind kindOf(Request request) {
+        if (!request.writes() || !request.hasKey() || request.has(Option.CROSS_SLOT)) {
+            return Kind.NEUTRAL;
         }
-        return switch (request.verb()) {
-            case EVAL -> Kind.MIXED;
-            case BATCH ->
-                request.parts().stream()
-                        .map(PushOrder::kindOf)
-                        .filter(kind -> kind != Kind.READ)
-                        .reduce((one, other) -> one == other ? one : Kind.MIXED)
-                        .orElse(Kind.READ);
-            default ->
-                request.invocation() instanceof Args args && args.command().has(Flag.PUSH)
-                        ? Kind.PUSH
-                        : Kind.DATA;
-        };
+        if (request.verb() == Verb.BATCH) {
+            return request.parts().stream().anyMatch(PushOrder::isPush)
+                    ? Kind.TRANSACTION_WITH_PUSH
+                    : request.parts().stream().anyMatch(part -> part.verb() == Verb.EVAL)
+                            ? Kind.SCRIPT
+                            : Kind.DATA;
+        }
+        if (request.verb() == Verb.EVAL) {
+            return Kind.SCRIPT;
+        }
+        if (isPush(request)) {
+            return Kind.PUSH;
+        }
+        return Arrays.equals(lastPushedKey, request.key()) && request.keys().size() == 1
+                ? Kind.NEUTRAL
+                : Kind.DATA;
     }
 
     /** Returns whether the request may start. If not, it is kept for {@link #startReady}. */
     public boolean tryStart(long sequence, Request request) {
         Kind kind = kindOf(request);
-        if (kind != Kind.READ) {
-            boolean isFirst = data.open.isEmpty() && mixed.open.isEmpty();
-            database = isFirst || database == request.database() ? request.database() : 0;
-        }
-        if (kind == Kind.DATA || kind == Kind.MIXED) {
-            (kind == Kind.DATA ? data : mixed).add(sequence);
-        }
-        boolean waits = database == 0 && mustWait(kind, sequence);
-        if (!waits && deferred.isEmpty() || !isOrderedBySlot(request)) {
+        if (kind == Kind.NEUTRAL && deferred.isEmpty()) {
             return true;
         }
-        int slot = request.slot();
-        if (!waits && !deferredBySlot.containsKey(slot)) {
-            return true;
+        Entry entry = new Entry(sequence, request, kind);
+        if (kind == Kind.PUSH) {
+            lastPushedKey = request.key();
+        } else if (kind != Kind.NEUTRAL) {
+            addOpen(entry);
         }
-        deferred.add(new Deferred(sequence, request, kind, slot));
-        deferredBySlot.merge(slot, 1, Integer::sum);
+        boolean waits =
+                !deferred.isEmpty() && deferredBySlot.containsKey(entry.slot()) || mustWait(entry);
+        if (waits) {
+            deferred.add(entry);
+            deferredBySlot.merge(entry.slot(), 1, Integer::sum);
+            deferredBytes += entry.bytes();
+        }
+        return !waits;
+    }
+
+    private void addOpen(Entry write) {
+        firstSequence = open.isEmpty() ? write.sequence : firstSequence;
+        while (firstSequence + open.size() < write.sequence) {
+            open.add(null);
+        }
+        open.add(write);
+    }
+
+    private boolean mustWait(Entry request) {
+        long end = request.kind.compareTo(Kind.DATA) > 0
+                ? Math.min(open.size(), request.sequence - firstSequence)
+                : 0;
+        for (int i = oldestOpen; i < end; i++) {
+            Entry earlier = open.get(i);
+            if (earlier != null
+                    && earlier.kind.compareTo(request.kind) < 0
+                    && earlier.slot() != request.slot()) {
+                return true;
+            }
+        }
         return false;
     }
 
-    private boolean mustWait(Kind kind, long sequence) {
-        return kind.compareTo(Kind.DATA) > 0 && data.hasAnyBefore(sequence)
-                || kind == Kind.PUSH && mixed.hasAnyBefore(sequence);
-    }
-
     public void replied(long sequence) {
-        data.remove(sequence);
-        mixed.remove(sequence);
+        if (sequence < firstSequence || sequence - firstSequence >= open.size()) {
+            return;
+        }
+        open.set((int) (sequence - firstSequence), null);
+        while (oldestOpen < open.size() && open.get(oldestOpen) == null) {
+            oldestOpen++;
+        }
+        if (oldestOpen == open.size() || oldestOpen >= COMPACT_AFTER) {
+            open.subList(0, oldestOpen).clear();
+            firstSequence += oldestOpen;
+            oldestOpen = 0;
+        }
     }
 
-    boolean hasDeferred() {
-        return !deferred.isEmpty();
+    long deferredBytes() {
+        return deferredBytes;
     }
 
     public boolean hasReady() {
-        return hasDeferred() && !mustWait(deferred.element().kind, deferred.element().sequence);
+        return !deferred.isEmpty() && !mustWait(deferred.element());
     }
 
     /** Passes on the deferred requests that may start now, with their sequences. */
     public void startReady(ObjLongConsumer<Request> start) {
         while (hasReady()) {
-            Deferred next = remove();
+            Entry next = remove();
             start.accept(next.request, next.sequence);
         }
     }
 
     /** Drops the deferred requests, and passes on their sequences. */
     public void abandon(LongConsumer dropped) {
-        while (hasDeferred()) {
+        while (!deferred.isEmpty()) {
             dropped.accept(remove().sequence);
         }
     }
 
-    private Deferred remove() {
-        Deferred first = deferred.remove();
-        deferredBySlot.computeIfPresent(first.slot, (slot, count) -> count == 1 ? null : count - 1);
+    private Entry remove() {
+        Entry first = deferred.remove();
+        deferredBySlot.computeIfPresent(
+                first.slot(), (slot, count) -> count == 1 ? null : count - 1);
+        deferredBytes -= first.bytes();
         return first;
     }
 }

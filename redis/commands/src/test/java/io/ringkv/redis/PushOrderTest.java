@@ -74,4 +74,36 @@ class PushOrderTest {
         assertThat(dropped).containsExactly(1L);
         assertThat(startedAfterReplyTo(0)).isEmpty();
     }
+
+    @Test
+    void a_push_waits_neither_for_its_own_slot_nor_for_the_trimming_of_another_list() {
+        assertThat(order.tryStart(0, call("LPUSH feed v"))).isTrue();
+        assertThat(order.tryStart(1, call("LTRIM feed 0 9"))).isTrue();
+        assertThat(order.tryStart(2, call("HSET {t}job f v"))).isTrue();
+        assertThat(order.tryStart(3, call("LPUSH {t}queue job"))).isTrue();
+    }
+
+    @Test
+    void writes_to_the_slot_of_the_queue_do_not_break_the_batch() {
+        assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH {t}queue job"))).isFalse();
+        assertThat(order.tryStart(2, call("INCR {t}count"))).isFalse();
+        assertThat(order.tryStart(3, call("LPUSH {t}queue job"))).isFalse();
+        assertThat(startedAfterReplyTo(0)).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void a_blocking_move_waits_for_earlier_data() {
+        assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
+        assertThat(barrier.tryStart(call("BRPOPLPUSH {t}a {t}b 1"), true)).isFalse();
+    }
+
+    @Test
+    void deferred_pushes_count_as_input_and_pause_the_connection_once_they_are_large() {
+        assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH queue " + "j".repeat(300_000))))
+                .isFalse();
+        assertThat(barrier.heldBytes()).isGreaterThan(300_000);
+        assertThat(barrier.tryStart(call("LPUSH queue job"), true)).isFalse();
+    }
 }

@@ -337,6 +337,13 @@ final class AcceptedConnection extends PausableConnection {
         }
     }
 
+    private void startDeferred(Actor actor) {
+        barrier.pushes()
+                .startReady((request, sequence) ->
+                        actor.request(System.nanoTime(), id(), sequence, request));
+        inputShare.setHeld(heldBytes(received()));
+    }
+
     private void refuse(Refusal refusal) {
         Reply reply = refusal.reply();
         byte[] raw = refusal.raw();
@@ -446,9 +453,7 @@ final class AcceptedConnection extends PausableConnection {
     protected void flushed() {
         responder.flushed();
         if (barrier.pushes().hasReady() && !closing()) {
-            turns().input(actor -> barrier.pushes()
-                    .startReady((request, sequence) ->
-                            actor.request(System.nanoTime(), id(), sequence, request)));
+            turns().input(this::startDeferred);
         }
         if (draining()) {
             if (pipeline.isEmpty()) {

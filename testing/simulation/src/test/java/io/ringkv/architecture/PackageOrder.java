@@ -120,6 +120,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "command",
                             "rdb",
                             "session",
+                            "sentinel",
                             "upgrade")),
             new PackageOrder(
                     "io.ringkv.simulation",

@@ -132,6 +132,8 @@ class LogTailScenarioTest extends Scenario {
         client.send(Request.builder(Verb.DELETE).argument(key(5)).build());
         Stream.of("!first", "5 between", "~last").forEach(name -> client.send(putOf(key(name))));
         script.seconds(0.02);
+        // Its node would otherwise retry them.
+        client.close();
     }
 
     /** A chunk has 16 keys. */

@@ -76,6 +76,25 @@ class RetryScenarioTest {
     }
 
     @Test
+    void the_write_of_a_client_that_has_given_up_is_not_retried() {
+        script.cutOneWay(fixture.third, fixture.primary);
+        RedisClient client = script.redis(fixture.third).send("SET " + KEY + " old");
+        script.seconds(0.3);
+        client.close();
+        script.redis(fixture.successor, "SET " + KEY + " new");
+        MessagingSchedules.failOver(fixture);
+        script.seconds(3);
+        assertThat(script.redis(fixture.third, "GET " + KEY)).isEqualTo("new");
+    }
+
+    @Test
+    void a_scan_waits_for_the_successor_of_a_silent_primary() {
+        script.redis(fixture.third, "SET " + KEY + " v");
+        fixture.cutOff(fixture.primary);
+        assertThat(script.redis(fixture.third, "SCAN 0")).isEqualTo("[0, [" + KEY + "]]");
+    }
+
+    @Test
     void every_node_releases_the_replies_that_have_arrived() {
         script.redis(fixture.third, "INCR " + KEY);
         script.redis(fixture.third, "GET " + KEY);

@@ -105,11 +105,9 @@ class WriteGroupScenarioTest {
         script.seconds(0.01);
         RedisClient changed =
                 script.redis(primary).send("SADD " + KEY + " a").send("SADD " + KEY + " b");
-        script.waitFor(
-                "the replies",
-                () -> unchanged.received().size() + changed.received().size() == 4);
-        assertThat(unchanged.received()).allMatch(reply -> reply.contains("nothing was"));
-        assertThat(changed.received()).allMatch(reply -> reply.startsWith("UNKNOWN"));
+        script.seconds(6);
+        assertThat(unchanged.received()).containsExactly("closed");
+        assertThat(changed.received()).containsExactly("closed");
     }
 
     @ParameterizedTest

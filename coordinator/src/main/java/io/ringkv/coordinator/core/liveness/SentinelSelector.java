@@ -42,6 +42,9 @@ public final class SentinelSelector {
                 selected.add(new Sentinel(member.id(), node.sentinelPort));
             }
         }
+        if (selected.stream().anyMatch(each -> !hasBrokenLink(view, states, each.node()))) {
+            selected.removeIf(each -> hasBrokenLink(view, states, each.node()));
+        }
         // Without a better node, clients stay where they are.
         List<Sentinel> next = selected.isEmpty()
                 ? view.sentinels().stream().limit(1).toList()
@@ -62,5 +65,16 @@ public final class SentinelSelector {
 
     private static boolean isIsolated(View view, String node, UnconnectedPeers unconnected) {
         return unconnected.hasAny() && view.reachableMinusUnreachable(node, unconnected::has) < 0;
+    }
+
+    /** Whether the node cannot reach a working primary. Both must report that, so that the other's failure moves no clients. */
+    private static boolean hasBrokenLink(View view, NodeStates states, String node) {
+        UnconnectedPeers unconnected = states.of(node).unconnectedPeers;
+        return unconnected.hasAny()
+                && view.members().stream()
+                        .map(Member::id)
+                        .anyMatch(other -> unconnected.has(other)
+                                && states.of(other).unconnectedPeers.has(node)
+                                && canServe(view, states, other));
     }
 }

@@ -69,6 +69,15 @@ class SentinelSelectorTest {
     }
 
     @Test
+    void the_ends_of_a_broken_link_give_way_to_a_node_that_reaches_both() {
+        for (int heartbeat = 0; heartbeat < 2; heartbeat++) {
+            state("n1").unconnectedPeers.report(List.of("n2"));
+            state("n2").unconnectedPeers.report(List.of("n1"));
+        }
+        assertThat(select()).containsExactly("n3");
+    }
+
+    @Test
     void a_changed_port_replaces_the_listed_one() {
         state("n1").sentinelPort = 26_380;
         state("n2").sentinelPort = 0;

@@ -71,8 +71,7 @@ public final class ScanCommands {
         }
         Request.Builder scan = scanRequest(call, options.pattern())
                 .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + options.cursor())
-                .option(Option.LIMIT, Math.min(Math.max(options.count(), COUNT_MIN), COUNT_MAX))
-                .option(Option.TIMEOUT, "1s");
+                .option(Option.LIMIT, Math.min(Math.max(options.count(), COUNT_MIN), COUNT_MAX));
         if (type != null) {
             scan.option(Option.TYPE, type);
         }

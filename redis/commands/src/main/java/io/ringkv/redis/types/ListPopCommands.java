@@ -108,7 +108,7 @@ public final class ListPopCommands {
         return write(syntax, arity, function)
                 .key(1, READ_WRITE)
                 .key(2, WRITE)
-                .flags(DENYOOM)
+                .flags(DENYOOM, PUSH)
                 .blocking(new BlockingPop(ValueType.LIST, BlockingPop.Form.MOVE))
                 .event("");
     }

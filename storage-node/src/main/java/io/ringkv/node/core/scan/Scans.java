@@ -101,6 +101,7 @@ public final class Scans {
                         primaries,
                         cursorNumbers,
                         request,
+                        now,
                         now + timeout,
                         config.bounds().scanBytes());
     }

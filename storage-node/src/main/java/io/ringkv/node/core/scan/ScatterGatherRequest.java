@@ -62,6 +62,11 @@ abstract class ScatterGatherRequest {
      */
     abstract @Nullable Reply resultOnTimeout();
 
+    /** Whether {@link #resultOnTimeout} is due before the deadline. */
+    boolean endsEarly(long now) {
+        return false;
+    }
+
     /** Returns the memory used by the results so far. */
     long foundBytes() {
         return 0;
@@ -88,7 +93,7 @@ abstract class ScatterGatherRequest {
 
     /** Retries a failed round, or completes the request if its deadline has passed. */
     final void tick(long now, Supplier<Reply> onTimeout) {
-        if (now >= deadline && state != State.ENDED) {
+        if ((now >= deadline || endsEarly(now)) && state != State.ENDED) {
             Reply last = resultOnTimeout();
             finish(last != null ? last : onTimeout.get());
         } else if (state == State.WAITING) {

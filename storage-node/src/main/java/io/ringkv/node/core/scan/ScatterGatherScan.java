@@ -26,11 +26,15 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     private static final int PAGE_BYTES_MAX = 1 << 20;
     private static final int LIST_BYTES_MAX = 16 << 20;
 
+    /** A Redis client expects a page soon, even an empty one. Only a failover makes it wait longer. */
+    private static final long REDIS_PAGE_NANOS = 1_000_000_000L;
+
     /** The memory overhead of a key in the result. */
     private static final int KEY_OBJECT_BYTES = 64;
 
     private final CursorNumbers cursorNumbers;
     private final long memoryMax;
+    private final long startedAt;
     private final long limit;
     private final long bytesMax;
     private final List<ListedKey> found = new ArrayList<>();
@@ -54,10 +58,12 @@ final class ScatterGatherScan extends ScatterGatherRequest {
             Primaries primaries,
             CursorNumbers cursorNumbers,
             Request request,
+            long now,
             long deadline,
             long memoryMax) {
         super(primaries, request, deadline);
         this.memoryMax = memoryMax;
+        this.startedAt = now;
         this.cursorNumbers = cursorNumbers;
         query = KeyQuery.of(request);
         limit = Math.max(1, request.longOption(Option.LIMIT, DEFAULT_LIMIT));
@@ -226,6 +232,16 @@ final class ScatterGatherScan extends ScatterGatherRequest {
                         ? KeyText.NUMERIC_CURSOR_PREFIX
                                 + Long.toString(cursorNumbers.numberOf(request.database(), end))
                         : KeyText.of(end));
+    }
+
+    @Override
+    boolean endsEarly(long now) {
+        return progressed
+                && now - startedAt >= REDIS_PAGE_NANOS
+                && CursorNumbers.hasNumericCursor(request)
+                && !request.has(Option.TIMEOUT)
+                && !query.deletes()
+                && limit <= PAGE_KEYS_MAX;
     }
 
     /** A page that times out has the keys found so far, maybe none, unless the client wants all keys at once. */

@@ -33,6 +33,8 @@ final class AttemptGate {
     /** The attempts that were returned to become cross-slot transactions. */
     private final Map<Pipeline, Operation> returned = new LinkedHashMap<>();
 
+    private boolean isStopping;
+
     AttemptGate(Rules rules, Handshakes handshakes, ReplyCache cache, OperationReplies replies) {
         this.rules = rules;
         this.handshakes = handshakes;
@@ -50,7 +52,8 @@ final class AttemptGate {
             return false;
         }
         boolean isCurrent = attempt.term() == term && isConnected(operation);
-        if (!isCurrent && rules.isEnabled(Rule.R5)) {
+        if (!isCurrent && rules.isEnabled(Rule.R5)
+                || isStopping && operation.localSender() == null) {
             return true;
         }
         if (returned.isEmpty()) {
@@ -88,6 +91,11 @@ final class AttemptGate {
     /** Until then, the next term could still recover an earlier attempt that this one lacks. */
     static boolean mustAwaitActiveTerm(Operation operation, PrimaryRole role) {
         return isRetry(operation) && !role.active();
+    }
+
+    /** Returns the waiting attempts of other nodes too, which would overtake the long operations that have returned. */
+    void stop() {
+        isStopping = true;
     }
 
     void tick() {

@@ -251,10 +251,11 @@ public final class DataRequests implements LongOperations.Listener {
     }
 
     /**
-     * Drops this connection's requests that are waiting for their slot. The client may retry them elsewhere, and they
+     * Drops this connection's requests that are waiting for their slot or for a retry. The client may retry them elsewhere, and they
      * must not be applied twice.
      */
     public void abandon(long connection) {
+        forwarder.abandon(connection);
         held.remove(connection).forEach(operation -> waitTimeouts.fail(lastRetryAt, operation));
     }
 

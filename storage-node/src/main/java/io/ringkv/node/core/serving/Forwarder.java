@@ -25,6 +25,7 @@ import io.ringkv.protocol.view.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -50,7 +51,9 @@ final class Forwarder {
     /** The requests that have become cross-slot transactions, by the slot whose later requests wait for them. */
     private final Map<Integer, RetryState> transactions = new LinkedHashMap<>();
 
-    private int slotsInFlight;
+    /** Unlike the array, this stays in the CPU cache. */
+    private final BitSet slotsInFlight = new BitSet(SlotSet.SLOTS);
+
     private long lastPosition;
     private long remoteCount;
     private boolean hasReleasedSlots;
@@ -75,7 +78,7 @@ final class Forwarder {
 
     /** Whether a request must wait, because it could overtake an earlier one. The later ones of its slot then wait too. */
     boolean mustWait(Operation operation, Assignment assignment) {
-        SlotForwards forwards = slotsInFlight == 0 ? null : bySlot[operation.slot()];
+        SlotForwards forwards = inFlightOf(operation.slot());
         if (forwards == null) {
             return !transactions.isEmpty() && transactions.containsKey(operation.slot());
         }
@@ -139,7 +142,7 @@ final class Forwarder {
                 || request.has(Option.SETTLED)) {
             return false;
         }
-        SlotForwards forwards = bySlot[operation.slot()];
+        SlotForwards forwards = inFlightOf(operation.slot());
         boolean hasExactReplay = Operation.isMultiKey(request)
                 || request.verb() == Verb.PUT && request.optionCount() == 1;
         return request.changes()
@@ -170,15 +173,14 @@ final class Forwarder {
         while (!returned.isEmpty()) {
             SlotForwards forwards = returned.remove();
             forget(forwards);
+            failTooLate(forwards);
             requeue.accept(forwards.takeRetries());
         }
     }
 
     private void allReturned(SlotForwards forwards) {
         if (forwards.hasRetries()) {
-            forwards.removeOvertaken()
-                    .forEach(each -> replies.complete(
-                            each, ReplyCache.OVERTAKEN.with("slot", forwards.slot)));
+            failTooLate(forwards);
             returned.add(forwards);
             // In the same term, an immediate retry would only be refused again.
             Assignment current = views.view().assignment(forwards.slot);
@@ -190,9 +192,28 @@ final class Forwarder {
         }
     }
 
+    private void failTooLate(SlotForwards forwards) {
+        forwards.removeTooLate()
+                .forEach(each ->
+                        replies.complete(each, ReplyCache.OVERTAKEN.with("slot", forwards.slot)));
+    }
+
+    /** Stops retrying the requests of a client that has given up, and may have sent them again elsewhere. */
+    void abandon(long connection) {
+        for (int slot = slotsInFlight.nextSetBit(0);
+                slot >= 0;
+                slot = slotsInFlight.nextSetBit(slot + 1)) {
+            Objects.requireNonNull(bySlot[slot]).abandon(connection);
+        }
+    }
+
+    private @Nullable SlotForwards inFlightOf(int slot) {
+        return slotsInFlight.get(slot) ? bySlot[slot] : null;
+    }
+
     private void forget(SlotForwards forwards) {
         bySlot[forwards.slot] = null;
-        slotsInFlight--;
+        slotsInFlight.clear(forwards.slot);
     }
 
     /** One attempt in flight. */
@@ -205,8 +226,8 @@ final class Forwarder {
         private final long position = ++lastPosition;
 
         Sent(long now, Operation operation, Assignment assignment) {
-            SlotForwards existing = bySlot[operation.slot()];
-            slotsInFlight += existing == null ? 1 : 0;
+            SlotForwards existing = inFlightOf(operation.slot());
+            slotsInFlight.set(operation.slot());
             this.operation = operation;
             forwards = existing == null
                     ? new SlotForwards(operation.slot(), assignment.term(), operation.connection())

@@ -61,12 +61,17 @@ final class PrimaryExecutor {
                 || operation.isWrite() && (writesHeld || awaitsReplicas(now, operation, role));
     }
 
-    /** If replicas that are UP cannot be reached, a reconnect or a failover is near. A client that does not retry waits for it. */
+    /**
+     * If replicas that are UP cannot be reached, a reconnect or a failover is near, and a numbered write waits for it. A retry
+     * always waits, because its refusal would leave the outcome unknown.
+     */
     private boolean awaitsReplicas(long now, Operation write, PrimaryRole role) {
+        if (AttemptGate.isRetry(write)) {
+            return !writes.admission.canReplicate(now, role);
+        }
         return write.attempt() != null
                 && reads.unreachableReason(now, write.level(), role) != null
-                && (AttemptGate.isRetry(write)
-                        || Majority.of(role.assignment().voters(), views.view()::isUp));
+                && Majority.of(role.assignment().voters(), views.view()::isUp);
     }
 
     void execute(long now, Operation operation, PrimaryRole role) {

@@ -151,6 +151,7 @@ public final class RequestPath implements StatsSource {
     /** Rejects every request from now on, without executing it, because this node is about to stop. */
     public void stopAdmitting() {
         admission.stop();
+        gate.stop();
         writes.longOperations.releaseAll().forEach(redirects::refuseWhileStopping);
     }
 

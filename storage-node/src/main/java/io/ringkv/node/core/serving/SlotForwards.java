@@ -36,6 +36,8 @@ final class SlotForwards {
         /** The position of a request that has returned to become a cross-slot transaction. */
         long leftSlotAt = Long.MAX_VALUE;
 
+        private boolean isAbandoned;
+
         private Pipeline(long connection) {
             this.connection = connection;
         }
@@ -51,9 +53,11 @@ final class SlotForwards {
     }
 
     private record Retry(Operation operation, RetryState state, Pipeline pipeline, long position) {
-        boolean isOvertaken() {
+        boolean isTooLate() {
             boolean usesCache = state.number() != 0 && position != pipeline.leftSlotAt;
-            return (usesCache ? pipeline.lastUnnumberedWrite : pipeline.lastExecuted) > position;
+            return pipeline.isAbandoned
+                    || (usesCache ? pipeline.lastUnnumberedWrite : pipeline.lastExecuted)
+                            > position;
         }
     }
 
@@ -88,10 +92,15 @@ final class SlotForwards {
         return pipeline;
     }
 
-    boolean hasRequestsOf(long connection) {
+    private @Nullable Pipeline pipelineOf(long connection) {
         return connection == first.connection
-                ? first.inFlight > 0
-                : others != null && others.containsKey(connection);
+                ? first
+                : others == null ? null : others.get(connection);
+    }
+
+    boolean hasRequestsOf(long connection) {
+        Pipeline pipeline = pipelineOf(connection);
+        return pipeline != null && pipeline.inFlight > 0;
     }
 
     /** Counts a request that has returned. Returns whether it was the last one. */
@@ -108,6 +117,17 @@ final class SlotForwards {
         retries.add(new Retry(operation.with(state), state, pipeline, position));
     }
 
+    void abandon(long connection) {
+        Pipeline sending = pipelineOf(connection);
+        if (sending != null) {
+            sending.isAbandoned = true;
+        }
+        if (retries != null) {
+            retries.forEach(
+                    retry -> retry.pipeline.isAbandoned |= retry.pipeline.connection == connection);
+        }
+    }
+
     boolean hasRetries() {
         return retries != null;
     }
@@ -118,15 +138,16 @@ final class SlotForwards {
     }
 
     /**
-     * Removes and returns the requests that would take effect after a later one of their pipeline. If both are numbered,
+     * Removes and returns the requests that would take effect after their client has given up, or after a later one of
+     * their pipeline. If both are numbered,
      * the reply cache prevents that instead.
      */
-    List<Operation> removeOvertaken() {
+    List<Operation> removeTooLate() {
         List<Retry> all = Objects.requireNonNull(retries);
-        List<Operation> overtaken =
-                all.stream().filter(Retry::isOvertaken).map(Retry::operation).toList();
-        all.removeIf(Retry::isOvertaken);
-        return overtaken;
+        List<Operation> tooLate =
+                all.stream().filter(Retry::isTooLate).map(Retry::operation).toList();
+        all.removeIf(Retry::isTooLate);
+        return tooLate;
     }
 
     /** Returns the requests to retry, in order. */

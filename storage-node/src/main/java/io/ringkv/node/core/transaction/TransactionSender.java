@@ -61,6 +61,7 @@ final class TransactionSender implements Peers.Listener {
         int attempt;
 
         boolean isInFlight;
+        boolean isAbandoned;
 
         /** Whether a repetition gets the stored reply even if the transaction has written nothing. */
         boolean storesId;
@@ -176,6 +177,7 @@ final class TransactionSender implements Peers.Listener {
             restart();
         }
         if (hasNewWork && canSend()) {
+            failIf(each -> each.isAbandoned);
             hasNewWork = false;
             sendInOrder(now);
         }
@@ -281,7 +283,8 @@ final class TransactionSender implements Peers.Listener {
 
     /** Drops the waiting transactions of a client that has given up, and may retry them elsewhere. */
     void abandon(long connection) {
-        failIf(each -> each.operation.connection() == connection);
+        pending.forEach(each -> each.isAbandoned |= each.operation.connection() == connection);
+        failIf(each -> each.isAbandoned);
     }
 
     private void failIf(Predicate<Pending> condition) {
