@@ -125,7 +125,6 @@ async function measure(system) {
     connection,
     concurrency: CONCURRENCY,
     runRetryDelay: RETRY_MS,
-    lockDuration: 5000,
     stalledInterval: 5000,
     maxStalledCount: 100,
   }).on("error", note);

@@ -48,26 +48,18 @@ public final class FrameSender implements Peers.Listener {
         }
         // The request must not overtake the frame.
         channel.flush();
-        if (hasCalls) {
-            primary.sendRequest(forwarded.addTo(request), handler);
-        } else {
-            Request wrapped = Format2Bridge.wrap(
-                    request.toBuilder().without(Option.LAST_COMMIT).build());
-            primary.sendRequest(forwarded.addTo(wrapped), new Format2Reply(request, handler));
-        }
+        Request sent = hasCalls
+                ? request
+                : Format2Bridge.wrap(
+                        request.toBuilder().without(Option.LAST_COMMIT).build());
+        primary.sendRequest(forwarded.addTo(sent), handler);
     }
 
-    private record Format2Reply(Request request, Peer.ReplyHandler handler)
-            implements Peer.ReplyHandler {
-        @Override
-        public void reply(Reply reply) {
-            handler.reply(Format2Bridge.unwrap(request, reply));
-        }
-
-        @Override
-        public void lost() {
-            handler.lost();
-        }
+    /** Returns the reply for the client of a request that was sent in this format. */
+    public static Reply replyTo(Request request, int format, Reply received) {
+        return format >= Format2Bridge.FORMAT_OF_CALLS
+                ? received
+                : Format2Bridge.unwrap(request, received);
     }
 
     public void endTurn() {

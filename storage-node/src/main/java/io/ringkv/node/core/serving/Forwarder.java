@@ -101,7 +101,8 @@ final class Forwarder {
         replies.traces().forwarded(received, primary.id());
         Sent sent = new Sent(
                 now, needsStoredId(received) ? withStoredId(now, received) : received, assignment);
-        frames.send(primary, sent.operation.request(), sent.header, views.view().format(), sent);
+        sent.format = views.view().format();
+        frames.send(primary, sent.operation.request(), sent.header, sent.format, sent);
     }
 
     /** Returns the operation that this node must execute as the primary. */
@@ -225,6 +226,9 @@ final class Forwarder {
         private final RetryState state;
         private final long position = ++lastPosition;
 
+        /** The format in which the request was sent. */
+        int format = Formats.NEWEST;
+
         Sent(long now, Operation operation, Assignment assignment) {
             SlotForwards existing = inFlightOf(operation.slot());
             slotsInFlight.set(operation.slot());
@@ -258,7 +262,7 @@ final class Forwarder {
         @Override
         public void reply(Reply reply) {
             if (!reply.isError()) {
-                complete(reply);
+                complete(FrameSender.replyTo(operation.request(), format, reply));
                 return;
             }
             if (state.number() != 0
