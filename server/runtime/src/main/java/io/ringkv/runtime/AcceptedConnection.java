@@ -364,6 +364,7 @@ final class AcceptedConnection extends PausableConnection {
         cancelWaitQuietly();
         turns().input(actor -> {
             if (negotiator.isResp() && responder.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
+                responder.hideAbandoned();
                 barrier.pushes().abandon(sequence -> sendReply(sequence, ABANDONED));
                 actor.abandoned(id());
                 // The client may have repeated the command elsewhere, and written its keys since.

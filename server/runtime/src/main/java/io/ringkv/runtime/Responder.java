@@ -1,6 +1,8 @@
 package io.ringkv.runtime;
 
 import io.netty.channel.Channel;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Option;
@@ -39,6 +41,7 @@ final class Responder {
     private @Nullable Line firstHidden;
 
     private boolean isSilent;
+    private boolean isAbandoned;
 
     Responder(
             PausableConnection connection,
@@ -85,6 +88,14 @@ final class Responder {
         hidesCancellation = true;
     }
 
+    /**
+     * Makes the connection close in place of the error of a dropped request. A client such as ioredis ends its output when
+     * it moves to another node, and resends what has no reply, but would pass an error on to its application.
+     */
+    void hideAbandoned() {
+        isAbandoned = true;
+    }
+
     long longestWaitNanos() {
         return times.longestWaitNanos();
     }
@@ -108,6 +119,12 @@ final class Responder {
     }
 
     private void write(Reply reply) {
+        if (isAbandoned
+                && (reply.errorClass() == ErrorClass.UNKNOWN
+                        || reply.isError(ErrorCode.UNAVAILABLE))) {
+            isSilent = true;
+            connection.closeAfterReplies();
+        }
         isSilent |= firstHidden != null && firstHidden.equals(reply.line());
         if (isSilent) {
             return;

@@ -265,6 +265,20 @@ class InputBudgetTest {
         Wait.until(() -> actor.abandonments.get() == 1);
     }
 
+    @Test
+    void anAbandonedPushIsNeitherExecutedNorAnswered() throws IOException {
+        Socket client = connect();
+        send(client, "*1\r\n$4\r\nPING\r\nSET held 1\r\nLPUSH queue job\r\n");
+        Wait.until(() -> actor.requests.get() > 0);
+        long before = actor.ticks.get();
+        Wait.until(() -> actor.ticks.get() > before + 10);
+        client.shutdownOutput();
+        assertThat(client.getInputStream().readAllBytes())
+                .asString(StandardCharsets.US_ASCII)
+                .isEqualTo("+PONG\r\n+OK\r\n");
+        assertThat(actor.requests).hasValue(1);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"MGET held b\r\nSET a 1\r\n", "GET held\r\nRENAME a b\r\n"})
     void aWriteThatWaitsForEarlierCommandsIsAbandonedWithThem(String commands) throws IOException {

@@ -79,6 +79,10 @@ final class TestActor implements Actor {
         if (request.name().equals("BLPOP")) {
             return;
         }
+        if (request.verb() == Verb.PUT && request.argument(0).equals("held")) {
+            heldReplies.add(() -> network.sendReply(connection, sequence, Reply.ok()));
+            return;
+        }
         switch (request.has(Option.GET) ? Verb.GET : request.verb()) {
             case GET -> get(connection, sequence, request);
             case HELLO -> {

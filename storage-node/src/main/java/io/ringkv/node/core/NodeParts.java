@@ -52,7 +52,9 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.scrub.Repair;
+import io.ringkv.node.core.serving.ClusterLinks;
 import io.ringkv.node.core.serving.DataRequests;
+import io.ringkv.node.core.serving.LocalSlots;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.node.core.slot.LogTail;
 import io.ringkv.node.core.slot.SlotTable;
@@ -165,9 +167,9 @@ final class NodeParts {
         requests = new RequestPath(
                 config,
                 ports,
-                new RequestPath.Storage(
+                new LocalSlots(
                         slots, roleTable, rows, capacity, accessTimes, replyCache, readRepairQueue),
-                new RequestPath.Cluster(views, clock, peers, handshakes, frameSender, broker),
+                new ClusterLinks(views, clock, peers, handshakes, frameSender, broker),
                 replies);
         data = requests.data;
         TransferWriter writer =

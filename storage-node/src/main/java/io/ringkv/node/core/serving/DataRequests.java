@@ -47,8 +47,8 @@ public final class DataRequests implements LongOperations.Listener {
 
     DataRequests(
             String self,
-            RequestPath.Storage storage,
-            RequestPath.Cluster cluster,
+            LocalSlots storage,
+            ClusterLinks cluster,
             RequestAdmission admission,
             HeldSlots held,
             Forwarder forwarder,

@@ -1,16 +1,11 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
-import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
-import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
@@ -18,12 +13,7 @@ import io.ringkv.node.core.request.OwnRequestIds;
 import io.ringkv.node.core.request.RequestNumbers;
 import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.node.core.retry.ReplyCache;
-import io.ringkv.node.core.rows.AccessTimes;
-import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.ScriptTable;
-import io.ringkv.node.core.scrub.ReadRepairQueue;
-import io.ringkv.node.core.slot.SlotTable;
-import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -52,49 +42,30 @@ public final class RequestPath implements StatsSource {
     private final Redirects redirects;
     private final RequestAdmission admission;
 
-    /** What this node has of the slots. */
-    public record Storage(
-            SlotTable slots,
-            RoleTable roles,
-            Rows rows,
-            StoreCapacity capacity,
-            AccessTimes accessTimes,
-            ReplyCache cache,
-            ReadRepairQueue readRepairQueue) {}
-
-    /** What it knows of the other nodes, and how it reaches them. */
-    public record Cluster(
-            DurableView views,
-            ClusterClock clock,
-            Peers peers,
-            Handshakes handshakes,
-            FrameSender frames,
-            Broker broker) {}
-
     public RequestPath(
             NodeConfig config,
             NodePorts ports,
-            Storage storage,
-            Cluster cluster,
+            LocalSlots storage,
+            ClusterLinks cluster,
             OperationReplies replies) {
-        DurableView views = cluster.views;
-        Peers peers = cluster.peers;
-        cache = storage.cache;
-        ownIds = new OwnRequestIds(cluster.clock, ports.random(), config.timing());
+        DurableView views = cluster.views();
+        Peers peers = cluster.peers();
+        cache = storage.cache();
+        ownIds = new OwnRequestIds(cluster.clock(), ports.random(), config.timing());
         numbers = new RequestNumbers(ports.random(), peers, cache);
-        forwarder = new Forwarder(views, replies, cluster.frames, numbers, ownIds);
-        gate = new AttemptGate(config.rules(), cluster.handshakes, cache, replies);
+        forwarder = new Forwarder(views, replies, cluster.frames(), numbers, ownIds);
+        gate = new AttemptGate(config.rules(), cluster.handshakes(), cache, replies);
         reads = new ReadConfirmation(peers, replies, cache, config, views::epoch, held::restart);
         writes = new WritePath(
                 config.bounds(),
                 ports,
-                storage.rows,
-                storage.capacity,
-                storage.accessTimes,
+                storage.rows(),
+                storage.capacity(),
+                storage.accessTimes(),
                 cache,
                 views,
-                cluster.clock,
-                cluster.broker,
+                cluster.clock(),
+                cluster.broker(),
                 reads,
                 replies);
         scripts = new ScriptTable(peers, writes.scripts, ports, config.bounds());
@@ -102,12 +73,12 @@ public final class RequestPath implements StatsSource {
         admission = new RequestAdmission(config, views, replies, scripts, redirects);
         localReads = new LocalReads(
                 config,
-                storage.rows,
+                storage.rows(),
                 writes,
                 reads,
                 replies,
-                storage.readRepairQueue,
-                cluster.clock);
+                storage.readRepairQueue(),
+                cluster.clock());
         data = new DataRequests(
                 config.id(),
                 storage,
@@ -116,11 +87,17 @@ public final class RequestPath implements StatsSource {
                 held,
                 forwarder,
                 new PrimaryExecutor(
-                        storage.rows, storage.accessTimes, views, writes, localReads, reads, gate),
+                        storage.rows(),
+                        storage.accessTimes(),
+                        views,
+                        writes,
+                        localReads,
+                        reads,
+                        gate),
                 new ReplicaReads(
-                        config, storage.slots, localReads, views, peers, replies, held::restart),
+                        config, storage.slots(), localReads, views, peers, replies, held::restart),
                 redirects,
-                new WaitTimeouts(views, storage.roles, writes.longOperations, reads, replies));
+                new WaitTimeouts(views, storage.roles(), writes.longOperations, reads, replies));
         writes.longOperations.setListener(data);
         peers.listen(numbers);
     }
