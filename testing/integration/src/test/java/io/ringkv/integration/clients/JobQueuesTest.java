@@ -76,7 +76,7 @@ class JobQueuesTest extends SharedClusterTestBase {
                             "job", cluster.faults(), survivors, new QueueRounds(DATABASE))) {
                 List<RespRounds> all = List.of(orders, first, second, sessions, queue);
                 all.forEach(rounds -> rounds.awaitMore(ROUNDS));
-                
+
                 primary.kill9();
                 awaitMore(all);
                 for (RespRounds rounds : all) {
