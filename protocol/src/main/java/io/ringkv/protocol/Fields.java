@@ -30,6 +30,10 @@ public final class Fields {
         return new Fields(new Object[] {"v", version});
     }
 
+    static Fields ofWrite(Version version, String acks) {
+        return new Fields(new Object[] {"v", version, "acks", acks});
+    }
+
     public int size() {
         return pairs.length / 2;
     }

@@ -59,6 +59,12 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
                 new Line(VALUE.words(), Fields.ofVersion(version), "", new Line.Block(value)));
     }
 
+    /** Returns the reply to a plain write. */
+    public static Reply acknowledged(Version version, String acks) {
+        return new Reply(
+                null, List.of(), new Line(OK.words(), Fields.ofWrite(version, acks), "", null));
+    }
+
     public static Reply notFound() {
         return NOT_FOUND;
     }

@@ -1,74 +1,73 @@
 package io.ringkv.protocol.record;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The reply to a request that a node has numbered, and may retry. It is replicated with the request's records (rule R1).
- *
- * @param session identifies the run of the client's node that has numbered the request
- * @param client the client's connection on that node
+ * Nearly none is ever read, so it stays encoded: {@code session 8 | number 8 | client 8 | length 4 | reply}.
  */
-public record CachedReply(long session, long number, long client, byte[] reply) {
+public record CachedReply(byte[] bytes) {
+    /** The position of the reply in {@link #bytes}. */
+    public static final int REPLY_AT = 28;
 
-    private static final int FIXED_BYTES = 3 * Long.BYTES + Integer.BYTES;
+    private static final int NUMBER_AT = 8;
+    private static final int CLIENT_AT = 16;
+    private static final int LENGTH_AT = 24;
 
-    public static int wireBytes(List<CachedReply> replies) {
-        int bytes = Integer.BYTES;
-        for (int i = 0; i < replies.size(); i++) {
-            bytes += FIXED_BYTES + replies.get(i).reply.length;
-        }
-        return bytes;
+    /** @param bytes has the reply from {@link #REPLY_AT}, and gets the other fields */
+    public static CachedReply of(long session, long number, long client, byte[] bytes) {
+        Bytes.putLong(bytes, 0, session);
+        Bytes.putLong(bytes, NUMBER_AT, number);
+        Bytes.putLong(bytes, CLIENT_AT, client);
+        Bytes.putInt(bytes, LENGTH_AT, bytes.length - REPLY_AT);
+        return new CachedReply(bytes);
     }
 
-    /** Returns the position after the replies. */
-    public static int encode(List<CachedReply> replies, byte[] to, int start) {
-        Bytes.putInt(to, start, replies.size());
-        int at = start + Integer.BYTES;
-        for (int i = 0; i < replies.size(); i++) {
-            CachedReply each = replies.get(i);
-            Bytes.putLong(to, at, each.session);
-            Bytes.putLong(to, at + 8, each.number);
-            Bytes.putLong(to, at + 16, each.client);
-            Bytes.putInt(to, at + 24, each.reply.length);
-            System.arraycopy(each.reply, 0, to, at + FIXED_BYTES, each.reply.length);
-            at += FIXED_BYTES + each.reply.length;
-        }
-        return at;
+    /** Identifies the run of the client's node that has numbered the request. */
+    public long session() {
+        return Bytes.getLong(bytes, 0);
     }
 
-    /** Throws IllegalArgumentException if the block is truncated. */
-    public static List<CachedReply> decode(byte[] block, int start) {
-        require(block, start, Integer.BYTES);
-        int count = Bytes.getInt(block, start);
-        int at = start + Integer.BYTES;
-        if (count == 1) {
-            return List.of(decodeOne(block, at));
+    public long number() {
+        return Bytes.getLong(bytes, NUMBER_AT);
+    }
+
+    /** Returns the client's connection on its node. */
+    public long client() {
+        return Bytes.getLong(bytes, CLIENT_AT);
+    }
+
+    /** Returns the replies as one block. */
+    public static byte[] join(List<CachedReply> replies) {
+        if (replies.size() == 1) {
+            return replies.get(0).bytes;
         }
+        ByteBuffer block = ByteBuffer.allocate(
+                replies.stream().mapToInt(each -> each.bytes.length).sum());
+        replies.forEach(each -> block.put(each.bytes));
+        return block.array();
+    }
+
+    /** Returns the reply at this position of a block. Throws IndexOutOfBoundsException if it is truncated. */
+    public static CachedReply at(byte[] block, int at) {
+        int from = at + REPLY_AT;
+        int length = Bytes.getInt(block, at + LENGTH_AT);
+        int end = Objects.checkFromIndexSize(from, length, block.length) + length;
+        return new CachedReply(
+                end - at == block.length ? block : Arrays.copyOfRange(block, at, end));
+    }
+
+    public static List<CachedReply> split(byte[] block) {
         List<CachedReply> replies = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            replies.add(decodeOne(block, at));
-            at += FIXED_BYTES + replies.get(i).reply.length;
+        for (int at = 0; at < block.length; ) {
+            CachedReply next = at(block, at);
+            replies.add(next);
+            at += next.bytes.length;
         }
         return replies;
-    }
-
-    private static CachedReply decodeOne(byte[] block, int at) {
-        require(block, at, FIXED_BYTES);
-        int from = at + FIXED_BYTES;
-        int length = Bytes.getInt(block, at + 24);
-        require(block, from, length);
-        return new CachedReply(
-                Bytes.getLong(block, at),
-                Bytes.getLong(block, at + 8),
-                Bytes.getLong(block, at + 16),
-                Arrays.copyOfRange(block, from, from + length));
-    }
-
-    private static void require(byte[] block, int at, int bytes) {
-        if (bytes < 0 || bytes > block.length - at) {
-            throw new IllegalArgumentException("a cached reply is truncated");
-        }
     }
 }

@@ -22,7 +22,7 @@ import java.util.List;
  *     replies
  * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNKNOWN_LENGTH}
  *     while a member of the cluster does not support format 2
- * @param replies what the replica adds to its reply cache; only the last record of an operation has any
+ * @param replies a block of {@link CachedReply}, for the reply cache; only the last record of an operation has any
  */
 public record ReplicatedRecord(
         int slot,
@@ -35,7 +35,7 @@ public record ReplicatedRecord(
         int replacedBytes,
         boolean joined,
         List<StoredRequestId> droppedIds,
-        List<CachedReply> replies) {
+        byte[] replies) {
 
     /** The value of {@code replacedBytes} in a record that does not carry the length of the replaced row. */
     public static final int UNKNOWN_LENGTH = -1;
@@ -47,6 +47,7 @@ public record ReplicatedRecord(
     private static final int JOINED = 8;
     private static final int HAS_DROPPED_IDS = 16;
     private static final int HAS_REPLIES = 32;
+    private static final byte[] NO_REPLIES = {};
 
     /** The most request ids that a record can drop. */
     public static final int DROPPED_IDS_MAX = 8;
@@ -84,7 +85,7 @@ public record ReplicatedRecord(
                 replacedBytes,
                 false,
                 List.of(),
-                List.of());
+                NO_REPLIES);
     }
 
     /** Returns a copy that is marked as followed by another record of the same operation. */
@@ -133,7 +134,7 @@ public record ReplicatedRecord(
                         replacedBytes,
                         joined,
                         droppedIds,
-                        cached);
+                        CachedReply.join(cached));
     }
 
     /** Returns the number of bytes on the wire. */
@@ -144,7 +145,7 @@ public record ReplicatedRecord(
                 + (storedId == null ? 0 : storedId.bytes())
                 + (replacedBytes == UNKNOWN_LENGTH ? 0 : Integer.BYTES)
                 + droppedIdBytes()
-                + (replies.isEmpty() ? 0 : CachedReply.wireBytes(replies));
+                + (replies.length == 0 ? 0 : Integer.BYTES + replies.length);
     }
 
     private int droppedIdBytes() {
@@ -171,7 +172,7 @@ public record ReplicatedRecord(
                 | (replacedBytes == UNKNOWN_LENGTH ? 0 : HAS_REPLACED_BYTES)
                 | (joined ? JOINED : 0)
                 | (droppedIds.isEmpty() ? 0 : HAS_DROPPED_IDS)
-                | (replies.isEmpty() ? 0 : HAS_REPLIES));
+                | (replies.length == 0 ? 0 : HAS_REPLIES));
         Bytes.putInt(to, p, row.bytes().length);
         p += 4;
         System.arraycopy(key, 0, to, p, key.length);
@@ -193,7 +194,12 @@ public record ReplicatedRecord(
                 p += id.bytes();
             }
         }
-        return replies.isEmpty() ? p : CachedReply.encode(replies, to, p);
+        if (replies.length > 0) {
+            Bytes.putInt(to, p, replies.length);
+            System.arraycopy(replies, 0, to, p + Integer.BYTES, replies.length);
+            p += Integer.BYTES + replies.length;
+        }
+        return p;
     }
 
     /** Decodes the records of a block. Throws IllegalArgumentException if an operation is incomplete. */
@@ -263,13 +269,7 @@ public record ReplicatedRecord(
                     replacedBytes,
                     (flags & JOINED) != 0,
                     droppedIds,
-                    (flags & HAS_REPLIES) == 0 ? List.of() : takeReplies());
-        }
-
-        private List<CachedReply> takeReplies() {
-            List<CachedReply> replies = CachedReply.decode(block, at);
-            at += CachedReply.wireBytes(replies);
-            return replies;
+                    (flags & HAS_REPLIES) == 0 ? NO_REPLIES : take(takeInt()));
         }
 
         private int takeInt() {

@@ -3,6 +3,7 @@ package io.ringkv.node.core.retry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.record.Bytes;
 
 /**
  * Identifies one attempt at a request, which the client's node retries until it has a reply.
@@ -17,19 +18,31 @@ import io.netty.buffer.Unpooled;
 public record Attempt(
         long session, long number, long client, long term, long lookupTerm, boolean isPipelined) {
 
+    private static final int BYTES = 41;
+
+    /** Writes to the array of a heap buffer, which saves the buffer's checks for each field. */
     public void write(ByteBuf out) {
-        out.writeLong(session).writeLong(number).writeLong(client);
-        out.writeLong(term).writeLong(lookupTerm).writeBoolean(isPipelined);
+        byte[] to = out.ensureWritable(BYTES).array();
+        int at = out.arrayOffset() + out.writerIndex();
+        Bytes.putLong(to, at, session);
+        Bytes.putLong(to, at + 8, number);
+        Bytes.putLong(to, at + 16, client);
+        Bytes.putLong(to, at + 24, term);
+        Bytes.putLong(to, at + 32, lookupTerm);
+        to[at + 40] = (byte) (isPipelined ? 1 : 0);
+        out.writerIndex(out.writerIndex() + BYTES);
     }
 
     public static Attempt read(ByteBuf in) {
+        int at = in.arrayOffset() + in.readerIndex();
+        byte[] from = in.skipBytes(BYTES).array();
         return new Attempt(
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readBoolean());
+                Bytes.getLong(from, at),
+                Bytes.getLong(from, at + 8),
+                Bytes.getLong(from, at + 16),
+                Bytes.getLong(from, at + 24),
+                Bytes.getLong(from, at + 32),
+                from[at + 40] != 0);
     }
 
     /** Returns the value of {@code --attempt}, for a request that no frame can carry. */

@@ -18,7 +18,6 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -49,24 +48,26 @@ public final class BinaryReplies {
     private final ReplyDecoder text = new ReplyDecoder(UNLIMITED);
     private final byte[] header = new byte[HEADER_BYTES];
 
-    byte[] encode(Reply reply) {
+    /** Returns a new array that has the reply from this position. */
+    byte[] encode(Reply reply, int at) {
         int length = encodeHeader(reply);
         if (length < 0) {
-            ByteBuf out = Unpooled.buffer((int) reply.blockBytes() + HEADER_BYTES);
-            write(reply, out);
+            ByteBuf out = Unpooled.buffer(at + (int) reply.blockBytes() + HEADER_BYTES);
+            write(reply, out.writerIndex(at));
             return ByteBufUtil.getBytes(out);
         }
         byte[] block = reply.block();
-        byte[] encoded = Arrays.copyOf(header, length + (block == null ? 0 : block.length));
+        byte[] encoded = new byte[at + length + (block == null ? 0 : block.length)];
+        System.arraycopy(header, 0, encoded, at, length);
         if (block != null) {
-            System.arraycopy(block, 0, encoded, length, block.length);
+            System.arraycopy(block, 0, encoded, at + length, block.length);
         }
         return encoded;
     }
 
-    Reply decode(byte[] encoded) {
+    Reply decode(byte[] encoded, int at) {
         try {
-            return read(Unpooled.wrappedBuffer(encoded));
+            return read(Unpooled.wrappedBuffer(encoded).skipBytes(at));
         } catch (ProtocolException e) {
             throw new InvariantViolation("a cached reply cannot be read: " + e.getMessage());
         }
@@ -87,9 +88,16 @@ public final class BinaryReplies {
     /** Encodes all that precedes the bytes of the block, and returns its length; -1 if the reply must be sent as text. */
     private int encodeHeader(Reply reply) {
         Fields fields = reply.fields();
-        Version version = fields.version("v");
-        Version lastCommit = fields.version(LAST_COMMIT);
-        String acks = reply.field("acks");
+        Version version = null;
+        Version lastCommit = null;
+        String acks = null;
+        for (int i = 0; i < fields.size(); i++) {
+            switch (fields.name(i)) {
+                case "v" -> version = fields.version("v");
+                case "acks" -> acks = fields.value(i);
+                default -> lastCommit = fields.version(LAST_COMMIT);
+            }
+        }
         byte[] block = reply.block();
         boolean isValue = reply.status() == Status.VALUE;
         boolean isCommon = (isValue || reply.isOk())
@@ -146,6 +154,9 @@ public final class BinaryReplies {
         String acks = (flags & HAS_ACKS) == 0
                 ? null
                 : new String(readField(in), StandardCharsets.US_ASCII);
+        if (version != null && acks != null && flags == (HAS_VERSION | HAS_ACKS)) {
+            return Reply.acknowledged(version, acks);
+        }
         Reply reply = (flags & VALUE) != 0
                 ? Reply.value(readField(in))
                 : (flags & HAS_BLOCK) != 0 ? Reply.ok().withBlock(readField(in)) : Reply.ok();

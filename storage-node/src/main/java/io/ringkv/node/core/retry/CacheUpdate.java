@@ -33,8 +33,7 @@ public record CacheUpdate(List<Released> released, List<SlotReplies> slots) {
                     .writeLong(each.term())
                     .writeLong(each.position())
                     .writeLong(each.since());
-            out.ensureWritable(CachedReply.wireBytes(each.replies()));
-            out.writerIndex(CachedReply.encode(each.replies(), out.array(), out.writerIndex()));
+            BinaryReplies.writeField(CachedReply.join(each.replies()), out);
         }
         return ByteBufUtil.getBytes(out);
     }
@@ -48,14 +47,12 @@ public record CacheUpdate(List<Released> released, List<SlotReplies> slots) {
                 update.released.add(new Released(
                         in.readLong(), in.readLong(), BitSet.valueOf(BinaryReplies.readField(in))));
             } else {
-                SlotReplies slot = new SlotReplies(
+                update.slots.add(new SlotReplies(
                         in.readShort(),
                         in.readLong(),
                         in.readLong(),
                         in.readLong(),
-                        CachedReply.decode(block, in.readerIndex()));
-                in.skipBytes(CachedReply.wireBytes(slot.replies()));
-                update.slots.add(slot);
+                        CachedReply.split(BinaryReplies.readField(in))));
             }
         }
         return update;

@@ -12,7 +12,6 @@ import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.CachedReply;
-import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +55,6 @@ public final class ReplyCache {
     private final BinaryReplies codec = new BinaryReplies();
     private final Map<Long, SessionReplies> sessions = new LinkedHashMap<>();
 
-    /** Rises when the replies of a slot are replaced, which invalidates the old ones without a search for them. */
-    private final int[] generations = new int[SlotSet.SLOTS];
-
     private @Nullable SessionReplies lastUsed;
 
     public ReplyCache(SlotTable slots, Rules rules, MemoryAccount account) {
@@ -68,7 +64,7 @@ public final class ReplyCache {
     }
 
     private long stateOf(int slot) {
-        return (long) generations[slot] << Integer.SIZE | slot;
+        return (long) slots.get(slot).repliesGeneration() << Integer.SIZE | slot;
     }
 
     private SessionReplies session(long id) {
@@ -116,9 +112,9 @@ public final class ReplyCache {
     }
 
     private CachedReply log(Attempt write, long number, int slot, Reply reply) {
-        CachedReply cached =
-                new CachedReply(write.session(), number, write.client(), codec.encode(reply));
-        use(write.session()).addLogged(cached, stateOf(slot));
+        CachedReply cached = CachedReply.of(
+                write.session(), number, write.client(), codec.encode(reply, CachedReply.REPLY_AT));
+        add(slot, cached);
         return cached;
     }
 
@@ -127,7 +123,9 @@ public final class ReplyCache {
         SessionReplies session = use(retry.session());
         Map.Entry<Long, byte[]> found = session.firstLoggedFrom(retry, stateOf(slot.number()));
         if (found != null && found.getKey() == retry.number()) {
-            return rules.isEnabled(Rule.R1) ? codec.decode(found.getValue()) : null;
+            return rules.isEnabled(Rule.R1)
+                    ? codec.decode(found.getValue(), CachedReply.REPLY_AT)
+                    : null;
         }
         boolean isComplete = slot.repliesSince() <= retry.lookupTerm()
                 && !session.released().contains(retry.number());
@@ -144,10 +142,16 @@ public final class ReplyCache {
     // Between replicas
 
     /** Adds the replies of a record that this replica has applied. */
-    public void addReplicated(int slot, List<CachedReply> replies) {
-        for (int i = 0; i < replies.size(); i++) {
-            use(replies.get(i).session()).addLogged(replies.get(i), stateOf(slot));
+    public void addReplicated(int slot, byte[] replies) {
+        for (int at = 0; at < replies.length; ) {
+            CachedReply cached = CachedReply.at(replies, at);
+            add(slot, cached);
+            at += cached.bytes().length;
         }
+    }
+
+    private void add(int slot, CachedReply cached) {
+        use(cached.session()).addLogged(cached, stateOf(slot));
     }
 
     /** Returns the replies of these slots. Leaves out the slots for which they are unknown, or too large. */
@@ -177,9 +181,7 @@ public final class ReplyCache {
                     byState.remove(entry.state());
                 } else {
                     bytes += entry.bytes();
-                    copy.replies()
-                            .add(new CachedReply(
-                                    session.id, entry.number(), entry.client(), reply));
+                    copy.replies().add(new CachedReply(reply));
                 }
             }
         }
@@ -229,9 +231,9 @@ public final class ReplyCache {
     }
 
     private void replace(Slot slot, long since, List<CachedReply> replies) {
-        generations[slot.number()]++;
+        slot.invalidateReplies();
         slot.repliesSince(since);
-        addReplicated(slot.number(), replies);
+        replies.forEach(cached -> add(slot.number(), cached));
     }
 
     // Bounds

@@ -21,11 +21,11 @@ import java.util.function.Predicate;
 final class SessionReplies {
 
     /** The objects of an entry, without the blocks of its reply. */
-    private static final int ENTRY_BYTES = 160;
+    private static final int ENTRY_BYTES = 128;
 
     /**
      * @param state identifies the slot and its content; see {@link ReplyCache}
-     * @param logged the encoded reply, if it has been replicated with an entry of the slot's log
+     * @param logged the bytes of its {@link CachedReply}, if it has been replicated with an entry of the slot's log
      * @param unlogged otherwise, the reply to a request that has written nothing
      */
     record Entry(
@@ -83,9 +83,9 @@ final class SessionReplies {
                 cached.client(),
                 state,
                 false,
-                cached.reply(),
+                cached.bytes(),
                 null,
-                ENTRY_BYTES + (long) cached.reply().length));
+                ENTRY_BYTES + (long) cached.bytes().length));
     }
 
     void addUnlogged(Attempt attempt, long state, Reply reply) {

@@ -42,6 +42,7 @@ public final class Slot {
     private byte @Nullable [] transferredThrough;
     private boolean installing;
     private long repliesSince = NO_REPLIES;
+    private int repliesGeneration;
     private boolean suspect;
     private long digest;
     private long bytes;
@@ -100,6 +101,16 @@ public final class Slot {
 
     public void repliesSince(long term) {
         repliesSince = term;
+    }
+
+    /** Returns a number that all valid entries of the reply cache for this slot have. */
+    public int repliesGeneration() {
+        return repliesGeneration;
+    }
+
+    /** Invalidates the cached replies without a search for them. */
+    public void invalidateReplies() {
+        repliesGeneration++;
     }
 
     public void watch(SlotWatcher watcher) {
@@ -350,7 +361,7 @@ public final class Slot {
 
     /** Loads the fields that a write changes into the CPU cache. The result is meaningless. */
     public long prefetch() {
-        return number + digest + counts.keys();
+        return number + newestChange + digest + repliesGeneration + counts.keys();
     }
 
     public SlotReport report() {
