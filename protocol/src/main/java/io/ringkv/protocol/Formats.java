@@ -41,6 +41,9 @@ public final class Formats {
     /** The first format whose nodes cache replies, so that they can retry every request of their clients. */
     public static final int REPLY_CACHE = 4;
 
+    /** The first format whose transaction manager publishes messages itself, and lets transactions wait for their turn. */
+    public static final int ORDERED_TRANSACTIONS = 4;
+
     /** The first format whose incremental slot transfers may delete keys, and span several terms. */
     public static final int LOG_TAILS = 4;
 

@@ -80,7 +80,8 @@ final class OptionSet {
     static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);
     static final OptionSet DELETE = WRITE.and(Option.GET);
-    static final OptionSet COPY = WRITE.and(Option.ID_OF_NODE, Option.CROSS_SLOT, Option.STORE_ID);
+    static final OptionSet COPY =
+            WRITE.and(Option.ID_OF_NODE, Option.CROSS_SLOT, Option.STORE_ID, Option.QUEUE_TIMEOUT);
     static final OptionSet INCR = WRITE.and(BY);
     static final OptionSet APPEND = WRITE.and(AT);
     static final OptionSet EXPIRE = WRITE.and(TTL, UNTIL, HAS, Option.GET);
@@ -88,6 +89,7 @@ final class OptionSet {
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
+            Option.QUEUE_TIMEOUT,
             COUNT,
             Option.EACH,
             REQUEST_ID,
@@ -96,6 +98,7 @@ final class OptionSet {
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
+            Option.QUEUE_TIMEOUT,
             Option.READ_ONLY,
             Option.RESP,
             Option.RIGHTS,
@@ -105,6 +108,7 @@ final class OptionSet {
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
+            Option.QUEUE_TIMEOUT,
             Option.LAST_COMMIT,
             Option.WAITER,
             Option.TICKET,

@@ -325,8 +325,8 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.replyCacheSync.endTurn();
         parts.durableEffects.endTurn(now);
         parts.requests.endTurn(now);
-        parts.transactions.endTurn();
         parts.clients.endTurn(now);
+        parts.transactions.endTurn(now);
         parts.scans.endTurn(now);
         parts.backups.endTurn(now);
         parts.subscriptions.endTurn(now);

@@ -1,5 +1,7 @@
 package io.ringkv.node.port;
 
+import java.util.function.Consumer;
+
 /**
  * Runs work that would block the core's event loop for too long. The work runs outside the loop, possibly on another
  * thread, and may use only its own data. It reaches everything else through {@link CoreAccess#runOnLoop}.
@@ -21,6 +23,9 @@ public interface Background {
          */
         void runOnLoop(Runnable action);
 
+        /** Like {@link #runOnLoop}, but waits until the core runs the continuation, which it must do even after a cancellation. */
+        void suspend(Consumer<Runnable> takeContinuation);
+
         /** Whether the work has to stop, because it was cancelled or has timed out. */
         boolean isCancelled();
     }
@@ -41,7 +46,7 @@ public interface Background {
     }
 
     /**
-     * Returns how many operations can run at the same time. The core submits no more than that, plus one script compilation and one pass over cross-slot transactions.
+     * Returns how many operations can run at the same time. The core submits no more than that, plus one script compilation and one cross-slot transaction.
      */
     int concurrency();
 

@@ -6,6 +6,7 @@ import io.ringkv.runtime.ServerLoop;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 
 /**
  * Runs long work on separate threads, for five seconds at most. The work's calls into the core and its completion run
@@ -80,14 +81,19 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
         @Override
         public void runOnLoop(Runnable action) {
+            suspend(continuation -> {
+                action.run();
+                continuation.run();
+            });
+        }
+
+        @Override
+        public void suspend(Consumer<Runnable> takeContinuation) {
             if (isCancelled()) {
                 throw new WorkCancelledException();
             }
             CountDownLatch done = new CountDownLatch(1);
-            loop.execute(actor -> {
-                action.run();
-                done.countDown();
-            });
+            loop.execute(actor -> takeContinuation.accept(done::countDown));
             try {
                 done.await();
             } catch (InterruptedException e) {

@@ -66,6 +66,11 @@ public final class ScriptedBackground implements Background {
         }
 
         @Override
+        public void suspend(Consumer<Runnable> takeContinuation) {
+            throw new AssertionError("only the simulator can suspend work");
+        }
+
+        @Override
         public boolean isCancelled() {
             return ++checks > CHECKS_MAX;
         }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -153,6 +154,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
             role.assignment(assignment);
             setFollowers(
                     role, role.followers().stream().filter(Follower::isVoter).toList());
+            Objects.requireNonNull(recovery).learnersChanged(role);
         }
     }
 

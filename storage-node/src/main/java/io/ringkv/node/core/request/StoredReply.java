@@ -52,10 +52,11 @@ public final class StoredReply {
         return request.has(Option.ID_OF_NODE) ? encode(request, ReplyCache.NOT_KEPT) : null;
     }
 
-    /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. */
+    /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. A node never reuses an id. */
     public static byte[] encode(Request request, Reply reply) {
         ByteBuf bytes = Unpooled.buffer();
-        ReplyEncoder.encode(reply.withTag(fingerprint(request)), bytes);
+        ReplyEncoder.encode(
+                reply.withTag(request.has(Option.ID_OF_NODE) ? null : fingerprint(request)), bytes);
         return ByteBufUtil.getBytes(bytes);
     }
 

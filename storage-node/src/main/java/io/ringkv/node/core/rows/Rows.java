@@ -1,5 +1,6 @@
 package io.ringkv.node.core.rows;
 
+import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -53,6 +54,7 @@ public final class Rows {
     private Consumer<StoreBatch> beforeWriting = batch -> {};
 
     private long batches;
+    private boolean isAtomic;
 
     /** For use outside a running node, with a cache that no other memory competes with. */
     public Rows(KeyValueStore store, long cacheBytesMax) {
@@ -288,6 +290,7 @@ public final class Rows {
     /** Writes this turn's changes to the store as one batch. Returns the number of the newest batch. */
     public long flush() {
         if (!batch.isEmpty()) {
+            InvariantViolation.require(!isAtomic, "atomic writes are stored in one batch");
             beforeWriting.accept(batch);
             store.write(batch);
             batch.clear();
@@ -297,6 +300,16 @@ public final class Rows {
             onlyInBatch.clear();
         }
         return batches;
+    }
+
+    /** Runs writes that a crash must not separate. They may read rows, but not scan them. */
+    public void atomically(Runnable writes) {
+        if (!onlyInBatch.isEmpty()) {
+            flush();
+        }
+        isAtomic = true;
+        writes.run();
+        isAtomic = false;
     }
 
     /** Bounds the batch, since many short commands can each write a long row. Call it only between operations. */

@@ -29,8 +29,13 @@ final class DurableWrites {
             this.sequence = role.lastSequence();
         }
 
+        /** Whether a majority has the log, as durably as configured. */
+        boolean isCommitted() {
+            return !role.hasEnded() && role.committed() >= sequence;
+        }
+
         boolean isDurable() {
-            if (role.hasEnded() || role.committed() < sequence) {
+            if (!isCommitted()) {
                 return false;
             }
             int disks = isOnOwnDisk ? 1 : 0;

@@ -17,12 +17,14 @@ import java.util.Map;
  * transfers and failovers carry them like any data.
  *
  * <pre>
- *   batch 16 | rows: key, row | results: key, request id 24, reply | messages: kind 1, channel, payload
+ *   batch 16 | rows: key, row | results: key, request id 24, reply | messages: kind 1, channel, payload | [flag 1]
  * </pre>
  *
  * Each list starts with its size, and each field without a width with its length, in four bytes.
+ *
+ * @param isPublishedByManager the flag; the slot then needs the messages only to report a gap if the manager fails
  */
-record Intent(Version batch, SlotChanges changes) {
+record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) {
     /**
      * One slot of a {@link Step#PREPARE} or {@link Step#VALIDATE}.
      *
@@ -30,6 +32,8 @@ record Intent(Version batch, SlotChanges changes) {
      * @param intent encoded; empty for a validation
      */
     record Prepared(int slot, Version position, byte[] intent) {
+        static final byte[] NO_INTENT = {};
+
         static byte[] encode(List<Prepared> slots) {
             return Wire.encode(out -> Wire.writeList(out, slots, prepared -> {
                 out.writeShort(prepared.slot);
@@ -64,6 +68,9 @@ record Intent(Version batch, SlotChanges changes) {
                 Wire.writeBytes(out, message.channel());
                 Wire.writeBytes(out, message.payload());
             });
+            if (isPublishedByManager) {
+                out.writeBoolean(true);
+            }
         });
     }
 
@@ -84,6 +91,9 @@ record Intent(Version batch, SlotChanges changes) {
                         Message.Kind.values()[in.readByte()],
                         Wire.readBytes(in),
                         Wire.readBytes(in)));
-        return new Intent(batch, new SlotChanges(rows, results, messages));
+        return new Intent(
+                batch,
+                new SlotChanges(rows, results, messages),
+                in.isReadable() && in.readBoolean());
     }
 }

@@ -1,13 +1,12 @@
 package io.ringkv.node.core.transaction;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.record.Version;
 
 import java.util.List;
 
 /**
- * The state of a slot that was locked. A slot that has refused is left out of the reply.
+ * The state of a slot that was locked.
  *
  * @param position the end of the slot's log
  * @param rows those of the first keys of the request, as many as the size limit allows; empty for a key without a row
@@ -23,28 +22,23 @@ record LockReply(
         List<byte[]> results) {
     static final byte[] ABSENT = {};
 
-    static byte[] encode(List<LockReply> replies) {
-        return Wire.encode(out -> Wire.writeList(out, replies, reply -> {
-            out.writeShort(reply.slot);
-            Wire.writeVersion(out, reply.position);
-            Wire.writeVersion(out, reply.purged);
-            out.writeLong(reply.floorMs).writeBoolean(reply.hasSpace);
-            Wire.writeList(out, reply.rows, row -> Wire.writeBytes(out, row));
-            Wire.writeList(out, reply.results, result -> Wire.writeBytes(out, result));
-        }));
+    void write(ByteBuf out) {
+        out.writeShort(slot);
+        Wire.writeVersion(out, position);
+        Wire.writeVersion(out, purged);
+        out.writeLong(floorMs).writeBoolean(hasSpace);
+        Wire.writeList(out, rows, row -> Wire.writeBytes(out, row));
+        Wire.writeList(out, results, result -> Wire.writeBytes(out, result));
     }
 
-    static List<LockReply> decode(byte[] block) {
-        ByteBuf in = Unpooled.wrappedBuffer(block);
-        return Wire.readList(
-                in,
-                () -> new LockReply(
-                        Wire.readSlot(in),
-                        Wire.readVersion(in),
-                        Wire.readVersion(in),
-                        in.readLong(),
-                        in.readBoolean(),
-                        Wire.readList(in, () -> Wire.readBytes(in)),
-                        Wire.readList(in, () -> Wire.readBytes(in))));
+    static LockReply read(ByteBuf in) {
+        return new LockReply(
+                Wire.readSlot(in),
+                Wire.readVersion(in),
+                Wire.readVersion(in),
+                in.readLong(),
+                in.readBoolean(),
+                Wire.readList(in, () -> Wire.readBytes(in)),
+                Wire.readList(in, () -> Wire.readBytes(in)));
     }
 }

@@ -4,33 +4,24 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.multikey.SlotLogPosition;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.write.SlotChanges;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.tree.Head;
-import io.ringkv.redis.tree.Page;
-import io.ringkv.redis.tree.PageId;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** One slot as the manager sees it during a batch: the rows that it has fetched, and the changes on top of them. */
 final class LockedSlot {
-    /** Until a slot has missed pages in this many passes, only the missing ones are fetched. */
-    private static final int PASSES_BEFORE_READ_AHEAD = 4;
-
-    private static final int READ_AHEAD_DOUBLINGS_MAX = 12;
-
     final int number;
     final SlotChanges changes = new SlotChanges();
 
-    /** The keys to fetch before the next pass. */
+    /** The keys to fetch next. */
     final Set<Key> wanted = new LinkedHashSet<>();
 
     /** The pages that the batch has used, which the next one will probably need too. */
@@ -44,6 +35,10 @@ final class LockedSlot {
     LockReply state;
 
     boolean isUnavailable;
+
+    /** Whether it is unavailable only because a long operation runs in it. */
+    boolean isBusy;
+
     long pagesAllocated;
 
     /** The writes of transactions that have run on guesses. They only help the next ones to guess, within one pass. */
@@ -51,10 +46,8 @@ final class LockedSlot {
 
     private final Map<Key, @Nullable Row> fetched = new LinkedHashMap<>();
 
-    /** The fetched heads and pages whose children have not been requested, the newest first. */
-    private final Deque<Row> parents = new ArrayDeque<>(0);
-
-    private int passesWithMissingPages;
+    /** The fetched heads and pages that {@link ReadAhead} has not seen yet. */
+    final List<Row> newParents = new ArrayList<>(0);
 
     LockedSlot(int number) {
         this.number = number;
@@ -72,35 +65,11 @@ final class LockedSlot {
         return row == null ? fetched.get(key) : row;
     }
 
-    void addFetched(Key key, byte[] stored) {
-        Row row = stored.length == 0 ? null : Row.of(stored);
+    void addFetched(Key key, @Nullable Row row) {
         fetched.put(key, row);
         wanted.remove(key);
         if (row != null && (row.hasPages() || row.isPage())) {
-            parents.push(row);
-        }
-    }
-
-    /** A pass finds only one missing page of a collection. For a long range, twice as many are fetched each time. */
-    void readAhead() {
-        if (wanted.stream().noneMatch(key -> PageKeys.isReserved(key.bytes()))
-                || ++passesWithMissingPages <= PASSES_BEFORE_READ_AHEAD) {
-            return;
-        }
-        int count = 1 << Math.min(READ_AHEAD_DOUBLINGS_MAX, passesWithMissingPages);
-        while (wanted.size() < count && !parents.isEmpty()) {
-            Row parent = parents.pop();
-            for (PageId child : parent.isPage()
-                    ? Page.childrenOf(parent.value())
-                    : Head.childrenOf(parent.value())) {
-                want(new Key(number, child.rowKey(number)));
-            }
-        }
-    }
-
-    void want(Key key) {
-        if (!has(key)) {
-            wanted.add(key);
+            newParents.add(row);
         }
     }
 

@@ -4,29 +4,56 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The slots of one batch, and the memory that their rows take. */
 final class LockedSlots {
     /** A transaction may name this many keys in one slot too. */
-    static final int KEYS_MAX = 2 * Limits.OPERATION_KEYS_MAX;
+    private static final int KEYS_MAX = 2 * Limits.OPERATION_KEYS_MAX;
 
-    private static final int ROW_OVERHEAD_BYTES = 200;
+    private static final int PAGE_OVERHEAD_BYTES = 200;
 
-    /** Most batches need less. Each further pass may fetch three times what the earlier ones have. */
-    static final long FIRST_FETCH_BYTES = 1 << 20;
+    /** A primary reads the rows of one fetch in one turn. */
+    private static final long FETCH_BYTES = 1 << 20;
+
+    final Version batch;
+
+    /** The slots that have keys to fetch. */
+    final Set<LockedSlot> wanting = new LinkedHashSet<>();
+
+    /** The messages and notifications of all slots, in the order of the transactions. */
+    final List<Message> messages = new ArrayList<>(0);
+
+    /** Whether any of them is more than a notification. */
+    boolean hasPublished;
 
     private final Map<Integer, LockedSlot> slots = new LinkedHashMap<>();
+    private final ReadAhead readAhead = new ReadAhead();
+    private final Reservation memory;
     private final long bytesMax;
     private long bytes;
     private int keys;
 
-    LockedSlots(long bytesMax) {
+    LockedSlots(Version batch, long bytesMax, MemoryAccount account) {
+        this.batch = batch;
         this.bytesMax = bytesMax;
+        this.memory = account.reservation(Purpose.COMMANDS);
     }
 
     LockedSlot get(int number) {
@@ -38,21 +65,31 @@ final class LockedSlots {
     }
 
     void want(LockedSlot slot, Key key) {
-        // Guesses may name any number of keys. The next pass finds those that are left out.
-        boolean isPage = PageKeys.isReserved(key.bytes());
-        if (!slot.has(key) && (isPage || keys <= KEYS_MAX) && slot.wanted.add(key) && !isPage) {
-            keys++;
+        if (!slot.has(key) && slot.wanted.add(key)) {
+            keys += PageKeys.isReserved(key.bytes()) ? 0 : 1;
+            wanting.add(slot);
         }
     }
 
-    void addFetched(LockedSlot slot, Key key, byte[] row) {
-        slot.addFetched(key, row);
-        bytes += row.length + (PageKeys.isReserved(key.bytes()) ? ROW_OVERHEAD_BYTES : 0);
+    /** Also wants the pages that are likely to be read after the wanted ones. They count toward the limit once they are. */
+    void readAhead(LockedSlot slot) {
+        readAhead.extend(slot, bytesMax / 2);
     }
 
-    /** Whether more rows than were asked for may be fetched. */
-    boolean hasSpaceToSpare() {
-        return bytes < bytesMax / 2;
+    void addFetched(LockedSlot slot, Key key, byte[] stored) {
+        slot.addFetched(key, stored.length == 0 ? null : Row.of(stored));
+        long size = stored.length + (PageKeys.isReserved(key.bytes()) ? PAGE_OVERHEAD_BYTES : 0);
+        bytes += size;
+        readAhead.fetched(key, size);
+    }
+
+    /** Returns null also for a key that has not been fetched. */
+    @Nullable
+    Row read(LockedSlot slot, Key key) {
+        if (PageKeys.isReserved(key.bytes()) && slot.usedPages.add(key)) {
+            readAhead.used(key);
+        }
+        return slot.find(key);
     }
 
     long bytesMax() {
@@ -63,13 +100,27 @@ final class LockedSlots {
         return bytes;
     }
 
-    /** Returns the limit for the rows of the next pass. */
+    /** Returns the limit for the rows of the next fetch. */
     long nextFetchBytes() {
-        return Math.max(0, Math.min(bytesMax - bytes, Math.max(FIRST_FETCH_BYTES, 3 * bytes)));
+        return Math.min(bytesMax, FETCH_BYTES);
+    }
+
+    /** One batch runs at a time, so the reserve covers a small one. */
+    boolean tryReserveFetch() {
+        memory.resize(bytes);
+        return bytes <= FETCH_BYTES || memory.tryAdd(nextFetchBytes());
+    }
+
+    void endFetch() {
+        memory.resize(bytes);
+    }
+
+    void release() {
+        memory.releaseAll();
     }
 
     boolean exceedsLimits() {
-        return bytes > bytesMax || keys > KEYS_MAX;
+        return bytes - readAhead.unusedBytes() > bytesMax || keys > KEYS_MAX;
     }
 
     Reply tooLarge() {

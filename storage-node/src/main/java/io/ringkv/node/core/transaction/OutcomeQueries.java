@@ -118,8 +118,10 @@ final class OutcomeQueries {
                 locks.resolve(
                         now,
                         isQueried.and(lock -> committed.contains(lock.role.slotNumber())),
-                        true);
-                locks.resolve(now, isQueried, false);
+                        outcome.reply.longField(TransactionLog.TERM, 0) == outcome.batch.term()
+                                ? SlotLocks.Outcome.COMMITTED
+                                : SlotLocks.Outcome.COMMITTED_IN_EARLIER_TERM);
+                locks.resolve(now, isQueried, SlotLocks.Outcome.ABORTED);
             } else if (outcome.reply.isOk()) {
                 locks.all().stream().filter(isQueried).forEach(lock -> lock.confirmedAt = now);
             }

@@ -19,6 +19,7 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,24 +77,28 @@ final class Participant {
         Version batch = Step.batchOf(request);
         Step step = Step.of(request);
         switch (step) {
-            case LOCK ->
-                respond.accept(lock(
-                        now,
-                        batch,
-                        LockRequest.decode(request.requiredValue()),
-                        request.longOption(Option.COUNT, 0)));
-            case PREPARE, VALIDATE ->
-                vote(now, step, batch, Intent.Prepared.decode(request.requiredValue()), respond);
+            case LOCK -> {
+                List<LockRequest> wanted = LockRequest.decode(request.requiredValue());
+                LockResult result = lock(now, batch, wanted, request.longOption(Option.COUNT, 0));
+                respond.accept(Reply.ok().withBlock(result.encode()));
+            }
+            case PREPARE, VALIDATE -> vote(now, batch, request, respond);
             default -> {
-                // The manager has given up on whatever it has not been told yet.
-                sendVotesIf(vote -> vote.batch.compareTo(batch) <= 0);
-                locks.resolve(
-                        now,
-                        lock -> lock.batch.equals(batch) || !lock.role.rules().isEnabled(Rule.X6),
-                        step == Step.COMMIT);
+                end(now, batch, step, Wire.decodeSlots(request.requiredValue()));
                 respond.accept(Reply.ok());
             }
         }
+    }
+
+    /** @param reserved the slots of all nodes for which transactions wait */
+    void end(long now, Version batch, Step outcome, Collection<Integer> reserved) {
+        // The manager has given up on whatever it has not been told yet.
+        sendVotesIf(vote -> vote.batch.compareTo(batch) <= 0);
+        locks.reserve(now, reserved);
+        locks.resolve(
+                now,
+                lock -> lock.batch.equals(batch) || !lock.role.rules().isEnabled(Rule.X6),
+                outcome == Step.COMMIT ? SlotLocks.Outcome.COMMITTED : SlotLocks.Outcome.ABORTED);
     }
 
     private @Nullable SlotLock tryLock(long now, int slot, Version batch) {
@@ -108,23 +113,29 @@ final class Participant {
         return role != null && isAvailable ? locks.tryLock(now, role, batch) : null;
     }
 
-    private Reply lock(long now, Version batch, List<LockRequest> wanted, long replyBytesMax) {
+    LockResult lock(long now, Version batch, List<LockRequest> wanted, long replyBytesMax) {
         List<LockReply> replies = new ArrayList<>(wanted.size());
+        List<Integer> busy = new ArrayList<>(0);
         long bytes = 0;
         for (LockRequest request : wanted) {
             SlotLock lock = tryLock(now, request.slot(), batch);
             if (lock == null) {
+                if (requests.writes.longOperations.isLocked(request.slot())) {
+                    busy.add(request.slot());
+                }
                 continue;
             }
             List<byte[]> found = new ArrayList<>(request.keys().size());
             for (int i = 0; i < request.keys().size() && bytes <= replyBytesMax; i++) {
-                Key key = new Key(request.slot(), request.keys().get(i));
+                Key key = request.keys().get(i);
                 Row row = rows.find(request.slot(), key);
                 accessTimes.recordAccess(now, key);
                 found.add(row == null ? LockReply.ABSENT : row.bytes());
                 bytes += found.get(i).length;
             }
             Slot slot = lock.role.slot();
+            List<byte[]> results = new ArrayList<>(request.ids().size());
+            request.ids().forEach(query -> results.add(resultOf(slot, query)));
             replies.add(new LockReply(
                     request.slot(),
                     lock.role.newest(),
@@ -132,9 +143,9 @@ final class Participant {
                     slot.watermarks().floorMs(),
                     requests.writes.admission.hasSpace(lock.role),
                     found,
-                    request.ids().stream().map(query -> resultOf(slot, query)).toList()));
+                    results));
         }
-        return Reply.ok().withBlock(LockReply.encode(replies));
+        return new LockResult(replies, busy);
     }
 
     private byte[] resultOf(Slot slot, LockRequest.IdQuery query) {
@@ -146,37 +157,49 @@ final class Participant {
         return stored == null ? LockReply.ABSENT : stored.encode();
     }
 
-    private void vote(
-            long now,
-            Step step,
-            Version batch,
-            List<Intent.Prepared> slots,
-            Consumer<Reply> respond) {
+    private void vote(long now, Version batch, Request request, Consumer<Reply> respond) {
         Vote vote = new Vote(batch, respond);
-        long round = step == Step.VALIDATE ? requests.reads.requestRound(now) : 0;
-        for (Intent.Prepared prepared : slots) {
-            SlotLock lock = tryLock(now, prepared.slot(), batch);
-            if (lock == null || !isUnchanged(lock.role, prepared.position())) {
-                vote.refused.add(prepared.slot());
-            } else if (step == Step.VALIDATE) {
-                PrimaryRole role = lock.role;
-                vote.waiting.put(
-                        role,
-                        () -> role.committed() >= prepared.position().sequence()
-                                && requests.reads.isConfirmed(round, role));
-            } else {
-                locks.writeIntent(lock, prepared.intent());
-                DurableWrites.Wait written = durableWrites.await(lock.role);
-                vote.writes.add(written);
-                vote.waiting.put(lock.role, written::isDurable);
+        boolean publishes = Step.PUBLISHES.equals(request.option(Option.MODE));
+        for (Intent.Prepared prepared : Intent.Prepared.decode(request.requiredValue())) {
+            int slot = prepared.slot();
+            SlotLock lock = lockIfUnchanged(now, slot, batch, prepared.position());
+            if (lock == null) {
+                vote.refused.add(slot);
+                continue;
             }
+            BooleanSupplier isSafe = prepared.intent().length == 0
+                    ? confirm(now, lock.role)
+                    : writeIntent(vote, lock, prepared.intent());
+            vote.waiting.put(
+                    lock.role,
+                    () -> isSafe.getAsBoolean()
+                            && (!publishes || requests.writes.messages.areDelivered(slot)));
         }
         votes.add(vote);
     }
 
+    private BooleanSupplier confirm(long now, PrimaryRole role) {
+        long round = requests.reads.requestRound(now);
+        long sequence = role.lastSequence();
+        return () -> role.committed() >= sequence && requests.reads.isConfirmed(round, role);
+    }
+
+    private BooleanSupplier writeIntent(Vote vote, SlotLock lock, byte[] intent) {
+        locks.writeIntent(lock, intent);
+        DurableWrites.Wait written = durableWrites.await(lock.role);
+        vote.writes.add(written);
+        return written::isDurable;
+    }
+
     /** The lock may have been lost meanwhile, so only the position proves that the batch has read this state (rule X1). */
-    private static boolean isUnchanged(PrimaryRole role, Version position) {
-        return role.newest().equals(position) || !role.rules().isEnabled(Rule.X1);
+    @Nullable
+    SlotLock lockIfUnchanged(long now, int slot, Version batch, Version position) {
+        SlotLock lock = tryLock(now, slot, batch);
+        return lock != null
+                        && (lock.role.newest().equals(position)
+                                || !lock.role.rules().isEnabled(Rule.X1))
+                ? lock
+                : null;
     }
 
     /** Sends the votes that are complete, or that the end of a term has decided. */

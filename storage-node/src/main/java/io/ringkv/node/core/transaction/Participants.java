@@ -6,15 +6,19 @@ import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -63,12 +67,22 @@ final class Participants {
     private final Participant local;
     private final Map<String, Link> links = new TreeMap<>();
     private final List<Awaited> awaited = new ArrayList<>();
+    private final Set<Transaction> waitingForSlots = new LinkedHashSet<>();
 
     Participants(NodeConfig config, DurableView views, Peers peers, Participant local) {
         this.config = config;
         this.views = views;
         this.peers = peers;
         this.local = local;
+    }
+
+    String self() {
+        return config.id();
+    }
+
+    boolean isLocal(int slot) {
+        Assignment assignment = views.view().assignment(slot);
+        return assignment != null && assignment.primary().equals(self());
     }
 
     /** Returns null if the slot's primary cannot be reached, or has not replied to an earlier batch yet. */
@@ -95,9 +109,55 @@ final class Participants {
         send(now, node, request, call::received);
     }
 
-    /** Sends a request whose loss does no harm. */
-    void notify(long now, String node, Request request) {
-        send(now, node, request, reply -> {});
+    /** @param onResult runs at once for this node, and otherwise within {@link #collect} */
+    void lock(
+            long now,
+            String node,
+            Version batch,
+            List<LockRequest> requests,
+            long bytesMax,
+            Consumer<LockResult> onResult) {
+        if (node.equals(self())) {
+            onResult.accept(local.lock(now, batch, requests, bytesMax));
+        } else {
+            call(
+                    now,
+                    node,
+                    Step.LOCK
+                            .request(batch, LockRequest.encode(requests))
+                            .option(Option.COUNT, bytesMax)
+                            .build(),
+                    block -> onResult.accept(
+                            block == null ? LockResult.NONE : LockResult.decode(block)));
+        }
+    }
+
+    /** Has the busy slots of these transactions reserved, until they have their replies. */
+    void queueForBusySlots(List<Transaction> transactions) {
+        for (Transaction each : transactions) {
+            if (!each.busySlots.isEmpty()) {
+                waitingForSlots.add(each);
+            }
+        }
+    }
+
+    /** Ends a batch, and ignores the results of its calls. The loss of an outcome does no harm. */
+    void sendOutcome(long now, Step outcome, LockedSlots slots) {
+        awaited.clear();
+        waitingForSlots.removeIf(each -> each.reply != null);
+        Set<Integer> reserved = new LinkedHashSet<>();
+        waitingForSlots.forEach(each -> reserved.addAll(each.busySlots));
+        Set<String> notified = new LinkedHashSet<>();
+        for (LockedSlot slot : slots.all()) {
+            if (slot.node != null && !slot.node.equals(self()) && notified.add(slot.node)) {
+                send(
+                        now,
+                        slot.node,
+                        outcome.request(slots.batch, Wire.encodeSlots(reserved)).build(),
+                        reply -> {});
+            }
+        }
+        local.end(now, slots.batch, outcome, reserved);
     }
 
     private void send(long now, String node, Request request, Consumer<Reply> onReply) {
@@ -113,7 +173,7 @@ final class Participants {
 
     /** Whether {@link #collect} has something to pass on. */
     boolean hasReplies() {
-        return awaited.stream().anyMatch(call -> call.reply != null);
+        return !isIdle() && awaited.stream().anyMatch(call -> call.reply != null);
     }
 
     /** Passes on the results that have arrived or timed out. Returns whether all calls have their result. */
@@ -139,8 +199,8 @@ final class Participants {
         return Math.max(TIMEOUT_NANOS_MIN, Math.min(TIMEOUT_NANOS_MAX, timeoutNanos));
     }
 
-    /** Ignores the results of all calls so far. */
-    void abandon() {
-        awaited.clear();
+    /** Whether no call waits for its result. */
+    boolean isIdle() {
+        return awaited.isEmpty();
     }
 }

@@ -6,7 +6,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.StoredRequestId;
-import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,22 +32,24 @@ final class RowFetcher {
         this.requestIds = requestIds;
     }
 
-    /** @param withIds the transactions whose request ids are to be looked up */
-    void fetch(long now, Version batch, LockedSlots slots, List<Transaction> withIds) {
+    /** @param starting the transactions whose request ids are to be looked up */
+    void fetch(long now, LockedSlots slots, List<Transaction> starting) {
         Map<Integer, List<Transaction>> idsBySlot = new LinkedHashMap<>();
-        withIds.forEach(each -> idsBySlot
-                .computeIfAbsent(each.firstSlot, any -> new ArrayList<>())
-                .add(each));
-        Map<String, List<LockRequest>> byNode = new TreeMap<>();
-        for (LockedSlot slot : slots.all()) {
-            if (slot.isUnavailable || slot.state != null && slot.wanted.isEmpty()) {
-                continue;
+        for (Transaction each : starting) {
+            if (each.id != null) {
+                idsBySlot
+                        .computeIfAbsent(each.firstSlot, any -> new ArrayList<>())
+                        .add(each);
             }
+        }
+        Map<String, List<LockRequest>> byNode = new TreeMap<>();
+        slots.wanting.removeIf(slot -> slot.isUnavailable || slot.wanted.isEmpty());
+        for (LockedSlot slot : slots.wanting) {
             if (slot.node == null) {
                 slot.node = participants.primaryOf(slot.number);
-                hints.getOrDefault(slot.number, List.of()).forEach(slot::want);
-            } else if (slots.hasSpaceToSpare()) {
-                slot.readAhead();
+                slot.wanted.addAll(hints.getOrDefault(slot.number, List.of()));
+            } else {
+                slots.readAhead(slot);
             }
             slot.isUnavailable = slot.node == null;
             if (slot.node != null) {
@@ -56,43 +57,64 @@ final class RowFetcher {
                         .add(request(slot, idsBySlot.getOrDefault(slot.number, List.of())));
             }
         }
-        long bytesMax = slots.nextFetchBytes();
-        byNode.forEach((node, requests) -> participants.call(
+        byNode.forEach((node, requests) -> participants.lock(
                 now,
                 node,
-                Step.LOCK
-                        .request(batch, LockRequest.encode(requests))
-                        .option(Option.COUNT, bytesMax / byNode.size())
-                        .build(),
-                block -> {
-                    Map<Integer, LockReply> replies = new LinkedHashMap<>();
-                    if (block != null) {
-                        LockReply.decode(block).forEach(reply -> replies.put(reply.slot(), reply));
-                    }
-                    for (LockRequest request : requests) {
-                        LockReply reply = replies.get(request.slot());
-                        if (accept(slots, request, reply) && reply != null) {
-                            acceptResults(
-                                    now, idsBySlot.getOrDefault(request.slot(), List.of()), reply);
-                        }
-                    }
-                }));
+                slots.batch,
+                requests,
+                slots.nextFetchBytes() / byNode.size(),
+                result -> accept(now, slots, requests, result, idsBySlot)));
+    }
+
+    /** Fetches the slot's wanted rows at once if this node is its primary. */
+    void fetchIfLocal(long now, LockedSlots slots, LockedSlot slot) {
+        if (slot.node == null && participants.isLocal(slot.number)) {
+            slot.node = participants.self();
+        }
+        if (participants.self().equals(slot.node)) {
+            List<LockRequest> requests = List.of(request(slot, List.of()));
+            participants.lock(
+                    now,
+                    participants.self(),
+                    slots.batch,
+                    requests,
+                    slots.nextFetchBytes(),
+                    result -> accept(now, slots, requests, result, Map.of()));
+        }
+    }
+
+    /** The replies are in the order of the requests. */
+    private void accept(
+            long now,
+            LockedSlots slots,
+            List<LockRequest> requests,
+            LockResult result,
+            Map<Integer, List<Transaction>> idsBySlot) {
+        List<LockReply> replies = result.locked();
+        int next = 0;
+        for (LockRequest request : requests) {
+            boolean isLocked = next < replies.size() && replies.get(next).slot() == request.slot();
+            LockReply reply = isLocked ? replies.get(next++) : null;
+            if (acceptRows(slots, request, reply) && reply != null) {
+                acceptResults(now, idsBySlot.getOrDefault(request.slot(), List.of()), reply);
+            }
+        }
+        result.busy().forEach(slot -> slots.get(slot).isBusy = true);
     }
 
     private static LockRequest request(LockedSlot slot, List<Transaction> withIds) {
-        return new LockRequest(
-                slot.number,
-                slot.wanted.stream().map(Key::bytes).toList(),
-                withIds.stream()
-                        .map(each -> new LockRequest.IdQuery(
-                                each.firstKey.bytes(),
-                                Objects.requireNonNull(each.id),
-                                each.request.longOption(Option.SETTLED, 0)))
-                        .toList());
+        List<LockRequest.IdQuery> ids = new ArrayList<>(withIds.size());
+        for (Transaction each : withIds) {
+            ids.add(new LockRequest.IdQuery(
+                    each.firstKey.bytes(),
+                    Objects.requireNonNull(each.id),
+                    each.request.longOption(Option.SETTLED, 0)));
+        }
+        return new LockRequest(slot.number, new ArrayList<>(slot.wanted), ids);
     }
 
     /** A slot that has changed since its first reply has lost its lock, and its rows would not fit together. */
-    private static boolean accept(
+    private static boolean acceptRows(
             LockedSlots slots, LockRequest request, @Nullable LockReply reply) {
         LockedSlot slot = slots.get(request.slot());
         if (reply == null
@@ -102,10 +124,7 @@ final class RowFetcher {
         }
         slot.state = reply;
         for (int i = 0; i < reply.rows().size(); i++) {
-            slots.addFetched(
-                    slot,
-                    new Key(slot.number, request.keys().get(i)),
-                    reply.rows().get(i));
+            slots.addFetched(slot, request.keys().get(i), reply.rows().get(i));
         }
         return true;
     }
@@ -125,11 +144,13 @@ final class RowFetcher {
         }
     }
 
-    /** Remembers the pages that a batch has used. */
+    /** Remembers the pages of other nodes that a batch has used. */
     void learnFrom(LockedSlots slots) {
         for (LockedSlot slot : slots.all()) {
             hints.remove(slot.number);
-            if (!slot.usedPages.isEmpty() && slot.usedPages.size() <= HINTED_PAGES_MAX) {
+            if (!participants.self().equals(slot.node)
+                    && !slot.usedPages.isEmpty()
+                    && slot.usedPages.size() <= HINTED_PAGES_MAX) {
                 hints.put(slot.number, List.copyOf(slot.usedPages));
             }
             if (hints.size() > HINTED_SLOTS_MAX) {

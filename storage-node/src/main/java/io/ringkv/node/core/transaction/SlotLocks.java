@@ -2,6 +2,7 @@ package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.serving.RequestPath;
@@ -12,24 +13,57 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The locks and intents of this node's slots. A locked slot serves no other request (rule X3). */
 final class SlotLocks {
+    enum Outcome {
+        ABORTED,
+        COMMITTED,
+        /** The batch has committed, and its manager may have failed before it published the messages. */
+        COMMITTED_IN_EARLIER_TERM
+    }
+
     /** A manager that has been silent for this long loses the locks that have no intent. */
     private static final long SILENCE_NANOS_MAX = 1_000_000_000L;
 
+    /** The manager renews a reservation with each attempt of its transaction. */
+    private static final long RESERVATION_NANOS = 500_000_000L;
+
+    private final RoleTable roles;
     private final Rows rows;
     private final RequestPath requests;
     private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
+    private final Set<PrimaryRole> reserved = new LinkedHashSet<>();
+    private long reservedAt;
 
-    SlotLocks(Rows rows, RequestPath requests) {
+    SlotLocks(RoleTable roles, Rows rows, RequestPath requests) {
+        this.roles = roles;
         this.rows = rows;
         this.requests = requests;
+    }
+
+    /** Replaces the reservations. A reserved slot finishes its long operation, and starts no other request (rule X8). */
+    void reserve(long now, Collection<Integer> slots) {
+        reserved.forEach(role -> role.inTransaction(locks.containsKey(role.slotNumber())));
+        reserved.clear();
+        slots.forEach(slot -> addReservation(now, slot));
+    }
+
+    void addReservation(long now, int slot) {
+        PrimaryRole role = roles.of(slot);
+        if (role != null) {
+            role.inTransaction(true);
+            reserved.add(role);
+            reservedAt = now;
+        }
     }
 
     Collection<SlotLock> all() {
@@ -66,8 +100,8 @@ final class SlotLocks {
     }
 
     /** Locks the slots whose term starts with an intent, before they serve anything. */
-    void recover(long now, List<PrimaryRole> roles) {
-        for (PrimaryRole role : roles) {
+    void recover(long now, List<PrimaryRole> starting) {
+        for (PrimaryRole role : starting) {
             Intent intent = role.slot().counts().pages() == 0 ? null : intentOf(role.slotNumber());
             SlotLock lock = intent == null ? null : tryLock(now, role, intent.batch());
             if (lock != null) {
@@ -86,11 +120,12 @@ final class SlotLocks {
     }
 
     /** Ends the matching locks, and lets the requests that wait for them run before the next batch (rule X8). */
-    void resolve(long now, Predicate<SlotLock> matches, boolean commits) {
-        List<SlotLock> ended = locks.values().stream().filter(matches).toList();
+    void resolve(long now, Predicate<SlotLock> matches, Outcome outcome) {
+        List<SlotLock> ended = new ArrayList<>(locks.values());
+        ended.removeIf(matches.negate());
         for (SlotLock lock : ended) {
             if (lock.hasIntent) {
-                replaceIntent(lock.role, commits);
+                replaceIntent(lock.role, outcome);
             }
             release(lock);
         }
@@ -100,10 +135,17 @@ final class SlotLocks {
         requests.intents.retry(now);
     }
 
-    private void replaceIntent(PrimaryRole role, boolean commits) {
+    private void replaceIntent(PrimaryRole role, Outcome outcome) {
+        boolean commits = outcome != Outcome.ABORTED;
         int slot = role.slotNumber();
         Intent intent = commits ? intentOf(slot) : null;
         SlotChanges changes = intent == null ? new SlotChanges() : intent.changes();
+        if (intent != null && intent.isPublishedByManager()) {
+            if (outcome == Outcome.COMMITTED_IN_EARLIER_TERM) {
+                requests.writes.messages.reportGap(changes.messages());
+            }
+            changes.messages().clear();
+        }
         changes.rows()
                 .put(
                         intentKey(slot),
@@ -116,7 +158,7 @@ final class SlotLocks {
 
     private void release(SlotLock lock) {
         locks.remove(lock.role.slotNumber());
-        lock.role.inTransaction(false);
+        lock.role.inTransaction(!reserved.isEmpty() && reserved.contains(lock.role));
         requests.intents.add(lock.hasIntent ? -1 : 0);
     }
 
@@ -129,10 +171,13 @@ final class SlotLocks {
     }
 
     void tick(long now) {
+        if (now - reservedAt > RESERVATION_NANOS) {
+            reserve(now, List.of());
+        }
         resolve(
                 now,
                 lock -> (!lock.hasIntent || !lock.role.rules().isEnabled(Rule.X5))
                         && now - lock.confirmedAt > SILENCE_NANOS_MAX,
-                false);
+                Outcome.ABORTED);
     }
 }

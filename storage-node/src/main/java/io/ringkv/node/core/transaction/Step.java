@@ -7,18 +7,21 @@ import io.ringkv.protocol.record.Version;
 
 /** The messages of the verb {@code TRANSACTION}. Each names its batch, so that a late one does no harm (rule X6). */
 enum Step {
-    /** Locks slots and reads rows, until they exceed {@code --count} bytes; see {@link LockRequest} and {@link LockReply}. */
+    /** Locks slots and reads rows, until they exceed {@code --count} bytes; see {@link LockRequest} and {@link LockResult}. */
     LOCK,
     /** Appends intents. The reply, once they are on disk, lists the slots that have refused. */
     PREPARE,
     /** Takes the place of {@link #PREPARE} for a batch that writes nothing (rule X10). */
     VALIDATE,
-    /** Replaces the batch's intents by their rows, and releases its locks. */
+    /** Replaces the batch's intents by their rows, and releases its locks. It lists the busy slots for which transactions wait. */
     COMMIT,
-    /** Deletes the batch's intents, and releases its locks. */
+    /** Like {@link #COMMIT}, but deletes the intents. */
     ABORT,
     /** Queries the manager about some slots. Once the batch is over, the reply lists those in which it has committed. */
     OUTCOME;
+
+    /** The mode of a {@link #PREPARE} whose reply also waits until the slots' earlier messages are delivered (rule X13). */
+    static final String PUBLISHES = "publishes";
 
     Request.Builder request(Version batch, byte[] block) {
         return Request.builder(Verb.TRANSACTION)

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Option;
@@ -13,6 +14,7 @@ import io.ringkv.redis.command.ScriptCall;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,22 +25,31 @@ final class Transaction {
     /** The transactions of one client connection, which take effect in order. */
     record Stream(long connection, @Nullable String client) {}
 
+    private static final long RETRY_NANOS = 20_000_000L;
+
     final Request request;
     final int firstSlot;
     final Key firstKey;
     final @Nullable RequestId id;
     final Stream stream;
     final long arrivedAt;
-    final long deadline;
     final long seed;
     final Consumer<Reply> respond;
 
     /** Set while a slot that the transaction needs is unavailable. */
     long notBefore;
 
-    /** Whether it gets the next batch to itself, because the rows of several transactions have exceeded the limits. */
-    boolean runsAlone;
+    /** Whether it gets a batch to itself, in the background, because it needs too much time or too many rows. */
+    boolean isLong;
 
+    /** Whether its last attempt has met a fault, so that its timeout runs. */
+    boolean isStalled;
+
+    /** The slots in which it has met a long operation. */
+    final Set<Integer> busySlots = new LinkedHashSet<>(0);
+
+    long deadline;
+    private final long timeoutNanos;
     boolean isInBatch;
 
     /** What it needed when it last ran out of memory. */
@@ -53,7 +64,7 @@ final class Transaction {
     Reply reply;
 
     /** The slots that this result depends on. */
-    Set<Integer> slots = new LinkedHashSet<>();
+    List<LockedSlot> slots = List.of();
 
     /** @param connection that of the sending node */
     Transaction(long connection, Operation operation, Consumer<Reply> respond) {
@@ -64,8 +75,38 @@ final class Transaction {
         this.stream = new Stream(connection, request.option(Option.CROSS_SLOT));
         this.arrivedAt = operation.arrivedAt();
         this.deadline = operation.deadline();
+        this.timeoutNanos = deadline - arrivedAt;
         this.seed = operation.seed();
         this.respond = respond;
+    }
+
+    /** Restarts the timeout of a transaction that only waits for its turn, for as long as its sender allows. */
+    void keepWaiting(long now) {
+        long latest = arrivedAt + request.nanosOption(Option.QUEUE_TIMEOUT, 0);
+        deadline = Math.max(deadline, Math.min(latest, now + timeoutNanos));
+    }
+
+    /** Records why some of these slots could not be locked. */
+    void waitFor(Collection<LockedSlot> needed) {
+        isStalled = false;
+        needed.stream().filter(slot -> slot.isBusy).forEach(slot -> busySlots.add(slot.number));
+        if (needed.stream().anyMatch(slot -> slot.isUnavailable && !slot.isBusy)) {
+            stall();
+        }
+    }
+
+    /** A transaction that waits for a failover keeps no other slot reserved. */
+    void stall() {
+        isStalled = true;
+        busySlots.clear();
+    }
+
+    void retryLater(long now) {
+        notBefore = now + RETRY_NANOS;
+    }
+
+    boolean hasIdOfThisNode() {
+        return stream.connection() == OperationReplies.LOCAL && request.has(Option.ID_OF_NODE);
     }
 
     /** Returns the epoch of the sender's view. */

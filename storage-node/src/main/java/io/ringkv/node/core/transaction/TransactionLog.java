@@ -25,6 +25,9 @@ import java.util.List;
  * previous batch's rows; so the log needs no cleanup.
  */
 final class TransactionLog {
+    /** The field of an outcome with the term of the manager. */
+    static final String TERM = "term";
+
     private final RoleTable roles;
     private final Rows rows;
     private final WritePath writes;
@@ -61,10 +64,12 @@ final class TransactionLog {
 
     /** Whether a batch could commit now. Otherwise it would only keep its slots locked. */
     boolean isWritable(long now, PrimaryRole role) {
-        return role.serves()
-                && !role.holdsRequests()
-                && !writes.longOperations.isLocked(Slots.TRANSACTION_LOG)
-                && writes.admission.canReplicate(now, role);
+        return role.serves() && !role.holdsRequests() && writes.admission.canReplicate(now, role);
+    }
+
+    /** Whether a long operation runs in the log's database. A decision would restart it. */
+    boolean isBusy() {
+        return writes.longOperations.isLocked(Slots.TRANSACTION_LOG);
     }
 
     Version openBatch() {
@@ -105,6 +110,7 @@ final class TransactionLog {
             return Reply.ok();
         }
         return Reply.ok()
+                .with(TERM, term)
                 .withBlock(Wire.encodeSlots(
                         slots.stream().filter(slot -> hasCommitted(batch, slot)).toList()));
     }

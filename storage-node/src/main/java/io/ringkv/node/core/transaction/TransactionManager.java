@@ -15,35 +15,34 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.LongPredicate;
-import java.util.function.Predicate;
 
 /**
  * The queue of all cross-slot transactions of the cluster, on the primary of the transaction log. It runs one batch at a
- * time, so transactions cannot deadlock, and those on the same keys share a commit instead of conflicting.
+ * time, so transactions cannot deadlock, and those on the same keys share a commit instead of conflicting. The admission
+ * of requests bounds the queue.
  */
 final class TransactionManager implements StatsSource {
     static final Reply TERM_ENDED = Reply.error(
             ErrorCode.TERM_ENDED,
             "this node is no longer the transaction manager; the transaction may have committed");
 
-    private static final int QUEUED_MAX = 10_000;
     private static final int BATCH_TRANSACTIONS_MAX = 256;
     private static final int BATCH_KEYS_MAX = 1_024;
 
     private static final Reply NOT_MANAGER =
             Reply.error(ErrorCode.NOT_PRIMARY, "another node is the transaction manager");
 
-    private static final Reply TOO_MANY = Reply.error(
+    private static final Reply DELAYED = Reply.error(
                     ErrorCode.OVERLOADED,
-                    "too many cross-slot transactions are waiting; nothing was applied. Slow down and try again")
+                    "other transactions or long commands have delayed this one; nothing was applied. Slow down and try again")
             .with("retry-after", "50ms");
 
     private static final Reply TIMED_OUT = Reply.error(
             ErrorCode.UNAVAILABLE,
-            "a slot of the transaction, or the transaction log, was unavailable or busy; nothing was applied."
+            "a slot of the transaction, or the transaction log, was unavailable; nothing was applied."
                     + " See the nodes with: kv status");
 
     private static final Reply UNDECIDED = Reply.error(
@@ -51,7 +50,9 @@ final class TransactionManager implements StatsSource {
             "too few replicas of the transaction log have stored the decision in time; the transaction may still"
                     + " commit. Read its keys, or repeat the request with the same --request-id");
 
-    private final TransactionBatch.Services services;
+    private final ManagerServices services;
+    private final SlotLocks locks;
+    private final LongPredicate isGone;
     private final DurableView views;
     private final Set<Transaction> queue = new LinkedHashSet<>();
     private @Nullable TransactionBatch batch;
@@ -64,16 +65,17 @@ final class TransactionManager implements StatsSource {
     private long waitedNanos;
     private final RecentRate recent = new RecentRate();
 
-    TransactionManager(TransactionBatch.Services services, DurableView views) {
+    /** @param isGone tells whether the connection of a sender is closed */
+    TransactionManager(ManagerServices services, SlotLocks locks, LongPredicate isGone) {
+        this.locks = locks;
+        this.isGone = isGone;
         this.services = services;
-        this.views = views;
+        this.views = services.views();
     }
 
     void add(Transaction transaction) {
         if (isMisdirected(transaction)) {
             transaction.respond.accept(NOT_MANAGER);
-        } else if (queue.size() >= QUEUED_MAX) {
-            transaction.respond.accept(TOO_MANY);
         } else {
             queue.add(transaction);
             hasChanged = true;
@@ -90,20 +92,15 @@ final class TransactionManager implements StatsSource {
                 && (role == null || role.term() > transaction.epoch());
     }
 
-    /** Drops the waiting transactions of a connection that is gone. Their sender repeats them on its next one. */
-    private void dropFrom(LongPredicate isGone) {
-        replyIf(each -> !each.isInBatch && isGone.test(each.stream.connection()), NOT_MANAGER);
+    /** The sender of a transaction whose connection is gone repeats it on its next one. */
+    private boolean mustReturn(Transaction transaction) {
+        return isGone.test(transaction.stream.connection()) || isMisdirected(transaction);
     }
 
-    private void replyIf(Predicate<Transaction> condition, Reply reply) {
-        replyIf(condition, each -> reply);
-    }
-
-    private void replyIf(Predicate<Transaction> condition, Function<Transaction, Reply> reply) {
-        for (Transaction each : queue.stream().filter(condition).toList()) {
-            queue.remove(each);
-            each.respond.accept(reply.apply(each));
-        }
+    private void fail(Transaction transaction, Reply error) {
+        queue.remove(transaction);
+        transaction.reply = error;
+        transaction.respond.accept(error);
     }
 
     void viewAdopted() {
@@ -116,15 +113,37 @@ final class TransactionManager implements StatsSource {
         if (batch == null) {
             services.scripts().shrinkCache();
         }
-        replyIf(
-                each -> !each.isInBatch && each.deadline <= now,
-                each -> each.wantedBytes > 0
-                        ? services.memory().budget().refuse(Purpose.COMMANDS)
-                        : TIMED_OUT);
-        if (batch != null && batch.isDeciding()) {
-            Set<Transaction> deciding = new LinkedHashSet<>(batch.evaluated());
-            replyIf(each -> each.deadline <= now && deciding.contains(each), UNDECIDED);
-            replyIf(each -> each.deadline <= now && each.isInBatch, TIMED_OUT);
+        PrimaryRole role = services.log().role();
+        boolean canCommit = role != null && services.log().isWritable(now, role);
+        Set<Transaction.Stream> stalled = new LinkedHashSet<>();
+        for (Transaction each : List.copyOf(queue)) {
+            if (!canCommit
+                    || each.epoch() > views.epoch()
+                    || !each.isInBatch && (each.isStalled || each.wantedBytes > 0)) {
+                stalled.add(each.stream);
+            }
+            checkTimeout(now, each, stalled.contains(each.stream));
+        }
+    }
+
+    private void checkTimeout(long now, Transaction transaction, boolean isStalled) {
+        if (transaction.isInBatch) {
+            if (transaction.deadline <= now && Objects.requireNonNull(batch).isDecided()) {
+                fail(transaction, transaction.reply == null ? TIMED_OUT : UNDECIDED);
+            }
+            return;
+        }
+        if (!isStalled) {
+            transaction.keepWaiting(now);
+        }
+        if (mustReturn(transaction)) {
+            fail(transaction, NOT_MANAGER);
+        } else if (transaction.deadline <= now) {
+            fail(
+                    transaction,
+                    transaction.wantedBytes > 0
+                            ? services.memory().budget().refuse(Purpose.COMMANDS)
+                            : isStalled ? TIMED_OUT : DELAYED);
         }
     }
 
@@ -137,27 +156,34 @@ final class TransactionManager implements StatsSource {
     }
 
     /** Advances the open batch, and opens the next one when it has ended. */
-    void advance(long now, LongPredicate isGone) {
+    void advance(long now) {
         if (batch != null) {
             batch.advance(now);
-            if (!batch.hasEnded()) {
-                return;
-            }
-            finish(now, batch);
-            batch = null;
-            hasChanged = true;
+            sendReplies(now);
         }
-        if (hasChanged && !queue.isEmpty()) {
+        if (batch == null && hasChanged && !queue.isEmpty()) {
             hasChanged = false;
-            dropFrom(isGone);
-            replyIf(this::isMisdirected, NOT_MANAGER);
             open(now);
         }
     }
 
-    private void finish(long now, TransactionBatch ended) {
-        batches++;
-        for (Transaction each : ended.transactions()) {
+    /** Sends the replies of the open batch if they are final. It writes nothing, so it can follow the turn's commits. */
+    void sendReplies(long now) {
+        TransactionBatch open = batch;
+        if (open == null || !open.canReply()) {
+            return;
+        }
+        reply(now, open);
+        if (open.hasEnded()) {
+            open.close();
+            batches++;
+            batch = null;
+            hasChanged = true;
+        }
+    }
+
+    private void reply(long now, TransactionBatch committed) {
+        for (Transaction each : committed.transactions()) {
             Reply reply = each.reply;
             if (reply != null && queue.remove(each)) {
                 completed++;
@@ -178,6 +204,10 @@ final class TransactionManager implements StatsSource {
         if (role == null || !services.log().isWritable(now, role)) {
             return;
         }
+        if (services.log().isBusy()) {
+            locks.addReservation(now, Slots.TRANSACTION_LOG);
+            return;
+        }
         List<Transaction> next = new ArrayList<>();
         Set<Transaction.Stream> blocked = new LinkedHashSet<>();
         long keys = 0;
@@ -185,17 +215,21 @@ final class TransactionManager implements StatsSource {
             if (each.notBefore > now
                     || each.deadline <= now
                     || each.epoch() > views.epoch()
-                    || !services.memory().budget().fitsInSteps(Purpose.COMMANDS, each.wantedBytes)
+                    || mustReturn(each)
+                    || each.wantedBytes > 0
+                            && !services.memory()
+                                    .budget()
+                                    .fitsInSteps(Purpose.COMMANDS, each.wantedBytes)
                     || blocked.contains(each.stream)) {
                 blocked.add(each.stream);
                 continue;
             }
             keys += each.request.keys().size();
-            if (!next.isEmpty() && (each.runsAlone || keys > BATCH_KEYS_MAX)) {
+            if (!next.isEmpty() && (each.isLong || keys > BATCH_KEYS_MAX)) {
                 break;
             }
             next.add(each);
-            if (each.runsAlone || next.size() == BATCH_TRANSACTIONS_MAX) {
+            if (each.isLong || next.size() == BATCH_TRANSACTIONS_MAX) {
                 break;
             }
         }

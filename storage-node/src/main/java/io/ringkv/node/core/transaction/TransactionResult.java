@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Adds what a transaction has written to the changes of its batch, unless it has to be refused. */
 final class TransactionResult {
@@ -31,12 +30,12 @@ final class TransactionResult {
 
     private final Transaction transaction;
     private final LockedSlots slots;
-    private final CrossSlotStore.Run run;
+    private final Run run;
     private long bytes;
 
-    TransactionResult(Transaction transaction, LockedSlots slots, CrossSlotStore.Run run) {
-        this.transaction = transaction;
-        this.slots = slots;
+    TransactionResult(Run run) {
+        this.transaction = run.transaction;
+        this.slots = run.slots;
         this.run = run;
     }
 
@@ -45,7 +44,7 @@ final class TransactionResult {
     }
 
     /** Shows the rows of a run to the rest of its pass. Returns their size. */
-    static long keepAsGuess(CrossSlotStore.Run run) {
+    static long keepAsGuess(Run run) {
         long size = 0;
         for (Map.Entry<LockedSlot, RowKeyStore> entry : run.stores.entrySet()) {
             size += takeRows(entry.getKey(), entry.getValue().rows(), entry.getKey().guessedRows);
@@ -53,18 +52,14 @@ final class TransactionResult {
         return size;
     }
 
-    /**
-     * Returns the reply for the client.
-     *
-     * @param newRun starts the transaction afresh
-     */
-    Reply keep(Reply evaluated, Supplier<CrossSlotStore.Run> newRun) {
+    /** Returns the reply for the client. */
+    Reply keep(Reply evaluated) {
         Reply refusal = evaluated.isOk() ? refusal() : null;
         if (refusal != null) {
             // A client retries a refused request under the same id, but a node must get the same
             // reply.
             boolean isOfNode = transaction.request.has(Option.ID_OF_NODE);
-            return isOfNode ? keep(refusal, newRun) : refusal;
+            return isOfNode ? keep(refusal) : refusal;
         }
         Reply reply = withoutFutureVersions(evaluated);
         boolean writes = evaluated.isOk()
@@ -74,7 +69,10 @@ final class TransactionResult {
         if (id != null && stored == null) {
             return StoredReply.TOO_LONG;
         }
-        keepRows(evaluated.isOk() ? run : expiriesAlone(newRun.get()));
+        if (!evaluated.isOk()) {
+            run.discardAllButExpiries();
+        }
+        keepRows();
         if (id != null && stored != null) {
             bytes += stored.length;
             slots.get(transaction.firstSlot)
@@ -112,23 +110,18 @@ final class TransactionResult {
                 .anyMatch(row -> row.holdsKey() && (!row.holdsCollection() || rows.growth() > 0));
     }
 
-    /** A refused transaction still deletes the expired values that it has seen (rule G6). Reading them does that. */
-    private CrossSlotStore.Run expiriesAlone(CrossSlotStore.Run fresh) {
-        run.stores.forEach((slot, store) -> store.rows()
-                .expired()
-                .keySet()
-                .forEach(key -> fresh.of(slot.number).find(key.bytes())));
-        return fresh;
-    }
-
-    private void keepRows(CrossSlotStore.Run kept) {
-        kept.stores.forEach((slot, store) -> {
+    private void keepRows() {
+        run.stores.forEach((slot, store) -> {
             OperationRows rows = store.rows();
             List<Message> messages =
                     rows.messages().afterEventsOf(rows.written(), slot.number, rows.nowMs());
-            slot.changes.messages().addAll(messages);
-            bytes += messages.stream().mapToLong(Message::bytes).sum()
-                    + takeRows(slot, rows, slot.changes.rows());
+            for (Message message : messages) {
+                slot.changes.messages().add(message);
+                slots.messages.add(message);
+                bytes += message.bytes();
+            }
+            slots.hasPublished |= rows.messages().hasPublished();
+            bytes += takeRows(slot, rows, slot.changes.rows());
         });
     }
 

@@ -54,24 +54,28 @@ public final class Transactions implements StatsSource {
         this.handshakes = handshakes;
         this.replies = replies;
         this.durableWrites = new DurableWrites(durableEffects, peers);
-        this.locks = new SlotLocks(rows, requests);
+        this.locks = new SlotLocks(roles, rows, requests);
         this.participant =
                 new Participant(roles, rows, requests, locks, durableWrites, accessTimes);
         TransactionLog log = new TransactionLog(roles, rows, requests.writes, durableWrites);
         this.outcomes = new OutcomeQueries(config, views, peers, locks, log);
         Participants participants = new Participants(config, views, peers, participant);
         this.manager = new TransactionManager(
-                new TransactionBatch.Services(
+                new ManagerServices(
                         config,
                         log,
                         participants,
                         new RowFetcher(participants, requests.writes.requestIds),
+                        new OnePhaseCommit(
+                                roles, rows, requests.writes.internal, durableEffects, participant),
                         ports.background(),
                         ports.memory(),
                         new Scripts(config.bounds(), ports.memory()),
                         requests.writes.messages,
+                        views,
                         clock),
-                views);
+                locks,
+                this::isGone);
         this.sender = new TransactionSender(config, views, peers, requests, replies, manager);
         peers.listen(sender);
         requests.onTransaction(this::accept, sender::add);
@@ -138,7 +142,7 @@ public final class Transactions implements StatsSource {
         outcomes.apply(now);
         participant.sendVotes();
         sender.send(now);
-        manager.advance(now, this::isGone);
+        manager.advance(now);
     }
 
     private boolean isGone(long connection) {
@@ -146,7 +150,8 @@ public final class Transactions implements StatsSource {
     }
 
     /** Call this method after the turn's records are sent, stored and confirmed as far as possible. */
-    public void endTurn() {
+    public void endTurn(long now) {
+        manager.sendReplies(now);
         durableWrites.requestSyncs();
         participant.sendVotes();
     }

@@ -74,7 +74,11 @@ final class Wire {
     }
 
     static List<Integer> decodeSlots(byte[] block) {
-        ByteBuf in = Unpooled.wrappedBuffer(block);
-        return readList(in, () -> readSlot(in));
+        return readSlots(Unpooled.wrappedBuffer(block));
+    }
+
+    /** A list that is left out at the end of a message is empty. */
+    static List<Integer> readSlots(ByteBuf in) {
+        return in.isReadable() ? readList(in, () -> readSlot(in)) : List.of();
     }
 }

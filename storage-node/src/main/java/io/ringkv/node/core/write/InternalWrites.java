@@ -87,7 +87,7 @@ public final class InternalWrites {
         log.append(entry);
     }
 
-    /** Appends changes that were decided on another node. They must change at least one row. */
+    /** Appends changes that the transaction manager has decided. */
     public void write(PrimaryRole role, SlotChanges changes) {
         int slot = role.slotNumber();
         LogEntry entry = log.newEntry(role);
@@ -102,7 +102,9 @@ public final class InternalWrites {
             entry.addResult(result.key(), result.id(), RequestResult.REPLIED, result.reply());
         }
         changes.results().forEach(result -> entry.releaseAcknowledgedIds());
-        log.append(entry);
+        if (!entry.records().isEmpty()) {
+            log.append(entry);
+        }
         messages.add(role, changes.messages(), null);
     }
 

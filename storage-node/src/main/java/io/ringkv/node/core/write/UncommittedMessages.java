@@ -79,6 +79,10 @@ public final class UncommittedMessages implements Audience {
     private final OperationReplies replies;
     private final Reservation memory;
     private final Map<Integer, Deque<Entry>> bySlot = new LinkedHashMap<>();
+
+    /** For each slot, the number of entries that are published and not confirmed yet. */
+    private final Map<Integer, Integer> inDelivery = new LinkedHashMap<>();
+
     private KeyEvents setting = KeyEvents.NONE;
 
     public UncommittedMessages(Broker broker, OperationReplies replies, MemoryAccount account) {
@@ -159,7 +163,7 @@ public final class UncommittedMessages implements Audience {
         }
         Entry entry = new Entry(role, messages);
         if (script == null && !memory.admits(entry.bytes)) {
-            messages.forEach(broker::reportGap);
+            reportGap(messages);
             return;
         }
         entry.script = script;
@@ -179,7 +183,7 @@ public final class UncommittedMessages implements Audience {
             while (!entries.isEmpty() && isCommitted(entries.element())) {
                 Entry entry = entries.remove();
                 memory.release(entry.bytes);
-                publish(entry);
+                publishEntry(entry);
             }
             if (!entries.isEmpty()
                     && (entries.element().role.hasEnded() || entries.element().isInherited)) {
@@ -204,14 +208,34 @@ public final class UncommittedMessages implements Audience {
         return true;
     }
 
-    private void publish(Entry entry) {
-        int[] missing = {entry.messages.size()};
-        for (Message message : entry.messages) {
-            broker.publishOrReportGap(message, () -> {
-                if (--missing[0] == 0) {
-                    entry.releaseReply();
-                }
-            });
-        }
+    private void publishEntry(Entry entry) {
+        int slot = entry.role.slotNumber();
+        inDelivery.merge(slot, 1, Integer::sum);
+        publish(entry.messages, () -> {
+            inDelivery.computeIfPresent(slot, (any, count) -> count == 1 ? null : count - 1);
+            entry.releaseReply();
+        });
+    }
+
+    /** Publishes the messages of a write that is committed. */
+    public void publish(List<Message> messages, Runnable onDelivered) {
+        int[] missing = {messages.size() + 1};
+        Runnable countDown = () -> {
+            if (--missing[0] == 0) {
+                onDelivered.run();
+            }
+        };
+        messages.forEach(message -> broker.publishOrReportGap(message, countDown));
+        countDown.run();
+    }
+
+    /** Whether no message that is published from now on, by any node, can overtake one of this slot. */
+    public boolean areDelivered(int slot) {
+        return !bySlot.containsKey(slot) && !inDelivery.containsKey(slot);
+    }
+
+    /** Disconnects the subscribers that may have missed these messages. */
+    public void reportGap(List<Message> messages) {
+        messages.forEach(broker::reportGap);
     }
 }

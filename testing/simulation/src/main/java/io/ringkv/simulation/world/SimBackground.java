@@ -3,15 +3,18 @@ package io.ringkv.simulation.world;
 import io.ringkv.node.port.Background;
 
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
- * Runs background work in the simulator's single thread. The work runs at one random time, and the core is notified of
+ * Runs background work as a part of the simulator's events. The work runs at one random time, and the core is notified of
  * its completion at a later one. So any event can happen between its submission, its reads and its completion. Its
  * duration depends on the number of its cancellation checks.
  */
 public final class SimBackground implements Background {
     private static final int CHECKS_MAX = 200;
     private static final long NANOS_PER_CHECK = 25_000_000L;
+    private static final long RESUME_NANOS_MAX = 100_000L;
+    private static final long EXIT_CHECK_NANOS = 1_000_000_000L;
 
     private final World world;
     private final SimHost host;
@@ -38,17 +41,24 @@ public final class SimBackground implements Background {
     private final class Running implements CoreAccess, WorkHandle {
         private final Work work;
         private final long generation = host.generation();
+        private final Coroutine coroutine;
+        private boolean isSuspended;
+        private boolean isWatched;
         private int cancellationChecks;
         private boolean cancelled;
 
         Running(Work work) {
             this.work = work;
+            this.coroutine = new Coroutine(() -> work.run(this));
         }
 
         /** Runs an action in a later event loop turn of the process, unless the process exits first. */
         void later(Runnable action) {
-            long delay = random.nextLong((1 + cancellationChecks) * NANOS_PER_CHECK);
-            world.after(delay, () -> {
+            within((1 + cancellationChecks) * NANOS_PER_CHECK, action);
+        }
+
+        private void within(long nanos, Runnable action) {
+            world.after(random.nextLong(nanos), () -> {
                 if (host.generation() == generation) {
                     host.deliver(actor -> action.run());
                 }
@@ -56,8 +66,29 @@ public final class SimBackground implements Background {
         }
 
         void run() {
-            work.run(this);
-            later(() -> work.onFinished(host.clock()));
+            isSuspended = !coroutine.resume();
+            if (!isSuspended) {
+                later(() -> work.onFinished(host.clock()));
+            } else if (!isWatched) {
+                isWatched = true;
+                endIfProcessHasExited();
+            }
+        }
+
+        /** Frees the thread of work that nobody will continue. */
+        private void endIfProcessHasExited() {
+            if (isSuspended && host.generation() != generation) {
+                cancelled = true;
+                coroutine.resume();
+            } else if (isSuspended) {
+                world.after(EXIT_CHECK_NANOS, this::endIfProcessHasExited);
+            }
+        }
+
+        @Override
+        public void suspend(Consumer<Runnable> takeContinuation) {
+            runOnLoop(() -> takeContinuation.accept(() -> within(RESUME_NANOS_MAX, this::run)));
+            coroutine.pause();
         }
 
         @Override

@@ -32,6 +32,7 @@ public final class Vocabulary {
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
+            Option.QUEUE_TIMEOUT,
             Option.LAST_COMMIT);
 
     private final Map<String, List<String>> commands = new LinkedHashMap<>();

@@ -1,0 +1,231 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.node.core.config.Durability;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The second half of a batch: commits its changes in one phase or in two, publishes its messages, and unlocks its slots.
+ * If it aborts, it takes the replies from the transactions.
+ */
+final class BatchCommit {
+    private enum Phase {
+        NEW,
+        /** The slots store their intents. */
+        PREPARING,
+        /** The log stores the decision. */
+        DECIDING,
+        /** This node stores the changes of a one-phase commit. */
+        STORING,
+        PUBLISHING,
+        /** The slots are unlocked. */
+        ENDED
+    }
+
+    private final ManagerServices services;
+    private final PrimaryRole logRole;
+    private final LockedSlots slots;
+    private final List<Transaction> transactions;
+    private final Set<LockedSlot> used = new LinkedHashSet<>();
+    private final List<Integer> withIntents = new ArrayList<>();
+    private final Set<Integer> refused = new LinkedHashSet<>();
+
+    /** Whether the manager publishes the messages, while the slots are locked (rule X13). Otherwise each slot does. */
+    private final boolean publishes;
+
+    private Phase phase = Phase.NEW;
+    private DurableWrites.@Nullable Wait decision;
+    private boolean isLocal = true;
+    private boolean writes;
+    private boolean isStoring;
+    private boolean isDelivered;
+
+    BatchCommit(
+            ManagerServices services,
+            PrimaryRole logRole,
+            LockedSlots slots,
+            List<Transaction> transactions) {
+        this.services = services;
+        this.logRole = logRole;
+        this.slots = slots;
+        this.transactions = transactions;
+        this.publishes = slots.hasPublished
+                && services.views().view().format() >= Formats.ORDERED_TRANSACTIONS;
+        transactions.forEach(each -> used.addAll(each.slots));
+        for (LockedSlot slot : used) {
+            isLocal &= services.config().id().equals(slot.node);
+            writes |= !slot.changes.isEmpty();
+        }
+    }
+
+    boolean isDecided() {
+        return phase.compareTo(Phase.PREPARING) > 0;
+    }
+
+    boolean hasEnded() {
+        return phase == Phase.ENDED && !isStoring;
+    }
+
+    /** A power cut before the decision is on disk loses a batch as a whole, so a local one replies as other writes do. */
+    boolean canReply() {
+        return hasEnded() || isLocal && !publishes && decision != null && decision.isCommitted();
+    }
+
+    boolean isReady() {
+        return switch (phase) {
+            case NEW -> true;
+            case PREPARING -> services.participants().isIdle();
+            case DECIDING -> Objects.requireNonNull(decision).isDurable();
+            case STORING ->
+                !isStoring
+                        && used.stream()
+                                .allMatch(slot -> services.messages().areDelivered(slot.number));
+            case PUBLISHING -> isDelivered;
+            case ENDED -> false;
+        };
+    }
+
+    void advance(long now) {
+        if (logRole.hasEnded() && !isDecided()) {
+            abort(now);
+        } else if (logRole.hasEnded() && phase == Phase.DECIDING) {
+            // The next manager has the decision or not, and the slots will ask it.
+            transactions.forEach(each -> each.reply = TransactionManager.TERM_ENDED);
+            phase = Phase.ENDED;
+        }
+        for (services.participants().collect(now);
+                isReady();
+                services.participants().collect(now)) {
+            switch (phase) {
+                case NEW -> start(now);
+                case PREPARING -> decide(now);
+                case DECIDING, STORING -> publish();
+                default -> unlock(now, Step.COMMIT);
+            }
+        }
+    }
+
+    private void start(long now) {
+        if (!isLocal || !services.onePhase().isPossible(now, slots.batch, used)) {
+            prepare(now);
+            return;
+        }
+        if (publishes) {
+            used.forEach(slot -> slot.changes.messages().clear());
+        } else if (services.config().durability() != Durability.FSYNC) {
+            // The replies leave in this turn, so this node will not retry its own transactions.
+            dropOwnRequestIds();
+        }
+        isStoring = true;
+        phase = Phase.STORING;
+        services.onePhase().write(used, () -> isStoring = false);
+        if (!publishes) {
+            unlock(now, Step.COMMIT);
+        }
+    }
+
+    private void dropOwnRequestIds() {
+        for (Transaction each : transactions) {
+            if (each.hasIdOfThisNode()) {
+                slots.get(each.firstSlot)
+                        .changes
+                        .results()
+                        .removeIf(result -> result.id().equals(each.id));
+            }
+        }
+    }
+
+    /**
+     * The slots that were only read get an intent too, or a write could come between the read and the other intents (rule
+     * X2). If all slots are local, they are checked and get their intents in one step, so nothing can.
+     */
+    private void prepare(long now) {
+        phase = Phase.PREPARING;
+        Map<String, List<Intent.Prepared>> byNode = new TreeMap<>();
+        for (LockedSlot slot : used) {
+            if (slot.node == null || slot.state == null) {
+                refused.add(slot.number);
+            } else if (!writes || !slot.changes.isEmpty() || logRole.rules().isEnabled(Rule.X2)) {
+                byNode.computeIfAbsent(slot.node, any -> new ArrayList<>())
+                        .add(new Intent.Prepared(
+                                slot.number, slot.state.position(), intentOf(slot)));
+            }
+        }
+        byNode.forEach((node, prepared) -> {
+            Request.Builder request = (writes ? Step.PREPARE : Step.VALIDATE)
+                    .request(slots.batch, Intent.Prepared.encode(prepared));
+            services.participants()
+                    .call(
+                            now,
+                            node,
+                            (publishes ? request.option(Option.MODE, Step.PUBLISHES) : request)
+                                    .build(),
+                            block -> refused.addAll(
+                                    block == null
+                                            ? prepared.stream()
+                                                    .map(Intent.Prepared::slot)
+                                                    .toList()
+                                            : Wire.decodeSlots(block)));
+        });
+    }
+
+    private byte[] intentOf(LockedSlot slot) {
+        if (!writes || isLocal && slot.changes.isEmpty()) {
+            return Intent.Prepared.NO_INTENT;
+        }
+        withIntents.add(slot.number);
+        return new Intent(slots.batch, slot.changes, publishes).encode();
+    }
+
+    private void decide(long now) {
+        if (!refused.isEmpty()) {
+            for (Transaction each : transactions) {
+                if (each.slots.stream().anyMatch(slot -> refused.contains(slot.number))) {
+                    each.stall();
+                    each.retryLater(now);
+                }
+            }
+            abort(now);
+        } else if (writes) {
+            phase = Phase.DECIDING;
+            decision = services.log().decide(logRole, slots.batch, withIntents);
+        } else {
+            unlock(now, Step.COMMIT);
+        }
+    }
+
+    private void publish() {
+        phase = Phase.PUBLISHING;
+        if (decision != null) {
+            decision.abandon();
+        }
+        services.messages()
+                .publish(publishes ? slots.messages : List.of(), () -> isDelivered = true);
+    }
+
+    private void abort(long now) {
+        transactions.forEach(each -> each.reply = null);
+        unlock(now, Step.ABORT);
+    }
+
+    private void unlock(long now, Step outcome) {
+        phase = Phase.ENDED;
+        if (!logRole.hasEnded()) {
+            services.log().closeBatch();
+        }
+        services.participants().sendOutcome(now, outcome, slots);
+    }
+}

@@ -1,0 +1,23 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.script.Scripts;
+import io.ringkv.node.core.write.UncommittedMessages;
+import io.ringkv.node.port.Background;
+import io.ringkv.protocol.memory.MemoryAccount;
+
+/** What all batches of a transaction manager share. Only one thread at a time uses the scripts. */
+record ManagerServices(
+        NodeConfig config,
+        TransactionLog log,
+        Participants participants,
+        RowFetcher fetcher,
+        OnePhaseCommit onePhase,
+        Background background,
+        MemoryAccount memory,
+        Scripts scripts,
+        UncommittedMessages messages,
+        DurableView views,
+        ClusterClock clock) {}

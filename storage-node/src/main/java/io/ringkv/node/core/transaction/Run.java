@@ -1,0 +1,111 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.multikey.Audience;
+import io.ringkv.node.core.multikey.NewestRows;
+import io.ringkv.node.core.multikey.OperationLimits;
+import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.multikey.RowKeyStore;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.script.ScriptBudget;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One run of a transaction: what it has read and written in each slot. Its subclasses get the missing rows. */
+abstract class Run implements ScriptBudget {
+    final Transaction transaction;
+    final LockedSlots slots;
+    final OperationLimits limits;
+    final Map<LockedSlot, RowKeyStore> stores = new LinkedHashMap<>();
+    final List<OperationRows> allRows = new ArrayList<>();
+
+    /** Whether the run has taken a row that it lacks as absent. Its result is then worthless (rule X7). */
+    boolean hasGuessed;
+
+    private final Rules rules;
+    private final Audience audience;
+    private final long nowMs;
+
+    /** @param nowMs the time at which the transaction takes effect (rule G6) */
+    Run(
+            Transaction transaction,
+            LockedSlots slots,
+            OperationLimits limits,
+            Rules rules,
+            Audience audience,
+            long nowMs) {
+        this.transaction = transaction;
+        this.slots = slots;
+        this.limits = limits;
+        this.rules = rules;
+        this.audience = audience;
+        this.nowMs = nowMs;
+    }
+
+    /** Locks the slot and fetches its wanted rows, if this run can. It may throw {@link StoppedException}. */
+    abstract void fetch(LockedSlot slot);
+
+    /** Accounts for a row that was read. It may throw {@link StoppedException}. */
+    abstract void onRead(int bytes);
+
+    /** Returns the error for a run that was stopped at a limit which no later run could pass; otherwise null. */
+    abstract @Nullable Reply limitError();
+
+    /** @param key the key that is about to be used, which is fetched together with the lock */
+    RowKeyStore storeOf(int number, byte[] key) {
+        LockedSlot slot = slots.get(number);
+        RowKeyStore store = stores.get(slot);
+        if (store == null) {
+            if (slot.state == null) {
+                fetchOrGuess(slot, new Key(number, key));
+            }
+            store = newStore(slot, each -> find(slot, each));
+            stores.put(slot, store);
+            allRows.add(store.rows());
+        }
+        return store;
+    }
+
+    private RowKeyStore newStore(LockedSlot slot, NewestRows source) {
+        OperationRows rows =
+                new OperationRows(source, slot.position(rules), nowMs, limits, audience);
+        return new RowKeyStore(rows, this::isExhausted, transaction.seed);
+    }
+
+    private @Nullable Row find(LockedSlot slot, Key key) {
+        if (!slot.has(key) && !slot.guessedRows.containsKey(key)) {
+            fetchOrGuess(slot, key);
+        }
+        Row row = slots.read(slot, key);
+        onRead(row == null ? 0 : row.length());
+        if (slots.exceedsLimits()) {
+            throw new StoppedException();
+        }
+        return row;
+    }
+
+    private void fetchOrGuess(LockedSlot slot, Key key) {
+        slots.want(slot, key);
+        if (!slot.isUnavailable) {
+            fetch(slot);
+        }
+        hasGuessed |= !slot.has(key);
+    }
+
+    /** A refused transaction still deletes the expired values that it has seen (rule G6). Reading them does that. */
+    void discardAllButExpiries() {
+        stores.replaceAll((slot, store) -> {
+            RowKeyStore fresh = newStore(slot, slot::find);
+            store.rows().expired().keySet().forEach(key -> fresh.find(key.bytes()));
+            return fresh;
+        });
+    }
+}
