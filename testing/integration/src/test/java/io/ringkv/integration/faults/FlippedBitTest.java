@@ -47,7 +47,7 @@ class FlippedBitTest {
             StoreFiles files = new StoreFiles(cluster, damaged);
             assertThat(failures(0, WRITES / 2, write)).as("failed puts").isZero();
             damaged.expectFailure();
-            StoreFiles.flipABitInTheMiddle(files.largest(StoreFiles.TABLE));
+            StoreFiles.flipABitInAValue(files.largest(StoreFiles.TABLE), "text ");
             assertThat(failures(WRITES / 2, WRITES, write)).as("failed puts").isZero();
 
             // The scrub makes each node read all its rows. The damaged node exits, and quarantines

@@ -2,6 +2,7 @@ package io.ringkv.integration.harness;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -81,6 +82,12 @@ public final class StoreFiles {
                     .orElseThrow();
             flipABit(oldest, EARLY_WRITE_OFFSET);
         }
+    }
+
+    /** Damages a value with this text, near the middle of the file. Other bytes may be padding or outdated, and never read. */
+    public static void flipABitInAValue(Path file, String text) throws IOException {
+        String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+        flipABit(file, content.lastIndexOf(text, content.length() / 2));
     }
 
     /** Damages a table of RocksDB. */
