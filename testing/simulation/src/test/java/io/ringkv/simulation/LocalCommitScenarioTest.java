@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,7 +40,7 @@ class LocalCommitScenarioTest {
                     cluster.view().assignment(Slots.TRANSACTION_LOG).primary());
             keys = script.keys("account")
                     .filter(key -> script.primaryOf(key) == manager)
-                    .limit(12)
+                    .limit(100)
                     .toList();
         }
 
@@ -71,9 +70,10 @@ class LocalCommitScenarioTest {
         }
 
         Set<String> values(SimHost through) {
-            return keys.stream()
-                    .map(key -> script.redis(through, "GET " + key))
-                    .collect(Collectors.toSet());
+            RedisClient client = script.redis(through);
+            keys.forEach(key -> client.send("GET " + key));
+            script.waitFor("the values", () -> client.received().size() == keys.size());
+            return Set.copyOf(client.received());
         }
 
         long position(String key) {
@@ -132,6 +132,8 @@ class LocalCommitScenarioTest {
     void a_slot_that_moves_away_does_not_keep_half_of_a_transaction() {
         Accounts accounts = new Accounts(1);
         accounts.incrementAndWait();
+        // Until a heartbeat has reported a write, the cluster is placed anew without moves.
+        accounts.script.seconds(2);
         SimHost joined = accounts.cluster.addNode();
         accounts.cluster.startNode(joined, StoreHealth.EMPTY);
         accounts.script.waitFor(

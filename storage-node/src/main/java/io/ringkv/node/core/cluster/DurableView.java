@@ -2,8 +2,11 @@ package io.ringkv.node.core.cluster;
 
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.protocol.view.View;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +32,9 @@ public final class DurableView {
     private long neededEpoch;
     private long refusedEpoch;
     private boolean registered;
+
+    /** Set while the store must be synced before a view is saved. */
+    private @Nullable DurableEffects unsyncedStore;
 
     /**
      * @param savedCluster the cluster that the disk belonged to when the process started; empty for none
@@ -116,8 +122,29 @@ public final class DurableView {
             refusedEpoch = Math.max(refusedEpoch, received.epoch());
         } else if (received.epoch() > newestEpoch()) {
             pendingSaves.add(received);
-            disk.saveView(received);
+            save(received);
         }
+    }
+
+    private void save(View received) {
+        if (unsyncedStore == null) {
+            disk.saveView(received);
+            return;
+        }
+        unsyncedStore.afterSync(() -> {
+            unsyncedStore = received.epoch() == newestEpoch() ? null : unsyncedStore;
+            disk.saveView(received);
+        });
+    }
+
+    /** Whether a view has arrived that is not adopted yet. */
+    public boolean isChanging() {
+        return !pendingSaves.isEmpty();
+    }
+
+    /** Makes the views that arrive from now on wait until all writes so far are on disk. */
+    public void syncBeforeNextView(DurableEffects store) {
+        unsyncedStore = store;
     }
 
     public void saved(long now, long epoch) {

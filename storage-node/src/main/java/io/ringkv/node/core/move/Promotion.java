@@ -114,7 +114,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
 
     @Override
     public boolean isStillEligible(PrimaryRole role) {
-        return role.active() && role.isOnDisk() && pendingSetIsReady(role, Promotion::isInSync);
+        return role.active() && pendingSetIsReady(role, Promotion::isInSync);
     }
 
     /**

@@ -4,7 +4,6 @@ import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.StoredRequestIds;
-import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.protocol.record.Version;
@@ -46,7 +45,6 @@ public final class PrimaryRole extends WriteQuorum {
     private Phase phase = Phase.PROMISES;
     private @Nullable SlotReport recovered;
     private boolean isOnDisk;
-    private int pendingSyncs;
     private boolean serves;
     private boolean switchingTerm;
     private boolean holdsRequests;
@@ -248,15 +246,12 @@ public final class PrimaryRole extends WriteQuorum {
         return new Version(term(), lastSequence());
     }
 
-    /** Has this node fsync all that it has written so far. */
-    public void sync(DurableEffects effects) {
-        isOnDisk = false;
-        pendingSyncs++;
-        effects.afterSync(() -> isOnDisk = --pendingSyncs == 0);
+    /** Records that this node has fsynced the state with which this term started. */
+    public void onDisk() {
+        isOnDisk = true;
     }
 
-    /** Whether this node has fsynced the state with which this term started, and that of each later {@link #sync}. */
-    public boolean isOnDisk() {
+    boolean isOnDisk() {
         return isOnDisk;
     }
 

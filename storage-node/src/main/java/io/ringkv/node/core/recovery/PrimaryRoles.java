@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -154,7 +153,6 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
             role.assignment(assignment);
             setFollowers(
                     role, role.followers().stream().filter(Follower::isVoter).toList());
-            Objects.requireNonNull(recovery).learnersChanged(role);
         }
     }
 

@@ -236,7 +236,7 @@ public final class TermRecovery implements StatsSource {
         recovered.add(role);
         changed = true;
         durableEffects.afterTurn(() -> storedLocally(role));
-        role.sync(durableEffects);
+        durableEffects.afterSync(role::onDisk);
         for (Follower follower : role.followers()) {
             SlotReport report = role.promises().of(follower.voter());
             if (report != null) {
@@ -244,13 +244,6 @@ public final class TermRecovery implements StatsSource {
             }
         }
         role.promises().clear();
-    }
-
-    /** A slot must not take its half of a one-phase commit to another disk while this one could lose the rest (rule X12). */
-    void learnersChanged(PrimaryRole role) {
-        if (role.active() && role.assignment().voters().size() == 1) {
-            role.sync(durableEffects);
-        }
     }
 
     private void storedLocally(PrimaryRole role) {

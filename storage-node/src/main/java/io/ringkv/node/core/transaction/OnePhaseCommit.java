@@ -1,5 +1,6 @@
 package io.ringkv.node.core.transaction;
 
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.DurableEffects;
@@ -15,6 +16,7 @@ import java.util.Objects;
  * nor a decision (rule X12). With replicas, each slot would recover from a majority of its own.
  */
 record OnePhaseCommit(
+        DurableView views,
         RoleTable roles,
         Rows rows,
         InternalWrites writes,
@@ -32,7 +34,7 @@ record OnePhaseCommit(
                 return false;
             }
         }
-        return true;
+        return !views.isChanging();
     }
 
     /** @param onStored runs once the changes, and all that the batch has read, are as durable as configured */
@@ -40,12 +42,13 @@ record OnePhaseCommit(
         rows.atomically(() -> {
             for (LockedSlot slot : slots) {
                 if (!slot.changes.isEmpty()) {
-                    PrimaryRole role = Objects.requireNonNull(roles.of(slot.number));
-                    writes.write(role, slot.changes);
-                    role.markCommit();
+                    writes.commit(Objects.requireNonNull(roles.of(slot.number)), slot.changes);
                 }
             }
         });
         effects.afterTurn(onStored);
+        // A view may move a slot, with its half, to another disk. This one must not lose the rest
+        // then.
+        views.syncBeforeNextView(effects);
     }
 }

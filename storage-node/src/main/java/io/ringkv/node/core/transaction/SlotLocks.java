@@ -150,9 +150,10 @@ final class SlotLocks {
                 .put(
                         intentKey(slot),
                         Row.tombstone(slot, PageKeys.intent(slot), Version.NONE, null));
-        requests.writes.internal.write(role, changes);
-        if (commits && role.rules().isEnabled(Rule.X10)) {
-            role.markCommit();
+        if (commits) {
+            requests.writes.internal.commit(role, changes);
+        } else {
+            requests.writes.internal.write(role, changes);
         }
     }
 

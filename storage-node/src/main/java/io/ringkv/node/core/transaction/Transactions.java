@@ -67,7 +67,12 @@ public final class Transactions implements StatsSource {
                         participants,
                         new RowFetcher(participants, requests.writes.requestIds),
                         new OnePhaseCommit(
-                                roles, rows, requests.writes.internal, durableEffects, participant),
+                                views,
+                                roles,
+                                rows,
+                                requests.writes.internal,
+                                durableEffects,
+                                participant),
                         ports.background(),
                         ports.memory(),
                         new Scripts(config.bounds(), ports.memory()),

@@ -69,7 +69,7 @@ public final class Committer {
 
     /** Returns the number of writes to which this process has assigned a version. */
     public long count() {
-        return count;
+        return count + internal.commits();
     }
 
     // Before the evaluation

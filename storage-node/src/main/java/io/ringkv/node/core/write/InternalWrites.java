@@ -24,6 +24,7 @@ public final class InternalWrites {
     private final UncommittedMessages messages;
     private final ClusterClock clock;
     private long expirations;
+    private long commits;
 
     InternalWrites(Rows rows, SlotLog log, UncommittedMessages messages, ClusterClock clock) {
         this.rows = rows;
@@ -85,6 +86,19 @@ public final class InternalWrites {
                 : Row.purge(slot, NO_KEY.bytes(), entry.nextVersion(), watermarks.purged());
         entry.addRow(NO_KEY, null, row);
         log.append(entry);
+    }
+
+    /** Appends the changes of a batch of transactions that has committed. */
+    public void commit(PrimaryRole role, SlotChanges changes) {
+        write(role, changes);
+        commits++;
+        if (role.rules().isEnabled(Rule.X10)) {
+            role.markCommit();
+        }
+    }
+
+    long commits() {
+        return commits;
     }
 
     /** Appends changes that the transaction manager has decided. */
