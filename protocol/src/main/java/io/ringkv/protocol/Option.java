@@ -60,6 +60,8 @@ public enum Option {
     READ_ONLY(OptionKind.FLAG),
     /** The permissions of a script, as ACL rules for keys and commands; unrestricted by default. */
     RIGHTS(OptionKind.TEXT),
+/** Between nodes: the digest of a script whose source the connection has sent before. */
+PINNED(OptionKind.TEXT),
     /** The version of the user list that the sender enforces. */
     USERS(OptionKind.NUMBER),
     /** The version of RESP in which the reply of a script or a Redis command is written. */

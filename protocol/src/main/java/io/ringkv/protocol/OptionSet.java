@@ -98,7 +98,7 @@ final class OptionSet {
             Option.STORE_ID,
             Option.READ_ONLY,
             Option.RESP,
-            Option.RIGHTS,
+            Option.RIGHTS, Option.PINNED,
             REQUEST_ID,
             SETTLED);
     static final OptionSet CALL = READ.and(

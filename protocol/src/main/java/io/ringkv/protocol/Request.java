@@ -26,6 +26,7 @@ public final class Request implements Inbound {
     private final byte @Nullable [] value;
     private final List<Request> parts;
     private final @Nullable Invocation invocation;
+private final @Nullable ParsedValue parsed;
 
     private Request(
             @Nullable String tag,
@@ -34,7 +35,8 @@ public final class Request implements Inbound {
             byte[][] arguments,
             byte @Nullable [] value,
             List<Request> parts,
-            @Nullable Invocation invocation) {
+            @Nullable Invocation invocation, @Nullable ParsedValue parsed) {
+this.parsed = parsed;
         this.tag = tag;
         this.verb = verb;
         this.options = options;
@@ -51,21 +53,21 @@ public final class Request implements Inbound {
 
     /** Returns a request for one key, without options. */
     public static Request of(Verb verb, byte[] key, byte @Nullable [] value) {
-        requireShape(verb, 1, value);
-        return new Request(null, verb, Options.NONE, new byte[][] {key}, value, List.of(), null);
+        requireShape(verb, 1, value != null);
+        return new Request(null, verb, Options.NONE, new byte[][] {key}, value, List.of(), null, null);
     }
 
     /** Returns a {@link Verb#CALL} request without options. */
     public static Request call(Invocation invocation) {
         return new Request(
-                null, Verb.CALL, Options.NONE, NO_ARGUMENTS, null, List.of(), invocation);
+                null, Verb.CALL, Options.NONE, NO_ARGUMENTS, null, List.of(), invocation, null);
     }
 
     /**
      * Returns this {@link Verb#CALL} request with the Redis command that was parsed from its arguments or its block.
      */
     public Request resolved(Invocation command) {
-        return new Request(tag, verb, options, NO_ARGUMENTS, null, parts, command);
+        return new Request(tag, verb, options, NO_ARGUMENTS, null, parts, command, null);
     }
 
     /** Returns the command of a resolved {@link Verb#CALL} request; null for any other request. */
@@ -83,8 +85,8 @@ public final class Request implements Inbound {
         return invocation == null ? verb.writes() : invocation.writes();
     }
 
-    private static void requireShape(Verb verb, int arguments, byte @Nullable [] value) {
-        String problem = verb.shape().problem(arguments, value != null);
+    private static void requireShape(Verb verb, int arguments, boolean hasValue) {
+        String problem = verb.shape().problem(arguments, hasValue);
         if (problem != null) {
             throw new IllegalArgumentException(verb + ": " + problem);
         }
@@ -159,16 +161,14 @@ public final class Request implements Inbound {
     }
 
     /** Returns the value, whether it came as the rest of the line or as a block; null if there was none. */
-    public byte @Nullable [] value() {
-        return value;
-    }
+    public byte @Nullable [] value() { return parsed == null ? value : parsed.encode(); }
+
+/** Returns null unless the value was given in parsed form. */
+public @Nullable ParsedValue parsedValue() { return parsed; }
 
     /** Returns the value of a message that must have one. */
-    public byte[] requiredValue() {
-        if (value == null) {
-            throw new IllegalArgumentException(verb + " is missing its block");
-        }
-        return value;
+    public byte[] requiredValue() { byte[] bytes = value(); if (bytes == null) {
+            throw new IllegalArgumentException(verb + " is missing its block"); } return bytes;
     }
 
     /** Returns the requests of a batch; empty for any other request. */
@@ -176,9 +176,16 @@ public final class Request implements Inbound {
         return parts;
     }
 
-    /** Returns the size of the value, or the total size of all values of a batch. */
+    /** Whether this is an {@code EVAL}, or a batch with one. */
+public boolean hasScript() {
+for (int i = 0; i < parts.size(); i++) { if (parts.get(i).verb == Verb.EVAL) { return true; } }
+return verb == Verb.EVAL;
+}
+
+/** Returns the size of the value, or the total size of all values of a batch. */
     public long valueBytes() {
         long bytes = invocation != null ? invocation.size() : value == null ? 0 : value.length;
+bytes += parsed == null ? 0 : parsed.size();
         for (int i = 0; i < parts.size(); i++) {
             bytes += parts.get(i).valueBytes();
         }
@@ -243,13 +250,12 @@ public final class Request implements Inbound {
                 options,
                 arguments,
                 value,
-                parts,
-                invocation);
+                parts, invocation, parsed);
     }
 
     /** Returns this request, which has no options, with the options of another request; the verb must accept them. */
     public Request withOptionsOf(Request other) {
-        return new Request(tag, verb, other.options, arguments, value, parts, invocation);
+        return new Request(tag, verb, other.options, arguments, value, parts, invocation, parsed);
     }
 
     /** Returns a builder initialized from this request. */
@@ -259,7 +265,7 @@ public final class Request implements Inbound {
         builder.options = options;
         builder.arguments = arguments.clone();
         builder.count = arguments.length;
-        builder.value = value;
+        builder.value = value; builder.parsed = parsed;
         builder.parts = parts;
         builder.invocation = invocation;
         return builder;
@@ -272,7 +278,7 @@ public final class Request implements Inbound {
                 && (tag == null ? that.tag == null : tag.equals(that.tag))
                 && options.equals(that.options)
                 && Arrays.deepEquals(arguments, that.arguments)
-                && Arrays.equals(value, that.value)
+                && Arrays.equals(value(), that.value())
                 && parts.equals(that.parts)
                 && Objects.equals(invocation, that.invocation);
     }
@@ -297,7 +303,7 @@ public final class Request implements Inbound {
                     .append(verb.secret() || verb == Verb.CALL && i > 0 ? "***" : argument(i));
         }
         parts.forEach(part -> text.append(" (").append(part).append(')'));
-        return text.append(value == null ? "" : " [" + value.length + " bytes]").toString();
+        return text.append(value == null && parsed == null ? "" : " [" + valueBytes() + " bytes]").toString();
     }
 
     /**
@@ -313,6 +319,7 @@ public final class Request implements Inbound {
         private byte @Nullable [] value;
         private List<Request> parts = List.of();
         private @Nullable Invocation invocation;
+private @Nullable ParsedValue parsed;
 
         private Builder(Verb verb) {
             this.verb = verb;
@@ -363,9 +370,9 @@ public final class Request implements Inbound {
         }
 
         public Builder value(byte @Nullable [] newValue) {
-            value = newValue;
-            return this;
-        }
+            value = newValue; parsed = null; return this; }
+
+public Builder parsedValue(ParsedValue newValue) { value = null; parsed = newValue; return this; }
 
         /** Sets the requests of a batch. */
         public Builder parts(List<Request> newParts) {
@@ -375,10 +382,10 @@ public final class Request implements Inbound {
 
         /** @throws IllegalArgumentException when the arguments or the value do not fit the verb */
         public Request build() {
-            requireShape(verb, count, value);
+            requireShape(verb, count, value != null || parsed != null);
             byte[][] exact =
                     count == arguments.length ? arguments : Arrays.copyOf(arguments, count);
-            return new Request(tag, verb, options, exact, value, parts, invocation);
+            return new Request(tag, verb, options, exact, value, parts, invocation, parsed);
         }
 
         private Builder put(Option option, @Nullable String text) {

@@ -183,7 +183,7 @@ public final class VerbPermissions {
     private static String scriptCommand(Request request) {
         try {
             ScriptCall call =
-                    ScriptCall.decode(Objects.requireNonNullElse(request.value(), new byte[0]));
+                    ScriptCall.of(request);
             // A call that brings its own library runs arbitrary code.
             return call.function() != null && call.script().length == 0
                     ? "fcall"

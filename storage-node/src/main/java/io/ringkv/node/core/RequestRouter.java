@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.cluster.PeerScripts;
 import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.request.OperationReplies;
@@ -38,8 +39,8 @@ final class RequestRouter {
                 parts.peerRequests.request(now, connection, sequence, request);
             case SCRIPT -> {
                 if (ScriptKill.isKillRequest(request)) {
-                    parts.scriptKill.request(now, connection, sequence, request);
-                } else {
+                    parts.scriptKill.request(now, connection, sequence, request); } else if (PeerScripts.isPinRequest(request) && parts.handshakes.inboundPeer(connection) != null) {
+parts.network.sendReply(connection, sequence, parts.requests.scripts.pinned().request(connection, request)); } else {
                     parts.requests.scripts.request(
                             request, reply -> parts.network.sendReply(connection, sequence, reply));
                 }

@@ -1,5 +1,6 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.redis.command.ScriptSource;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.MAY_REPLICATE;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
@@ -82,7 +83,7 @@ public final class ScriptCommands {
         Request.Builder request = Request.builder(Verb.EVAL)
                 .argument(keys.isEmpty() ? NO_KEY : keys.get(0))
                 .option(Option.RESP, call.client().resp3() ? 3 : 2)
-                .value(new ScriptCall(bySha1, script, keys, arguments, function).encode());
+                .parsedValue(new ScriptCall(bySha1, new ScriptSource(script), keys, arguments, function));
         call.sendScript(
                 (call.args().writes() ? request : request.option(Option.READ_ONLY)).build(),
                 call.bytes(1));

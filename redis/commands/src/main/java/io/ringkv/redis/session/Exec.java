@@ -109,12 +109,12 @@ final class Exec implements ReplyHandler {
 
     private static boolean isKeylessScript(Request request) {
         return request.verb() == Verb.EVAL
-                && ScriptCall.decode(request.requiredValue()).keys().isEmpty();
+                && ScriptCall.of(request).keys().isEmpty();
     }
 
     /** Moves a script without keys into the slot of the rest of its transaction. */
     private static Request routedBy(byte[] key, Request script) {
-        return Request.of(Verb.EVAL, key, script.value()).withOptionsOf(script);
+        return Request.builder(Verb.EVAL).argument(key).parsedValue(ScriptCall.of(script)).build().withOptionsOf(script);
     }
 
     private List<Request> select(Collection<Integer> indexes) {

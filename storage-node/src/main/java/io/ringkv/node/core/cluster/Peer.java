@@ -93,7 +93,7 @@ public final class Peer {
     private Lease lease = Lease.NONE;
     private final PeerSyncs syncs = new PeerSyncs(this);
     private final StoreOverLimit storeOverLimit = new StoreOverLimit();
-    private final RoundTrip roundTrip = new RoundTrip();
+    private final RoundTrip roundTrip = new RoundTrip(); private final PeerScripts scripts = new PeerScripts(this);
 
     /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
@@ -132,7 +132,7 @@ public final class Peer {
         hasFailed = true;
         connection = -1;
         ready = false;
-        storeOverLimit.forget();
+        storeOverLimit.forget(); scripts.forget();
         inFlight.clear();
         firstInFlight = 0;
         addInFlight(-inFlightBytes);
@@ -204,7 +204,9 @@ public final class Peer {
         return isConfirming && confirmedRound >= time;
     }
 
-    public RoundTrip roundTrip() {
+    public PeerScripts scripts() { return scripts; }
+
+public RoundTrip roundTrip() {
         return roundTrip;
     }
 

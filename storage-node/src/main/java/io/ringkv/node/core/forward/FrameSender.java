@@ -52,7 +52,7 @@ public final class FrameSender implements Peers.Listener {
                 ? request
                 : Format2Bridge.wrap(
                         request.toBuilder().without(Option.LAST_COMMIT).build());
-        primary.sendRequest(forwarded.addTo(sent), handler);
+        primary.sendRequest(forwarded.addTo(primary.scripts().prepare(sent, format)), handler);
     }
 
     /** Returns the reply for the client of a request that was sent in this format. */

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.redis.command.ScriptSource;
+import java.util.Map;
+import java.util.LinkedHashMap;
 import io.ringkv.node.core.coordinator.UserSync;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -33,7 +36,11 @@ public final class Functions {
     /** The first one is running. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    private @Nullable UserSync store;
+    /** The sources of the libraries that were called since the last change, by name. */
+private final Map<String, ScriptSource> sources = new LinkedHashMap<>();
+
+private @Nullable Libraries librariesOfSources;
+private @Nullable UserSync store;
 
     Functions(BackgroundCompiler compiler) {
         this.compiler = compiler;
@@ -64,24 +71,24 @@ public final class Functions {
                     eval, call, "ERR Can not execute a script with write flag using *_ro command.");
         }
         Request.Builder resolved = eval.toBuilder()
-                .value(new ScriptCall(
-                                false,
-                                match.library().source(),
-                                call.keys(),
-                                call.arguments(),
-                                match.function().name())
-                        .encode());
-        return (readOnly && !eval.has(Option.READ_ONLY)
+                .parsedValue(new ScriptCall(false, sourceOf(match.library()), call.keys(), call.arguments(), match.function().name()));
+return (readOnly && !eval.has(Option.READ_ONLY)
                         ? resolved.option(Option.READ_ONLY)
                         : resolved)
                 .build();
     }
 
-    /** Returns a script that replies with the error, so that the rest of a transaction still runs. */
+    @SuppressWarnings("ReferenceEquality") // Every change creates a new instance.
+private ScriptSource sourceOf(Library library) {
+if (librariesOfSources != store().libraries()) { librariesOfSources = store().libraries(); sources.clear(); }
+return sources.computeIfAbsent(library.name(), any -> new ScriptSource(library.source()));
+}
+
+/** Returns a script that replies with the error, so that the rest of a transaction still runs. */
     private static Request failing(Request eval, ScriptCall call, String error) {
         byte[] script = ("return {err='" + error + "'}").getBytes(StandardCharsets.US_ASCII);
         return eval.toBuilder()
-                .value(new ScriptCall(false, script, call.keys(), List.of()).encode())
+                .parsedValue(new ScriptCall(false, script, call.keys(), List.of()))
                 .build();
     }
 

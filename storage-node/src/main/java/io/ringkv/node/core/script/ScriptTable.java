@@ -1,5 +1,7 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.protocol.Option;
+import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
@@ -45,12 +47,12 @@ public final class ScriptTable implements Peers.Listener {
     private final Peers peers;
     private final Scripts scripts;
     private final BackgroundCompiler compiler;
-    private final Functions functions;
+    private final Functions functions; private final PinnedScripts pinned;
     /** The sources by digest, oldest first. */
-    private final Map<String, byte[]> sources = new LinkedHashMap<>();
+    private final Map<String, ScriptSource> sources = new LinkedHashMap<>();
 
     /** The same sources, to recognize one without computing its digest. */
-    private final Set<Source> cached = new LinkedHashSet<>();
+    private final Map<ScriptSource, ScriptSource> cached = new LinkedHashMap<>();
 
     /** The digests of the scripts that only EVAL has sent, oldest first. */
     private final Set<String> evaluated = new LinkedHashSet<>();
@@ -64,8 +66,9 @@ public final class ScriptTable implements Peers.Listener {
         this.peers = peers;
         this.scripts = scripts;
         this.compiler = new BackgroundCompiler(ports, bounds);
-        this.functions = new Functions(compiler);
-    }
+        this.functions = new Functions(compiler); this.pinned = new PinnedScripts(ports.memory().reservation(Purpose.SCRIPTS), bytesMax); }
+
+public PinnedScripts pinned() { return pinned; }
 
     public Functions functions() {
         return functions;
@@ -76,40 +79,33 @@ public final class ScriptTable implements Peers.Listener {
      *
      * @throws IllegalArgumentException if a block is not a valid script call
      */
-    public Request withSources(Request request) throws RespException {
-        if (request.verb() == Verb.EVAL) {
-            return withSource(request);
-        }
-        if (request.parts().isEmpty()
-                || request.parts().stream().noneMatch(part -> part.verb() == Verb.EVAL)) {
-            return request;
-        }
-        List<Request> parts = new ArrayList<>();
-        for (Request part : request.parts()) {
-            parts.add(withSources(part));
-        }
-        return request.toBuilder().parts(parts).build();
-    }
+    public Request withSources(long connection, Request request) throws RespException {
+if (!request.hasScript()) { return request; }
+if (request.verb() == Verb.EVAL) { return withSource(connection, request); }
+List<Request> parts = new ArrayList<>();
+for (Request part : request.parts()) { parts.add(withSources(connection, part)); }
+return request.toBuilder().parts(parts).build();
+}
 
-    private Request withSource(Request eval) throws RespException {
-        ScriptCall call = ScriptCall.decode(eval.requiredValue());
-        String function = call.function();
-        if (function != null) {
-            return call.script().length == 0 ? functions.resolve(eval, call, function) : eval;
-        }
-        if (!call.digest()) {
-            if (cache(call.script(), false)) {
-                broadcast(peerRequest(call.script(), false));
-            }
-            return eval;
-        }
-        byte[] source = sources.get(new String(call.script(), StandardCharsets.US_ASCII));
-        return source == null
-                ? eval
-                : eval.toBuilder().value(call.with(source).encode()).build();
-    }
+private Request withSource(long connection, Request eval) throws RespException {
+ScriptCall call = ScriptCall.of(eval);
+String function = call.function();
+String digest = eval.option(Option.PINNED);
+if (digest != null) {
+return eval.toBuilder().without(Option.PINNED).parsedValue(call.with(pinned.get(connection, digest))).build();
+}
+if (function != null && call.script().length == 0) { return functions.resolve(eval, call, function); }
+ScriptSource source = function == null ? cachedSource(call) : null;
+return eval.toBuilder().parsedValue(source == null ? call : call.with(source)).build();
+}
 
-    /** @param respond receives the reply, in a later event loop turn if a long script has to be compiled */
+private @Nullable ScriptSource cachedSource(ScriptCall call) {
+if (call.digest()) { return sources.get(new String(call.script(), StandardCharsets.US_ASCII)); }
+if (cache(call.source(), false)) { broadcast(peerRequest(call.script(), false)); }
+return cached.get(call.source());
+}
+
+/** @param respond receives the reply, in a later event loop turn if a long script has to be compiled */
     public void request(Request request, Consumer<Reply> respond) {
         String subcommand =
                 request.arguments().isEmpty() ? "" : request.argument(0).toUpperCase(Locale.ROOT);
@@ -129,7 +125,7 @@ public final class ScriptTable implements Peers.Listener {
             return flush(request);
         }
         if (source != null && subcommand.equals(PEER_SUBCOMMAND)) {
-            cache(source, request.argumentCount() > 1 && request.argument(1).equals(LOADED));
+            cache(new ScriptSource(source), request.argumentCount() > 1 && request.argument(1).equals(LOADED));
             return Reply.ok();
         }
         return Reply.error(
@@ -140,7 +136,7 @@ public final class ScriptTable implements Peers.Listener {
     private void load(byte[] source, Consumer<Reply> respond) {
         try {
             Script compiled = scripts.compile(source, new TimeSliceBudget());
-            if (cache(source, true)) {
+            if (cache(new ScriptSource(source), true)) {
                 broadcast(peerRequest(source, true));
             }
             respond.accept(loadedReply(compiled));
@@ -149,8 +145,8 @@ public final class ScriptTable implements Peers.Listener {
         } catch (StoppedException e) {
             // Cache the source now, because a pipelining client may run it before it has the reply.
             // Broadcast it only once it has compiled.
-            boolean isNew = !cached.contains(new Source(source));
-            cache(source, true);
+            boolean isNew = !cached.containsKey(new ScriptSource(source));
+            cache(new ScriptSource(source), true);
             compiler.compile(
                     (own, budget) -> own.compile(source, budget),
                     new BackgroundCompiler.CompileCallback<Script>() {
@@ -181,14 +177,14 @@ public final class ScriptTable implements Peers.Listener {
     }
 
     /** Returns whether the cache has changed. */
-    private boolean cache(byte[] source, boolean isLoaded) {
-        if (ENTRY_BYTES + source.length > bytesMax) {
+    private boolean cache(ScriptSource source, boolean isLoaded) {
+        if (ENTRY_BYTES + source.bytes().length > bytesMax) {
             return false;
         }
-        if (!cached.add(new Source(source))) {
-            return isLoaded && evaluated.remove(Script.digest(source));
+        if (cached.putIfAbsent(source, source) != null) {
+            return isLoaded && evaluated.remove(source.digest(Script::digest));
         }
-        memory.add(ENTRY_BYTES + source.length);
+        memory.add(ENTRY_BYTES + source.bytes().length);
         // The new script always stays, because a client that got NOSCRIPT has sent it for its next
         // EVALSHA.
         while (memory.bytes() > bytesMax) {
@@ -196,7 +192,7 @@ public final class ScriptTable implements Peers.Listener {
                     .iterator()
                     .next());
         }
-        String digest = Script.digest(source);
+        String digest = source.digest(Script::digest);
         sources.put(digest, source);
         if (!isLoaded) {
             evaluated.add(digest);
@@ -206,10 +202,10 @@ public final class ScriptTable implements Peers.Listener {
 
     private void evict(String digest) {
         evaluated.remove(digest);
-        byte[] source = sources.remove(digest);
+        ScriptSource source = sources.remove(digest);
         if (source != null) {
-            cached.remove(new Source(source));
-            memory.release(ENTRY_BYTES + source.length);
+            cached.remove(source);
+            memory.release(ENTRY_BYTES + source.bytes().length);
         }
     }
 
@@ -247,7 +243,7 @@ public final class ScriptTable implements Peers.Listener {
     @Override
     public void opened(long now, Peer peer) {
         sources.forEach((digest, source) ->
-                peer.sendOneWay(peerRequest(source, !evaluated.contains(digest))));
+                peer.sendOneWay(peerRequest(source.bytes(), !evaluated.contains(digest))));
     }
 
     @Override

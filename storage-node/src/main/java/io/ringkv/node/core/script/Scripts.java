@@ -1,5 +1,6 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -50,7 +51,7 @@ public final class Scripts {
     private final CommandExecutor executor;
     private final long bytesMax;
     /** The compiled scripts by source, least recently used first. */
-    private final Map<Source, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<ScriptSource, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Reservation cacheMemory;
     private @Nullable Script newest;
@@ -67,12 +68,12 @@ public final class Scripts {
      * the budget.
      */
     Script compile(byte[] source, ScriptBudget budget) {
-        return compile(source, false, budget);
+        return compile(new ScriptSource(source), false, budget);
     }
 
     /** Compiles a library and runs its body. Throws like {@link #compile}. */
     Library library(byte[] source, ScriptBudget budget) {
-        Script script = compile(source, true, budget);
+        Script script = compile(new ScriptSource(source), true, budget);
         return new Library(
                 Objects.requireNonNull(script.library()),
                 source,
@@ -82,8 +83,7 @@ public final class Scripts {
                         .toList());
     }
 
-    private Script compile(byte[] source, boolean isLibrary, ScriptBudget budget) {
-        Script known = compiled.get(new Source(source));
+    private Script compile(ScriptSource shared, boolean isLibrary, ScriptBudget budget) { byte[] source = shared.bytes(); Script known = compiled.get(shared);
         // No source is valid as both kinds, so the other kind fails to compile.
         if (known == null || isLibrary != (known.library() != null)) {
             known = engine().withMemory(
@@ -105,8 +105,8 @@ public final class Scripts {
         Script script = idle.newest;
         idle.newest = null;
         if (script != null
-                && !compiled.containsKey(new Source(script.source()))
-                && idle.compiled.remove(new Source(script.source())) != null) {
+                && !compiled.containsKey(new ScriptSource(script.source()))
+                && idle.compiled.remove(new ScriptSource(script.source())) != null) {
             idle.cacheMemory.release(bytesOf(script.source()));
             adopt(script);
         }
@@ -115,13 +115,13 @@ public final class Scripts {
     /** Caches a script that another engine has compiled and no longer uses. */
     void adopt(Script script) {
         byte[] source = script.source();
-        if (!compiled.containsKey(new Source(source))) {
+        if (!compiled.containsKey(new ScriptSource(source))) {
             cache(source, engine().adopt(script));
         }
     }
 
     private void cache(byte[] source, Script script) {
-        compiled.put(new Source(source), script);
+        compiled.put(new ScriptSource(source), script);
         cacheMemory.add(bytesOf(source));
         shrinkCache();
     }
@@ -132,7 +132,7 @@ public final class Scripts {
 
     /** Drops the least recently used scripts, except the last, while the cache is too large for the memory budget. */
     public void shrinkCache() {
-        Iterator<Source> oldest = compiled.keySet().iterator();
+        Iterator<ScriptSource> oldest = compiled.keySet().iterator();
         while (compiled.size() > 1
                 && (cacheMemory.bytes() > CACHE_BYTES_MAX || cacheMemory.mustShrink())) {
             cacheMemory.release(bytesOf(oldest.next().bytes()));
@@ -183,14 +183,14 @@ public final class Scripts {
      * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
      */
     public Reply run(Request request, KeyStore store, ScriptBudget budget) {
-        ScriptCall call = ScriptCall.decode(request.requiredValue());
+        ScriptCall call = ScriptCall.of(request);
         if (call.digest()) {
             return NO_SCRIPT;
         }
         try {
             User user = userOf(request);
             String function = call.function();
-            Script script = compile(call.script(), function != null, budget);
+            Script script = compile(call.source(), function != null, budget);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             CommandBridge bridge = new CommandBridge(

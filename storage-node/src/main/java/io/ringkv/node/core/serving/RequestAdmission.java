@@ -66,7 +66,7 @@ final class RequestAdmission {
         Request request;
         try {
             request = Operation.isMultiKey(received)
-                    ? scriptTable.withSources(
+                    ? scriptTable.withSources(connection, 
                             CallRequests.resolve(received, config.bounds().limits()))
                     : received;
         } catch (IllegalArgumentException e) {

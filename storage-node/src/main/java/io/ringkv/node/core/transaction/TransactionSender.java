@@ -1,5 +1,8 @@
 package io.ringkv.node.core.transaction;
 
+import java.util.Objects;
+import java.util.LinkedHashMap;
+import java.util.stream.Stream;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
@@ -86,7 +89,16 @@ final class TransactionSender implements Peers.Listener {
         }
     }
 
-    private final NodeConfig config;
+    /** The transactions of one connection, in order. */
+private static final class Pipeline {
+final Set<Pending> all = new LinkedHashSet<>();
+final Set<Pending> unsent = new LinkedHashSet<>();
+
+/** Those that were sent, and whose repetition may run again. */
+final Set<Pending> unstored = new LinkedHashSet<>();
+}
+
+private final NodeConfig config;
     private final DurableView views;
     private final Peers peers;
     private final DataRequests data;
@@ -94,12 +106,12 @@ final class TransactionSender implements Peers.Listener {
     private final OwnRequestIds ownIds;
     private final OperationReplies replies;
     private final TransactionManager localManager;
-    private final Set<Pending> pending = new LinkedHashSet<>();
-    private final Set<Pending> unsent = new LinkedHashSet<>();
+    private final Map<Long, Pipeline> pipelines = new LinkedHashMap<>();
 
-    private boolean hasNewWork;
+/** The pipelines that may be able to send more. */
+private final Set<Pipeline> ready = new LinkedHashSet<>();
 
-    /** The manager that the transactions in flight were sent to, and its term. */
+/** The manager that the transactions in flight were sent to, and its term. */
     private String manager = "";
 
     private long term;
@@ -145,13 +157,11 @@ final class TransactionSender implements Peers.Listener {
             origin.awaitTransaction(true);
         }
         Pending transaction = new Pending(operation, sent.build(), retry, origin);
-        pending.add(transaction);
-        unsent.add(transaction);
-        hasNewWork = true;
+        Pipeline pipeline = pipelines.computeIfAbsent(operation.connection(), any -> new Pipeline()); pipeline.all.add(transaction); pipeline.unsent.add(transaction); ready.add(pipeline);
     }
 
     boolean hasPendingWork() {
-        return hasReleasedSlots || hasNewWork && canSend();
+        return hasReleasedSlots || !ready.isEmpty() && canSend();
     }
 
     private boolean canSend() {
@@ -165,66 +175,57 @@ final class TransactionSender implements Peers.Listener {
             hasReleasedSlots = false;
             data.retryWaiting(now);
         }
-        if (pending.isEmpty() || !views.accepting()) {
+        if (pipelines.isEmpty() || !views.accepting()) {
             return;
         }
         Assignment log = views.view().assignment(Slots.TRANSACTION_LOG);
         if (views.view().formed() && views.view().format() < Formats.TRANSACTIONS) {
-            List.copyOf(pending).forEach(each -> finish(each, OperationReplies.CROSS_SLOT));
+            pending().toList().forEach(each -> finish(each, OperationReplies.CROSS_SLOT));
         } else if (log != null && log.term() != term) {
             manager = log.primary();
             term = log.term();
             restart();
         }
-        if (hasNewWork && canSend()) {
-            failIf(each -> each.isAbandoned);
-            hasNewWork = false;
-            sendInOrder(now);
-        }
-    }
+        while (!ready.isEmpty() && canSend()) {
+Pipeline next = ready.iterator().next();
+ready.remove(next);
+sendInOrder(now, next);
+}
+}
 
-    /**
+private Stream<Pending> pending() { return pipelines.values().stream().flatMap(pipeline -> pipeline.all.stream()); }
+
+/**
      * A transaction without a stored reply runs again when it is repeated, so no later write of its connection may
      * commit before it has its reply. The writes of a pipeline therefore store their replies, and wait for its reads.
      */
-    private void sendInOrder(long now) {
-        Map<Long, Long> counts = pending.stream()
-                .collect(Collectors.groupingBy(
-                        each -> each.operation.connection(), TreeMap::new, Collectors.counting()));
-        Set<Long> withUnstored = new LinkedHashSet<>();
-        Set<Long> held = new LinkedHashSet<>();
-        for (Pending each : List.copyOf(pending)) {
-            long connection = each.operation.connection();
-            boolean writes = each.request.writes();
-            if (unsent.contains(each)) {
-                if (held.contains(connection) || writes && withUnstored.contains(connection)) {
-                    held.add(connection);
-                    continue;
-                }
-                unsent.remove(each);
-                each.storesId |= writes && counts.getOrDefault(connection, 0L) > 1;
-                send(now, each);
-            }
-            if (!each.storesId) {
-                withUnstored.add(connection);
-            }
-        }
-    }
+    private void sendInOrder(long now, Pipeline pipeline) {
+while (!pipeline.unsent.isEmpty()) {
+Pending next = pipeline.unsent.iterator().next();
+boolean writes = next.request.writes();
+if (next.isAbandoned) { finish(next, UNREACHABLE); continue; }
+if (writes && !pipeline.unstored.isEmpty()) { return; }
+pipeline.unsent.remove(next);
+next.storesId |= writes && pipeline.all.size() > 1;
+if (!next.storesId) { pipeline.unstored.add(next); }
+send(now, next);
+}
+}
 
-    private void restart() {
-        for (Pending each : pending) {
-            each.attempt++;
-            if (each.isInFlight) {
-                each.isInFlight = false;
-                each.markUncertain();
-            }
-        }
-        unsent.clear();
-        unsent.addAll(pending);
-        hasNewWork = true;
-    }
+private void restart() {
+for (Pipeline pipeline : pipelines.values()) {
+for (Pending each : pipeline.all) {
+each.attempt++;
+if (each.isInFlight) { each.isInFlight = false; each.markUncertain(); }
+}
+pipeline.unstored.clear();
+pipeline.unsent.clear();
+pipeline.unsent.addAll(pipeline.all);
+ready.add(pipeline);
+}
+}
 
-    private void send(long now, Pending transaction) {
+private void send(long now, Pending transaction) {
         Request.Builder request = new Forwarded(
                         views.epoch(), transaction.operation.deadline() - now, null)
                 .addTo(transaction.request).toBuilder();
@@ -242,9 +243,7 @@ final class TransactionSender implements Peers.Listener {
             localManager.add(new Transaction(
                     OperationReplies.LOCAL, transaction.operation.with(request.build()), onReply));
         } else {
-            peers.of(manager)
-                    .sendRequest(
-                            request.build(),
+            Peer peer = peers.of(manager); peer.sendRequest(peer.scripts().prepare(request.build(), views.view().format()),
                             new ReplyOrLoss(onReply, TransactionManager.TERM_ENDED));
         }
     }
@@ -261,10 +260,11 @@ final class TransactionSender implements Peers.Listener {
     }
 
     private void finish(Pending transaction, Reply reply) {
-        pending.remove(transaction);
-        unsent.remove(transaction);
-        hasNewWork = !unsent.isEmpty();
-        transaction.attempt++;
+        long connection = transaction.operation.connection();
+Pipeline pipeline = Objects.requireNonNull(pipelines.get(connection));
+pipeline.all.remove(transaction); pipeline.unsent.remove(transaction); pipeline.unstored.remove(transaction);
+if (pipeline.all.isEmpty()) { pipelines.remove(connection); ready.remove(pipeline); } else if (!pipeline.unsent.isEmpty()) { ready.add(pipeline); }
+transaction.attempt++;
         if (transaction.origin != null) {
             transaction.origin.awaitTransaction(false);
         }
@@ -278,25 +278,20 @@ final class TransactionSender implements Peers.Listener {
 
     /** The manager replies to those in flight by their deadline. */
     void tick(long now) {
-        failIf(each -> each.operation.deadline() <= now);
+        if (!pipelines.isEmpty()) { failUnlessInFlight(pending().filter(each -> each.operation.deadline() <= now)); }
     }
 
     /** Drops the waiting transactions of a client that has given up, and may retry them elsewhere. */
     void abandon(long connection) {
-        pending.forEach(each -> each.isAbandoned |= each.operation.connection() == connection);
-        failIf(each -> each.isAbandoned);
-    }
+        Pipeline pipeline = pipelines.get(connection);
+if (pipeline != null) { pipeline.all.forEach(each -> each.isAbandoned = true); failUnlessInFlight(pipeline.all.stream()); }
+}
 
-    private void failIf(Predicate<Pending> condition) {
-        if (!pending.isEmpty()) {
-            pending.stream()
-                    .filter(each -> !each.isInFlight && condition.test(each))
-                    .toList()
-                    .forEach(each -> finish(each, UNREACHABLE));
-        }
-    }
+private void failUnlessInFlight(Stream<Pending> transactions) {
+transactions.filter(each -> !each.isInFlight).toList().forEach(each -> finish(each, UNREACHABLE));
+}
 
-    @Override
+@Override
     public void opened(long now, Peer peer) {
         // The transactions that wait for this peer are sent at the end of the turn.
     }

@@ -113,4 +113,17 @@ class ForwardingTest {
         assertThat(node.sentTo("n2", Verb.GET)).hasSize(1);
         assertThat(node.newestTo("n2", Verb.EVAL).has(Option.READ_ONLY)).isTrue();
     }
+
+@Test
+void a_long_script_travels_as_its_digest_once_the_primary_has_pinned_it() {
+Request.Builder eval = Request.builder(Verb.EVAL).argument(KEY).parsedValue(new ScriptCall(false, ("return 1 --" + "x".repeat(20_000)).getBytes(UTF_8), List.of(), List.of()));
+ScriptedNode node = sendInOneTurn(Formats.NEWEST, eval, eval, eval);
+assertThat(node.newestTo("n2", Verb.EVAL).requiredValue()).hasSizeGreaterThan(20_000);
+
+node.replies("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok());
+node.client(eval);
+
+assertThat(node.newestTo("n2", Verb.EVAL).requiredValue()).hasSizeLessThan(100);
+assertThat(sendInOneTurn(3, eval, eval, eval).sentTo("n2", Verb.SCRIPT)).noneMatch(PeerScripts::isPinRequest);
+}
 }
