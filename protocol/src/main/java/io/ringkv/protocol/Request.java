@@ -111,13 +111,19 @@ this.parsed = parsed;
         }
         return verb.shape().keyed()
                 ? arguments.length > 0
-                : !parts.isEmpty() && parts.get(0).hasKey();
+                : !parts.isEmpty() && routingPart().hasKey();
+}
+
+/** Skips commands such as {@code PUBLISH}, which run wherever the rest of their batch does. */
+private Request routingPart() {
+for (int i = 0; i < parts.size(); i++) { Request part = parts.get(i); if (part.invocation == null || part.hasKey()) { return part; } }
+return parts.get(0);
     }
 
-    /** Returns the key: the first argument of a verb with a key. The key of a batch is that of its first request. */
+    /** Returns the key: the first argument of a verb with a key. That of a batch is its first key. */
     public byte[] key() {
         if (!parts.isEmpty()) {
-            return parts.get(0).key();
+            return routingPart().key();
         }
         if (!hasKey()) {
             throw new IllegalStateException(verb + " has no key here");

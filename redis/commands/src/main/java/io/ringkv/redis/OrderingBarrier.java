@@ -45,12 +45,17 @@ public final class OrderingBarrier {
     private static boolean needsOrder(Request request) {
         return switch (request.verb()) {
             case CALL -> request.writes() && !request.hasKey();
-            case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG -> true;
+            case BATCH -> hasKeylessPart(request);
+case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG -> true;
             default -> false;
         };
     }
 
-    public boolean hasWaitingRequest() {
+    private static boolean hasKeylessPart(Request batch) {
+for (Request part : batch.parts()) { if (part.invocation() != null && !part.hasKey()) { return true; } }
+return false; }
+
+public boolean hasWaitingRequest() {
         return waiting != null;
     }
 

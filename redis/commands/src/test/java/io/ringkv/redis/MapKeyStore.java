@@ -109,10 +109,14 @@ final class MapKeyStore implements KeyStore {
         return rows.get(ByteBuffer.wrap(key));
     }
 
-    @Override
-    public void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) {
-        rows.keySet().forEach(key -> action.accept(key.array()));
-    }
+@Override
+public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
+for (byte[] key : rows.keySet().stream().map(ByteBuffer::array).sorted(Arrays::compareUnsigned).toList()) {
+if (Arrays.compareUnsigned(key, from) >= 0 && !action.test(key)) { return; } }
+}
+
+@Override
+public long cursorOf(byte[] key) { return Integer.toUnsignedLong(Arrays.hashCode(key)) << 1 | 1; }
 
     @Override
     public void put(byte[] key, StoredValue value, long expiryMs) {

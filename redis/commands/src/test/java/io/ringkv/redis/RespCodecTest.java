@@ -46,7 +46,7 @@ class RespCodecTest {
                     + "$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*0\r\n";
 
     private long memoryBytes = Long.MAX_VALUE;
-    private final RespCodec codec = new RespCodec(
+    private RespCodec codec = new RespCodec(
             new ClientState(7, "127.0.0.1:5", false),
             Login.ofServer(),
             Limits.DEFAULT,
@@ -430,4 +430,19 @@ class RespCodecTest {
                 .doesNotContain("getrange")
                 .endsWith("ask for less in one transaction\r\n");
     }
+
+@Test
+void a_transaction_publishes_after_its_batch_if_the_cluster_is_not_upgraded() {
+codec = new RespCodec(new ClientState(7, "", "", false, new CommandMonitor(() -> 0), new LastCommits(), () -> 0), Login.ofServer(), Limits.DEFAULT, size -> true, () -> 0);
+Function<Request, Reply> format3 = request -> Formats.neededBy(request) > 3 ? Reply.error(ErrorCode.STARTING, "not upgraded")
+ : request.verb() == Verb.BATCH ? Reply.ok().withItem(new Item(resp(":1\r\n").line())) : resp(":2\r\n");
+
+assertThat(send("MULTI", "PUBLISH c m", "INCR a", "EXEC", "GET a")).containsExactly("BATCH a");
+replies(format3);
+assertThat(send()).containsExactly("BATCH a");
+replies(format3);
+assertThat(send()).containsExactly("CALL ");
+assertThat(replies(format3)).isEqualTo("*2\r\n:2\r\n:1\r\n");
+assertThat(send()).containsExactly("GET a");
+}
 }

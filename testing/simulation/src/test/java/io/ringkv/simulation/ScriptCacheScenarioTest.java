@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.simulation.world.SimHost;

@@ -26,9 +26,11 @@ public final class Args implements Invocation {
     private final Command command;
     private final List<byte[]> words;
     private final List<byte[]> keys;
-    private final long size;
+    private final long size; private final int format;
 
-    public Args(Command command, List<byte[]> words) {
+    public Args(Command command, List<byte[]> words) { this(command, words, command.format()); }
+
+private Args(Command command, List<byte[]> words, int format) { this.format = format;
         this.command = command;
         this.words = words;
         this.keys = command.keysIn(words);
@@ -47,7 +49,10 @@ public final class Args implements Invocation {
         throw new IllegalArgumentException(request.verb() + " carries no resolved command");
     }
 
-    public Command command() {
+    /** Returns a command without keys as a part of a batch, which needs a newer format; null if it cannot be one. */
+public @Nullable Args asKeylessPart() { return KeylessCommands.includes(command) ? new Args(command, words, Formats.REPLY_CACHE) : null; }
+
+public Command command() {
         return command;
     }
 
@@ -266,7 +271,7 @@ public final class Args implements Invocation {
 
     @Override
     public int format() {
-        return command.format();
+        return format;
     }
 
     @Override

@@ -23,7 +23,7 @@ public final class CommandExecutor {
     /** Below half a region of the garbage collector, so that a chunk is an ordinary object. */
     private static final int CHUNK_BYTES = 448 << 10;
 
-    private final RespWriter writer = new RespWriter();
+    private final RespWriter writer = new RespWriter(); private final ScanCursors cursors = new ScanCursors();
     private final Limits limits;
     private ByteBuf buffer = Unpooled.buffer();
 
@@ -42,15 +42,12 @@ public final class CommandExecutor {
                 + " bytes in total; ask for fewer at a time";
     }
 
-    /** Executes a command with a {@link Handler.Data} or {@link Handler.Local} function, and returns its reply in RESP. */
+    /** Executes a command of an operation, and returns its reply in RESP. */
     public byte[] execute(Args args, KeyStore store, boolean resp3) {
-        return execute(args, args.command().handler(), store, resp3);
+        return execute(args, false, store, resp3);
     }
 
-    byte[] execute(Args args, @Nullable Handler handler, KeyStore store, boolean resp3) {
-        boolean unused = run(
-                args,
-                handler,
+    byte[] execute(Args args, boolean inScript, KeyStore store, boolean resp3) { boolean unused = run(args, KeylessCommands.handlerOf(args.command(), cursors, inScript),
                 new Keyspace(store, args.command().event(), null),
                 resp3,
                 limits.operationBytesMax());

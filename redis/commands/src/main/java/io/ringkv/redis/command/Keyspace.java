@@ -131,10 +131,7 @@ public final class Keyspace {
         pages().reserve(bytes);
     }
 
-    /** See {@link KeyStore#forEachPossibleKey}. */
-    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) throws RespException {
-        store.forEachPossibleKey(prefix, action);
-    }
+KeyStore store() { return store; }
 
     public boolean exists(byte[] key) {
         return store.find(key) != null;

@@ -24,20 +24,12 @@ public record ScriptExecutor(
     public byte[] call(List<byte[]> words, boolean resp3) {
         try {
             Args args = validate(words);
-            return executor.execute(args, handlerOf(args.command()), keys, resp3);
+            return executor.execute(args, true, keys, resp3);
         } catch (RespException e) {
             return executor.error(e.error());
         }
     }
 
-    private @Nullable Handler handlerOf(Command command) {
-        if (publishes(command)) {
-            return (Handler.Data)
-                    (args, keyspace, out) -> out.integer(keyspace.publish(args.message()));
-        }
-        Handler scan = Slots.databaseOf(keys.slot()) == 0 ? null : ScriptScans.handlerOf(command);
-        return scan == null ? command.handler() : scan;
-    }
 
     private static boolean publishes(Command command) {
         return command.channels() == Declaration.Channels.FIRST;
@@ -57,12 +49,12 @@ public record ScriptExecutor(
         if (readOnly && (command.has(Flag.WRITE) || publishes(command))) {
             throw new RespException("ERR Write commands are not allowed from read-only scripts.");
         }
-        Handler handler = handlerOf(command);
+        Handler handler = command.handler();
         if (command.has(Flag.NOSCRIPT)
-                || !(handler instanceof Handler.Data || handler instanceof Handler.Local)) {
+                || !(handler instanceof Handler.Data || handler instanceof Handler.Local || KeylessCommands.includes(command))) {
             throw new RespException(
                     command.group() == CommandGroup.GENERIC
-                            ? "ERR commands on the whole keyspace are not allowed from a script, except KEYS and SCAN in databases 1-15"
+                            ? "ERR commands that change the whole keyspace are not allowed from a script"
                             : "ERR This Redis command is not allowed from script");
         }
         Args args = new Args(command, words);

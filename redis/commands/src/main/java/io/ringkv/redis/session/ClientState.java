@@ -108,7 +108,10 @@ public final class ClientState {
         return lastCommits;
     }
 
-    public boolean clusterMode() {
+    /** Whether the requests go to a node in this process, which is of the same release. */
+boolean isInServer() { return lastCommits != null; }
+
+public boolean clusterMode() {
         return clusterMode;
     }
 

@@ -146,10 +146,9 @@ public final class Transaction {
         Session session = call.session();
         Exec exec = new Exec(
                 session.prepareExec(commands),
-                watched,
-                session.limits().transactionBytesMax(),
+                watched, call.client(), session.limits().transactionBytesMax(),
                 session::enqueue);
-        List<Request> requests = exec.firstRequests(call.client());
+        List<Request> requests = exec.firstRequests();
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));
         } else if (exec.mustRunAlone()

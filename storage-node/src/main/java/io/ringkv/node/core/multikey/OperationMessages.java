@@ -70,7 +70,7 @@ public final class OperationMessages {
     long publish(Message message, long bytesMax) throws RespException {
         if (bytes + message.bytes() > bytesMax) {
             throw new RespException(
-                    "ERR one script may publish at most " + (bytesMax >> 20) + " MiB");
+                    "ERR one script or transaction may publish at most " + (bytesMax >> 20) + " MiB");
         }
         add(message);
         hasPublished = true;

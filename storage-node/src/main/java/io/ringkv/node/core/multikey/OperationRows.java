@@ -315,27 +315,25 @@ public final class OperationRows {
         return PageKeys.isReserved(key) ? null : live(entry(key));
     }
 
-    /** Passes on the written and the stored keys that have this prefix. */
-    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) {
-        // That a key is missing may be due to any write that is not committed yet (rule G4).
-        highestSequenceRead = position.lastSequence();
-        KeyRange range = KeyRange.ofPrefix(prefix);
-        Set<Key> own = new LinkedHashSet<>();
-        written.forEach(entry -> own.add(entry.key));
-        own.stream().map(Key::bytes).filter(range::contains).forEach(action);
-        byte[] next = prefix;
-        for (List<byte[]> keys = rows.keysFrom(next); !keys.isEmpty(); keys = rows.keysFrom(next)) {
-            for (byte[] key : keys) {
-                if (!range.contains(key)) {
-                    return;
-                }
-                if (!own.contains(new Key(position.slot(), key))) {
-                    action.accept(key);
-                }
-                next = Arrays.copyOf(key, key.length + 1);
-            }
-        }
-    }
+/** Passes on the written and the stored keys that have this prefix, in order, until the action returns false. */
+void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
+// That a key is missing may be due to any write that is not committed yet (rule G4).
+highestSequenceRead = position.lastSequence();
+KeyMerge.forEach(new KeyRange(from, KeyRange.ofPrefix(prefix).to()), written.stream().map(entry -> entry.key.bytes()).toList(), rows::keysFrom, action);
+}
+
+long keyCount() { highestSequenceRead = position.lastSequence(); return position.keys() + keyCountChange(); }
+
+/** Returns how many more keys the slot has after the operation's writes so far. */
+public long keyCountChange() {
+loadReplacedRows();
+long change = 0;
+for (Entry entry : written) {
+change += live(entry) == null ? 0 : 1;
+change -= entry.before == null || entry.before.isTombstone() ? 0 : 1;
+}
+return change;
+}
 
     /** Writes a value without reading the old one, whose pages are freed. Returns the key's new version. */
     Version put(byte[] key, StoredValue value, long expiryMs) {

@@ -13,4 +13,7 @@ public interface OperationStore extends KeyStore {
 
     /** Returns its rows in each slot that it has used so far. */
     Collection<OperationRows> allRows();
+
+@Override
+default long cursorOf(byte[] key) { int slot = Slots.of(Slots.databaseOf(slot()), key); return new Key(slot, key).scanCursor(slot); }
 }

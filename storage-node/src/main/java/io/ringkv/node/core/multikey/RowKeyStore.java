@@ -134,10 +134,15 @@ public final class RowKeyStore implements OperationStore {
         return rows.find(key);
     }
 
-    @Override
-    public void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) {
-        rows.forEachPossibleKey(prefix, action);
-    }
+@Override
+public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) throws RespException {
+requireWholeDatabase(); spend(rows.count()); rows.forEachPossibleKey(prefix, from, action); }
+
+@Override
+public long keyCount() throws RespException { requireWholeDatabase(); spend(rows.count()); return rows.keyCount(); }
+
+private void requireWholeDatabase() throws RespException {
+if (Slots.databaseOf(slot()) == 0) { leaveSlot(); throw KeyStore.cannotList(); } }
 
     @Override
     public void put(byte[] key, StoredValue value, long expiryMs) {

@@ -11,16 +11,17 @@ import io.ringkv.redis.tree.PageId;
  *
  * @param purged the slot's purge mark: tombstones up to this version are purged
  * @param pagesAllocated how many page ids of this position earlier operations have used
+ * @param keys the number of keys in the slot; known only on its primary
  */
 public record SlotLogPosition(
-        int slot, long term, long lastSequence, Version purged, Rules rules, long pagesAllocated) {
+        int slot, long term, long lastSequence, Version purged, Rules rules, long pagesAllocated, long keys) {
     public SlotLogPosition(int slot, long term, long lastSequence, Version purged, Rules rules) {
-        this(slot, term, lastSequence, purged, rules, 0);
+        this(slot, term, lastSequence, purged, rules, 0, 0);
     }
 
     /** Returns the position for a later transaction of the same batch, whose page ids must differ. */
     public SlotLogPosition afterPages(long count) {
-        return new SlotLogPosition(slot, term, lastSequence, purged, rules, count);
+        return new SlotLogPosition(slot, term, lastSequence, purged, rules, count, keys);
     }
 
     public static SlotLogPosition of(PrimaryRole role) {
@@ -29,7 +30,7 @@ public record SlotLogPosition(
                 role.term(),
                 role.lastSequence(),
                 role.slot().watermarks().purged(),
-                role.rules());
+                role.rules(), 0, role.slot().counts().keys());
     }
 
     /** Whether this is still the end of the slot's log, and the role still serves the slot. */

@@ -18,7 +18,6 @@ import java.util.Map;
  */
 final class CursorNumbers {
     private static final int KEYS_MAX = 10_000;
-    private static final int HASH_BITS = 48;
 
     private final Map<Long, byte[]> keys = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
@@ -75,17 +74,13 @@ final class CursorNumbers {
     }
 
     static int slotOf(long number) {
-        return (int) (number >>> HASH_BITS);
+        return (int) (number >>> Key.CURSOR_HASH_BITS);
     }
 
-    static long of(int slot, Key key) {
-        // The lowest bit is set, because 0 means the start of a scan.
-        return (long) slot << HASH_BITS | key.hash() >>> Long.SIZE - HASH_BITS | 1;
-    }
 
     long numberOf(int database, byte[] key) {
         int slot = Slots.of(database, key);
-        long number = of(slot, new Key(slot, key));
+        long number = new Key(slot, key).scanCursor(slot);
         keys.put(number, key);
         return number;
     }

@@ -105,7 +105,7 @@ final class LocalKeyReader {
         int slot = CursorNumbers.slotOf(number);
         try (RowCursor cursor = new KeyRows(rows, slot, after)) {
             for (int steps = 1; cursor.next(); steps++) {
-                if (CursorNumbers.of(slot, new Key(slot, cursor.key())) == number) {
+                if (new Key(slot, cursor.key()).scanCursor(slot) == number) {
                     return new PartialScan(List.of(), cursor.key(), 0).toReply();
                 }
                 if (steps == STEPS_MAX) {

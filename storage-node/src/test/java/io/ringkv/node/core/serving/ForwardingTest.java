@@ -1,5 +1,6 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.node.core.cluster.PeerScripts;
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.TestViews.view;

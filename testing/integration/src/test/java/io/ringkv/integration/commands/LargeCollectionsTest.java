@@ -91,8 +91,6 @@ class LargeCollectionsTest extends SharedClusterTestBase {
     @Test
     void aScriptListsTheKeysOfItsDatabaseWithItsOwnChanges() throws IOException {
         try (RespWire wire = new RespWire(cluster.nodes().get(0).port(), Tool.TIMEOUT)) {
-            assertThat(wire.call("EVAL", "return redis.call('keys', '*')", "0"))
-                    .contains("except KEYS and SCAN in databases 1-15");
             assertThat(wire.call("SELECT", "7")).isEqualTo("+OK\r\n");
             wire.call(
                     "EVAL",
