@@ -107,7 +107,7 @@ final class OptionSet {
             Option.STORE_ID,
             Option.LAST_COMMIT,
             Option.WAITER,
-            Option.TICKET,
+            Option.TICKET, Option.SINCE,
             Option.RESP,
             Option.CURSOR,
             REQUEST_ID,

@@ -14,14 +14,12 @@ import org.jspecify.annotations.Nullable;
 public final class LastCommits {
     private @Nullable Version[] bySlot = {};
 
-    @Nullable
-    Version of(int slot) {
+    public @Nullable Version of(int slot) {
         return bySlot.length == 0 ? null : bySlot[slot];
     }
 
     /** Returns the commit that the reply reports; null for a refusal, and at consistency level one. */
-    @Nullable
-    Version learn(int slot, Reply reply) {
+    public @Nullable Version learn(int slot, Lined reply) {
         Version reported = reply.fields().version(Option.LAST_COMMIT.wireName());
         if (reported != null && !reported.equals(of(slot))) {
             bySlot = bySlot.length == 0 ? new Version[Slots.ALL] : bySlot;

@@ -59,7 +59,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final DataRequests data;
     private final WaitQueues localQueues;
     private final Journal journal;
-    private final OwnRequestIds popIds;
+    private final OwnRequestIds popIds; private final LastCommits commits = new LastCommits();
     private final NavigableMap<Long, Waiter> byId = new TreeMap<>();
     private final Map<Long, Waiter> byConnection = new LinkedHashMap<>();
     private final NavigableSet<Waiter> byDeadline =
@@ -100,7 +100,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         }
         Waiter waiter;
         try {
-            waiter = new Waiter(nextId, at, connection, sequence, request, memory::tryAdd);
+            waiter = new Waiter(nextId, at, connection, sequence, request, memory, views.view().format() >= Formats.REPLY_CACHE ? commits : null);
         } catch (RespException e) {
             network.sendReply(
                     connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
@@ -140,10 +140,10 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     }
 
     /** @param primary null for this node */
-    public void wake(long id, @Nullable Peer primary) {
+    public void wake(Push push, @Nullable Peer primary) { long id = push.longField("id", 0);
         Map.Entry<Long, Waiter> first = byId.floorEntry(id);
         if (first != null && id < first.getKey() + first.getValue().parts.size()) {
-            first.getValue().wake();
+            commits.learn(first.getValue().parts.get((int) (id - first.getKey())).slot, push); first.getValue().wake();
             resume(first.getValue());
         } else if (primary != null) {
             primary.sendOneWay(cancelRequest(id));
@@ -165,7 +165,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     @Override
     public void lost(long at, Peer peer) {
         if (config.rules().isEnabled(Rule.K2)) {
-            byId.keySet().forEach(id -> wake(id, null));
+            for (Waiter waiter : byId.values()) { waiter.wake(); resume(waiter); }
         }
     }
 

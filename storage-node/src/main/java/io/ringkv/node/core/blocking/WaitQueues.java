@@ -98,7 +98,7 @@ public final class WaitQueues implements WaiterGate {
     private final OperationReplies replies;
     private final ClusterClock clock;
     private final LongPredicate isOpen;
-    private final LongConsumer wakeLocal;
+    private final Consumer<Push> wakeLocal;
     private final Map<Key, Map<Blocking.Need, Queue>> byKey = new LinkedHashMap<>();
     private final Map<WaiterId, Entry> entries = new LinkedHashMap<>();
     private final Set<Entry> reservations = new LinkedHashSet<>();
@@ -116,7 +116,7 @@ public final class WaitQueues implements WaiterGate {
             OperationReplies replies,
             ClusterClock clock,
             LongPredicate isOpen,
-            LongConsumer wakeLocal) {
+            Consumer<Push> wakeLocal) {
         this.config = config;
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
@@ -153,9 +153,14 @@ public final class WaitQueues implements WaiterGate {
                 wanted.add(new Queue(
                         new Key(attempt.slot(), waited.get(i)), blocking.need(resolved, i), role));
             }
-            if (mayTake(now, waiter, wanted, keys)) {
-                return true;
-            }
+            boolean mayTake = mayTake(now, waiter, wanted, keys);
+if (mayTake && WaiterGate.mayBeTorn(attempt.request(), role)) {
+// The client keeps its reservation while it checks its other keys again.
+requests.reads.add(attempt, role, 0, Reply.conflict());
+return false;
+}
+cancel(waiter.connection, waiter.id);
+if (mayTake) { return true; }
         } catch (RespException | DamagedCollectionException e) {
             // The command itself reports the error.
             cancel(waiter.connection, waiter.id);
@@ -180,7 +185,6 @@ public final class WaitQueues implements WaiterGate {
         return new Keyspace(new RowKeyStore(rows, () -> false, 0));
     }
 
-    /** Also removes the waiter's earlier entry. */
     private boolean mayTake(long now, WaiterId waiter, List<Queue> wanted, Keyspace keys)
             throws RespException {
         // Older clients get the elements of this turn first.
@@ -191,7 +195,6 @@ public final class WaitQueues implements WaiterGate {
                 .forEach(key -> reserve(now, key));
         Entry earlier = entries.get(waiter);
         Queue reservedIn = earlier == null ? null : earlier.reservedIn;
-        cancel(waiter.connection, waiter.id);
         for (Queue each : wanted) {
             Queue existing =
                     byKey.getOrDefault(each.key, Collections.emptyMap()).get(each.need);
@@ -278,7 +281,7 @@ public final class WaitQueues implements WaiterGate {
                 oldest.reservedUntil = now + RESERVATION_NANOS;
                 queue.reserved++;
                 reservations.add(oldest);
-                wake(oldest.waiter);
+                wake(oldest);
             }
         }
     }
@@ -295,18 +298,16 @@ public final class WaitQueues implements WaiterGate {
         }
     }
 
-    private void wake(WaiterId waiter) {
-        if (waiter.connection == OperationReplies.LOCAL) {
-            wakeLocal.accept(waiter.id);
-        } else {
-            network.push(waiter.connection, Push.of(Push.WAKE).with("id", waiter.id));
-        }
-    }
+/** Names the slot's last transaction, which may be the cause, so that the next attempt does not conflict with it. */
+private void wake(Entry entry) {
+Push wake = Push.of(Push.WAKE).with("id", entry.waiter.id).with(Option.LAST_COMMIT.wireName(), entry.queues.get(0).role.lastCommit().toString());
+if (entry.waiter.connection == OperationReplies.LOCAL) { wakeLocal.accept(wake); } else { network.push(entry.waiter.connection, wake); }
+}
 
     private void dropWithWake(Predicate<Entry> condition) {
         for (Entry entry : entries.values().stream().filter(condition).toList()) {
             cancel(entry.waiter.connection, entry.waiter.id);
-            wake(entry.waiter);
+            wake(entry);
         }
     }
 

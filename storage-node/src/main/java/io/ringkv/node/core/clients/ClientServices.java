@@ -98,8 +98,7 @@ public final class ClientServices implements StatsSource {
         peers.listen(caches);
     }
 
-    private void wakeLocal(long id) {
-        blocked.wake(id, null);
+    private void wakeLocal(Push push) { blocked.wake(push, null);
     }
 
     private void invalidateLocal(Push push) {
@@ -219,7 +218,7 @@ public final class ClientServices implements StatsSource {
     /** Takes a push of a primary. Returns false if it is not for this class. */
     public boolean push(Peer primary, Push push) {
         switch (push.event()) {
-            case Push.WAKE -> blocked.wake(push.longField("id", 0), primary);
+            case Push.WAKE -> blocked.wake(push, primary);
             case Push.INVALIDATE -> caches.invalidate(push);
             default -> {
                 return false;

@@ -206,14 +206,25 @@ public final class MultiKeyEvaluator {
 
     private Reply run(Request request) {
         Reply reply = switch (request.verb()) {
-            case CALL -> scripts.call(request, store);
+            case CALL -> call(request);
             case EVAL -> scripts.run(request, store, budget);
             default -> VerbExecutor.execute(request, store);
         };
         return isTooLarge(store) ? tooLarge(store.limits()) : reply;
     }
 
-    private Reply batch(Request request) {
+    /** A blocking read of several slots that finds nothing learns where to wait from, as from a wait queue. */
+private Reply call(Request request) {
+Reply reply = scripts.call(request, store);
+if (request.writes() || !request.has(Option.WAITER) || !request.has(Option.CROSS_SLOT) || !RespValue.isNil(Objects.requireNonNull(reply.block()))) { return reply; }
+Args args = Args.of(request);
+try {
+Args resolved = Objects.requireNonNull(args.command().blocking()).resolve(args, new Keyspace(store));
+return Reply.notFound().withBlock(RespArray.encode(resolved.words()));
+} catch (RespException e) { return Reply.error(ErrorCode.COMMAND_FAILED, e.error()); }
+}
+
+private Reply batch(Request request) {
         List<Item> items = new ArrayList<>(request.parts().size());
         boolean continuesOnFailure = request.has(Option.EACH);
         long replyBytes = 0;

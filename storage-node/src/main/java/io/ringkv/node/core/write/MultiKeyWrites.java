@@ -77,9 +77,14 @@ public final class MultiKeyWrites {
 
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     public void execute(long now, Operation operation, PrimaryRole role) {
-        if (operation.request().has(Option.WAITER) && !waiterGate.admit(now, operation, role)) {
-            return;
-        }
+        if (operation.request().has(Option.WAITER)) {
+if (!waiterGate.admit(now, operation, role)) { return; }
+if (WaiterGate.mayBeTorn(operation.request(), role)) {
+// The repetition of a pop stores this reply, so that the original cannot take effect.
+finish(now, operation, role, new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()), List.of());
+return;
+}
+}
         long nowMs = clock.millis(now);
         MultiKeyEvaluator.Decision decision =
                 evaluateNow(operation, SlotLogPosition.of(role), nowMs);

@@ -8,4 +8,9 @@ import io.ringkv.node.core.request.Operation;
 public interface WaiterGate {
     /** Returns false if the attempt has got another reply instead. */
     boolean admit(long now, Operation attempt, PrimaryRole role);
+
+/** Whether the attempt must take nothing, because it has a condition, and does not name the slot's last transaction. */
+static boolean mayBeTorn(Request attempt, PrimaryRole role) {
+return attempt.has(Option.LAST_COMMIT) && !role.lastCommit().toString().equals(attempt.option(Option.SINCE));
+}
 }
