@@ -115,7 +115,7 @@ public enum Verb {
     SET_CONFIG(CLIENT, COORDINATOR, CHANGES, Shape.words(1, 2), OptionSet.NONE, NOW),
     MESSAGES(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.MESSAGES, NOW),
     CANCEL_WAIT(NODE, STORAGE, OTHER, Shape.words(0, 0), OptionSet.PEER, NOW),
-    TRACK(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.KEY_LOCATION, NOW),
+    TRACK(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.TRACK, NOW),
     CLIENTS(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
     TRANSACTION(
             NODE, STORAGE, OTHER, new Shape(1, 1, false, false, true, true), OptionSet.PEER, NOW),

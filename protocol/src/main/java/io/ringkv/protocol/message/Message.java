@@ -15,7 +15,7 @@ public final class Message {
         SHARD_PUBLISHED,
         /** A keyspace notification. Clients receive it like a published message. */
         KEY_EVENT,
-        /** The channel is a key that has changed. */
+        /** The channel is a key that has changed, or empty for all keys. */
         INVALIDATION,
         /** The payload describes a command. */
         MONITORED

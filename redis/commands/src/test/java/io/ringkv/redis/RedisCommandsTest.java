@@ -133,7 +133,7 @@ class RedisCommandsTest {
     void a_script_needs_the_permission_for_the_command_that_it_calls()
             throws BadRuleException, RespException {
         ScriptExecutor script = new ScriptExecutor(
-                RedisCommands.TABLE, executor, keys, false, User.forScript("~* +msetnx"));
+                RedisCommands.TABLE, executor, keys, false, User.forScript("~* +msetnx"), null);
         assertThat(script.call(MapKeyStore.words("MSETNX a 1 a 2"), false))
                 .asString()
                 .isEqualTo(":1\r\n");

@@ -13,17 +13,18 @@ import java.util.List;
  * Serves {@code redis.call} for one run of a script: checks that the script may use the command, then executes it like any other.
  *
  * @param user whose permissions the script has; null if it may do everything
+ * @param onRead takes the keys of the read-only commands
  */
 public record ScriptExecutor(
         CommandTable table,
         CommandExecutor executor,
         KeyStore keys,
         boolean readOnly,
-        @Nullable User user) {
+        @Nullable User user, @Nullable Consumer<byte[]> onRead) {
     /** Returns the reply in RESP. */
     public byte[] call(List<byte[]> words, boolean resp3) {
         try {
-            Args args = validate(words);
+            Args args = validate(words); if (onRead != null && args.command().has(Flag.READONLY)) { args.keys().forEach(onRead); }
             return executor.execute(args, true, keys, resp3);
         } catch (RespException e) {
             return executor.error(e.error());

@@ -89,7 +89,8 @@ public final class Call {
      * @param name the script's source or digest, or the name of the function
      */
     public void sendScript(Request eval, byte[] name) throws RespException {
-        session.scriptRoutes().send(this, eval, name);
+        Tracking tracking = client().tracking(); boolean isTracked = tracking != null && tracking.coversCommand() && client().isInServer();
+session.scriptRoutes().send(this, isTracked ? eval.toBuilder().option(Option.READ_KEYS).build() : eval, name);
     }
 
     /** Returns the request with which this node, and not a primary, executes the command. */

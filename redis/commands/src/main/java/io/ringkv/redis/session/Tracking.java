@@ -139,14 +139,16 @@ public final class Tracking {
         cachingCommands = Math.max(0, cachingCommands - 1);
     }
 
-    /** Returns the request that tracks the keys of a read or a script; null if there are none to track. */
+    /** Whether the keys that the current command reads are tracked. */
+boolean coversCommand() { return optIn ? cachingCommands > 0 : !broadcast && cachingCommands == 0; }
+
+/** Returns the request that tracks the keys of a read or a script; null if there are none to track. */
     @Nullable
     Request requestFor(Args args) {
         boolean reads = args.command().has(Flag.READONLY)
                 || args.command().group() == CommandGroup.SCRIPTING;
-        boolean isWanted = optIn ? cachingCommands > 0 : !broadcast && cachingCommands == 0;
         // The invalidation for the awaited entry would overtake the reply.
-        return reads && isWanted && !args.blocks() && !args.keys().isEmpty()
+        return reads && coversCommand() && !args.blocks() && !args.keys().isEmpty()
                 ? Request.builder(Verb.TRACK)
                         .value(RespArray.encode(args.keys()))
                         .build()

@@ -85,11 +85,11 @@ public final class ClientServices implements StatsSource {
                 this::wakeLocal);
         this.blocked = new BlockedClients(
                 config, ports, views, peers, requests.data, waitQueues, requests.ownIds);
-        this.trackedKeys = new TrackedKeys(network, roles, ports.memory(), this::invalidateLocal);
+        this.trackedKeys = new TrackedKeys(network, roles, requests.writes.multiKey::newestRow, ports.memory(), this::invalidateLocal, expiries::expirePromptly);
         this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
         this.pubSub = new PubSubRequests(config, broker, network);
         this.directory = new ClientDirectory(config, network, views, peers, blocked);
-        replies.sendLocalRepliesTo(blocked::onReply);
+        replies.sendLocalRepliesTo(blocked::onReply); replies.filterScriptReplies(caches::trackScripts);
         requests.writes.multiKey.admitWaitersWith(waitQueues);
         requests.writes.log.onKeyChanged(this::keyChanged);
         broker.subscribers().invalidateWith(caches::send);
@@ -197,8 +197,8 @@ public final class ClientServices implements StatsSource {
             case MESSAGES -> broker.receive(peer, request);
             case CLIENTS -> directory.fromPeer(request);
             case TRACK -> {
-                keys(request)
-                        .forEach(key -> trackedKeys.track(connection, request.database(), key));
+                if (request.has(Option.READ_KEYS)) { trackedKeys.trackAfterRead(connection, request.database(), ReadKeys.decode(request.requiredValue())); }
+else { keys(request).forEach(key -> trackedKeys.track(connection, request.database(), key)); }
                 yield Reply.ok();
             }
             default -> {
@@ -208,8 +208,7 @@ public final class ClientServices implements StatsSource {
         };
     }
 
-    private List<byte[]> keys(Request track) {
-        expiries.expirePromptly();
+    private static List<byte[]> keys(Request track) {
         return RespValue.parse(track.requiredValue()).elements().stream()
                 .map(RespValue::bytes)
                 .toList();

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.clients;
 
+import java.util.function.BiFunction;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
@@ -28,10 +29,16 @@ public final class TrackedKeys {
 
     private static final int ENTRY_BYTES = 256;
 
-    private record Readers(int database, Set<Long> connections) {}
+    /** Beyond this, keys are invalidated unseen, because reading them would stall the event loop. */
+private static final int LOOKUPS_MAX = 256;
+
+@FunctionalInterface
+interface RowSource { @Nullable Row newest(int slot, Key key); }
+
+private record Readers(int database, Set<Long> connections) {}
 
     private final Network network;
-    private final RoleTable roles;
+    private final RoleTable roles; private final RowSource rows; private final Runnable onTracked;
     private final Reservation memory;
     private final Consumer<Push> invalidateLocal;
     private final Set<PrimaryRole> usedRoles = new LinkedHashSet<>();
@@ -39,11 +46,11 @@ public final class TrackedKeys {
     private Map<Key, Readers> byKey = new LinkedHashMap<>();
 
     /** @param invalidateLocal takes the pushes for this node's own clients */
-    public TrackedKeys(
+    TrackedKeys(
             Network network,
-            RoleTable roles,
+            RoleTable roles, RowSource rows,
             MemoryAccount account,
-            Consumer<Push> invalidateLocal) {
+            Consumer<Push> invalidateLocal, Runnable onTracked) { this.rows = rows; this.onTracked = onTracked;
         this.network = network;
         this.roles = roles;
         this.memory = account.reservation(Purpose.TRACKED_KEYS);
@@ -57,7 +64,7 @@ public final class TrackedKeys {
             send(connection, invalidation(database, name));
             return;
         }
-        usedRoles.add(role);
+        onTracked.run(); usedRoles.add(role);
         connections.add(connection);
         byKey.computeIfAbsent(new Key(slot, name), any -> {
                     memory.add(ENTRY_BYTES + name.length);
@@ -68,7 +75,21 @@ public final class TrackedKeys {
         shrink(DROPS_PER_KEY);
     }
 
-    /** Invalidates up to this many of the oldest keys, while the memory budget needs their memory. */
+    /** Tracks keys that have been read already, or invalidates them if they may have changed since. */
+void trackAfterRead(long connection, int database, List<ReadKeys.Read> reads) {
+int lookups = 0;
+for (ReadKeys.Read read : reads) {
+int slot = Slots.of(database, read.key());
+PrimaryRole role = roles.of(slot);
+boolean isCurrent = role != null && role.term() == read.position().term();
+if (role != null && isCurrent && role.lastSequence() != read.position().sequence()) {
+isCurrent = ++lookups <= LOOKUPS_MAX && WatchPosition.isUnchanged(role.slot().watermarks().purged(), rows.newest(slot, new Key(slot, read.key())), read.position());
+}
+if (isCurrent) { track(connection, database, read.key()); } else { send(connection, invalidation(database, read.key())); }
+}
+}
+
+/** Invalidates up to this many of the oldest keys, while the memory budget needs their memory. */
     void shrink(int keysMax) {
         for (int i = 0; i < keysMax && memory.mustShrink(); i++) {
             keyChanged(byKey.keySet().iterator().next());

@@ -55,7 +55,7 @@ return request.verb() == Verb.EVAL ? prepareScript(request, format)
 }
 
 private Request prepareScript(Request eval, int format) {
-if (format < Formats.REPLY_CACHE) { return eval; }
+if (format < Formats.REPLY_CACHE) { return eval.toBuilder().without(Option.READ_KEYS).build(); }
 ScriptCall call = ScriptCall.of(eval);
 if (call.digest() || call.script().length < SOURCE_BYTES_MIN || byDigest.size() == SCRIPTS_MAX) { return eval; }
 String digest = call.source().digest(Script::digest);

@@ -182,7 +182,13 @@ public final class Scripts {
      * Returns the script's reply. It is an error reply only if nothing may be written. Throws {@link StoppedException}
      * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
      */
-    public Reply run(Request request, KeyStore store, ScriptBudget budget) {
+    public Reply run(Request request, OperationStore store, ScriptBudget budget) {
+if (!request.has(Option.READ_KEYS)) { return run(request, store, budget, null); }
+ReadKeys read = new ReadKeys(store);
+return read.addTo(run(request, store, budget, read::add));
+}
+
+private Reply run(Request request, KeyStore store, ScriptBudget budget, @Nullable Consumer<byte[]> onRead) {
         ScriptCall call = ScriptCall.of(request);
         if (call.digest()) {
             return NO_SCRIPT;
@@ -194,7 +200,7 @@ public final class Scripts {
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             CommandBridge bridge = new CommandBridge(
-                    new ScriptExecutor(RedisCommands.TABLE, executor, store, readOnly, user),
+                    new ScriptExecutor(RedisCommands.TABLE, executor, store, readOnly, user, onRead),
                     budget);
             byte[] reply = engine().withMemory(
                             budget::mayHold,

@@ -125,7 +125,10 @@ return;
         return newRows(SlotLogPosition.of(role), clock.millis(now));
     }
 
-    private OperationRows newRows(SlotLogPosition position, long nowMs) {
+    /** Returns the newest row of a key, which may be a tombstone. */
+public @Nullable Row newestRow(int slot, Key key) { return rows.find(slot, key); }
+
+private OperationRows newRows(SlotLogPosition position, long nowMs) {
         return new OperationRows(
                 key -> rows.find(position.slot(), key),
                 position,
