@@ -60,10 +60,10 @@ public enum Option {
     READ_ONLY(OptionKind.FLAG),
     /** The permissions of a script, as ACL rules for keys and commands; unrestricted by default. */
     RIGHTS(OptionKind.TEXT),
-/** Between nodes: the digest of a script whose source the connection has sent before. */
-PINNED(OptionKind.TEXT),
-/** For tracking: a script reports the keys that it has read; {@code TRACK} names keys that have been read already. */
-READ_KEYS(OptionKind.FLAG),
+    /** Between nodes: the digest of a script whose source the connection has sent before. */
+    PINNED(OptionKind.TEXT),
+    /** For tracking: a script reports the keys that it has read; {@code TRACK} names keys that have been read already. */
+    READ_KEYS(OptionKind.FLAG),
     /** The version of the user list that the sender enforces. */
     USERS(OptionKind.NUMBER),
     /** The version of RESP in which the reply of a script or a Redis command is written. */

@@ -73,7 +73,8 @@ final class OptionSet {
             DATA_ID,
             EPOCH,
             MODE);
-    static final OptionSet KEY_LOCATION = of(DB); static final OptionSet TRACK = of(DB, Option.READ_KEYS);
+    static final OptionSet KEY_LOCATION = of(DB);
+    static final OptionSet TRACK = of(DB, Option.READ_KEYS);
     static final OptionSet VIEW = of(IF_NEWER);
     static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT);
     static final OptionSet GET = READ.and(Option.LAST_COMMIT);
@@ -98,7 +99,9 @@ final class OptionSet {
             Option.STORE_ID,
             Option.READ_ONLY,
             Option.RESP,
-            Option.RIGHTS, Option.PINNED, Option.READ_KEYS,
+            Option.RIGHTS,
+            Option.PINNED,
+            Option.READ_KEYS,
             REQUEST_ID,
             SETTLED);
     static final OptionSet CALL = READ.and(
@@ -107,7 +110,8 @@ final class OptionSet {
             Option.STORE_ID,
             Option.LAST_COMMIT,
             Option.WAITER,
-            Option.TICKET, Option.SINCE,
+            Option.TICKET,
+            Option.SINCE,
             Option.RESP,
             Option.CURSOR,
             REQUEST_ID,

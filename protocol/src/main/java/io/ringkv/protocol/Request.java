@@ -26,7 +26,7 @@ public final class Request implements Inbound {
     private final byte @Nullable [] value;
     private final List<Request> parts;
     private final @Nullable Invocation invocation;
-private final @Nullable ParsedValue parsed;
+    private final @Nullable ParsedValue parsed;
 
     private Request(
             @Nullable String tag,
@@ -35,8 +35,9 @@ private final @Nullable ParsedValue parsed;
             byte[][] arguments,
             byte @Nullable [] value,
             List<Request> parts,
-            @Nullable Invocation invocation, @Nullable ParsedValue parsed) {
-this.parsed = parsed;
+            @Nullable Invocation invocation,
+            @Nullable ParsedValue parsed) {
+        this.parsed = parsed;
         this.tag = tag;
         this.verb = verb;
         this.options = options;
@@ -54,7 +55,8 @@ this.parsed = parsed;
     /** Returns a request for one key, without options. */
     public static Request of(Verb verb, byte[] key, byte @Nullable [] value) {
         requireShape(verb, 1, value != null);
-        return new Request(null, verb, Options.NONE, new byte[][] {key}, value, List.of(), null, null);
+        return new Request(
+                null, verb, Options.NONE, new byte[][] {key}, value, List.of(), null, null);
     }
 
     /** Returns a {@link Verb#CALL} request without options. */
@@ -112,12 +114,17 @@ this.parsed = parsed;
         return verb.shape().keyed()
                 ? arguments.length > 0
                 : !parts.isEmpty() && routingPart().hasKey();
-}
+    }
 
-/** Skips commands such as {@code PUBLISH}, which run wherever the rest of their batch does. */
-private Request routingPart() {
-for (int i = 0; i < parts.size(); i++) { Request part = parts.get(i); if (part.invocation == null || part.hasKey()) { return part; } }
-return parts.get(0);
+    /** Skips commands such as {@code PUBLISH}, which run wherever the rest of their batch does. */
+    private Request routingPart() {
+        for (int i = 0; i < parts.size(); i++) {
+            Request part = parts.get(i);
+            if (part.invocation == null || part.hasKey()) {
+                return part;
+            }
+        }
+        return parts.get(0);
     }
 
     /** Returns the key: the first argument of a verb with a key. That of a batch is its first key. */
@@ -167,14 +174,22 @@ return parts.get(0);
     }
 
     /** Returns the value, whether it came as the rest of the line or as a block; null if there was none. */
-    public byte @Nullable [] value() { return parsed == null ? value : parsed.encode(); }
+    public byte @Nullable [] value() {
+        return parsed == null ? value : parsed.encode();
+    }
 
-/** Returns null unless the value was given in parsed form. */
-public @Nullable ParsedValue parsedValue() { return parsed; }
+    /** Returns null unless the value was given in parsed form. */
+    public @Nullable ParsedValue parsedValue() {
+        return parsed;
+    }
 
     /** Returns the value of a message that must have one. */
-    public byte[] requiredValue() { byte[] bytes = value(); if (bytes == null) {
-            throw new IllegalArgumentException(verb + " is missing its block"); } return bytes;
+    public byte[] requiredValue() {
+        byte[] bytes = value();
+        if (bytes == null) {
+            throw new IllegalArgumentException(verb + " is missing its block");
+        }
+        return bytes;
     }
 
     /** Returns the requests of a batch; empty for any other request. */
@@ -183,15 +198,19 @@ public @Nullable ParsedValue parsedValue() { return parsed; }
     }
 
     /** Whether this is an {@code EVAL}, or a batch with one. */
-public boolean hasScript() {
-for (int i = 0; i < parts.size(); i++) { if (parts.get(i).verb == Verb.EVAL) { return true; } }
-return verb == Verb.EVAL;
-}
+    public boolean hasScript() {
+        for (int i = 0; i < parts.size(); i++) {
+            if (parts.get(i).verb == Verb.EVAL) {
+                return true;
+            }
+        }
+        return verb == Verb.EVAL;
+    }
 
-/** Returns the size of the value, or the total size of all values of a batch. */
+    /** Returns the size of the value, or the total size of all values of a batch. */
     public long valueBytes() {
         long bytes = invocation != null ? invocation.size() : value == null ? 0 : value.length;
-bytes += parsed == null ? 0 : parsed.size();
+        bytes += parsed == null ? 0 : parsed.size();
         for (int i = 0; i < parts.size(); i++) {
             bytes += parts.get(i).valueBytes();
         }
@@ -256,7 +275,9 @@ bytes += parsed == null ? 0 : parsed.size();
                 options,
                 arguments,
                 value,
-                parts, invocation, parsed);
+                parts,
+                invocation,
+                parsed);
     }
 
     /** Returns this request, which has no options, with the options of another request; the verb must accept them. */
@@ -271,7 +292,8 @@ bytes += parsed == null ? 0 : parsed.size();
         builder.options = options;
         builder.arguments = arguments.clone();
         builder.count = arguments.length;
-        builder.value = value; builder.parsed = parsed;
+        builder.value = value;
+        builder.parsed = parsed;
         builder.parts = parts;
         builder.invocation = invocation;
         return builder;
@@ -309,7 +331,8 @@ bytes += parsed == null ? 0 : parsed.size();
                     .append(verb.secret() || verb == Verb.CALL && i > 0 ? "***" : argument(i));
         }
         parts.forEach(part -> text.append(" (").append(part).append(')'));
-        return text.append(value == null && parsed == null ? "" : " [" + valueBytes() + " bytes]").toString();
+        return text.append(value == null && parsed == null ? "" : " [" + valueBytes() + " bytes]")
+                .toString();
     }
 
     /**
@@ -325,7 +348,7 @@ bytes += parsed == null ? 0 : parsed.size();
         private byte @Nullable [] value;
         private List<Request> parts = List.of();
         private @Nullable Invocation invocation;
-private @Nullable ParsedValue parsed;
+        private @Nullable ParsedValue parsed;
 
         private Builder(Verb verb) {
             this.verb = verb;
@@ -376,9 +399,16 @@ private @Nullable ParsedValue parsed;
         }
 
         public Builder value(byte @Nullable [] newValue) {
-            value = newValue; parsed = null; return this; }
+            value = newValue;
+            parsed = null;
+            return this;
+        }
 
-public Builder parsedValue(ParsedValue newValue) { value = null; parsed = newValue; return this; }
+        public Builder parsedValue(ParsedValue newValue) {
+            value = null;
+            parsed = newValue;
+            return this;
+        }
 
         /** Sets the requests of a batch. */
         public Builder parts(List<Request> newParts) {

@@ -60,11 +60,16 @@ public final class CallRequests {
         }
         List<Request> parts = new ArrayList<>();
         for (Request part : request.parts()) {
-            parts.add(part.verb() == Verb.CALL && part.invocation() == null ? resolve(part, words(part), limits, true) : part);
+            parts.add(
+                    part.verb() == Verb.CALL && part.invocation() == null
+                            ? resolve(part, words(part), limits, true)
+                            : part);
         }
         Request batch = request.toBuilder().parts(parts).build();
-        if (!batch.hasKey()) { throw new RespException("ERR a BATCH needs a command on keys"); }
-if (batch.keys().size() > 2 * Limits.OPERATION_KEYS_MAX) {
+        if (!batch.hasKey()) {
+            throw new RespException("ERR a BATCH needs a command on keys");
+        }
+        if (batch.keys().size() > 2 * Limits.OPERATION_KEYS_MAX) {
             throw new RespException("ERR the commands of one operation may name at most "
                     + 2 * Limits.OPERATION_KEYS_MAX + " keys; nothing was applied. Split it");
         }
@@ -73,13 +78,17 @@ if (batch.keys().size() > 2 * Limits.OPERATION_KEYS_MAX) {
 
     static Request resolve(Request call, List<byte[]> words, Limits limits) throws RespException {
         return resolve(call, words, limits, false);
-}
+    }
 
-private static Request resolve(Request call, List<byte[]> words, Limits limits, boolean inBatch) throws RespException {
-Args parsed = RedisCommands.TABLE.parse(words);
-Args args = parsed.command().isData() ? parsed : inBatch ? parsed.asKeylessPart() : null;
-if (args == null) { throw new RespException("ERR " + parsed.command() + " is not a command on keys, so it cannot be part of a BATCH"); }
-requireValueLengths(words, limits);
+    private static Request resolve(Request call, List<byte[]> words, Limits limits, boolean inBatch)
+            throws RespException {
+        Args parsed = RedisCommands.TABLE.parse(words);
+        Args args = parsed.command().isData() ? parsed : inBatch ? parsed.asKeylessPart() : null;
+        if (args == null) {
+            throw new RespException("ERR " + parsed.command()
+                    + " is not a command on keys, so it cannot be part of a BATCH");
+        }
+        requireValueLengths(words, limits);
         args.validateKeys(limits);
         args.requireWithinOperationLimits(limits);
         return call.resolved(args);

@@ -46,16 +46,21 @@ public final class OrderingBarrier {
         return switch (request.verb()) {
             case CALL -> request.writes() && !request.hasKey();
             case BATCH -> hasKeylessPart(request);
-case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG -> true;
+            case SCAN, COUNT, DELETE_ALL, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG -> true;
             default -> false;
         };
     }
 
     private static boolean hasKeylessPart(Request batch) {
-for (Request part : batch.parts()) { if (part.invocation() != null && !part.hasKey()) { return true; } }
-return false; }
+        for (Request part : batch.parts()) {
+            if (part.invocation() != null && !part.hasKey()) {
+                return true;
+            }
+        }
+        return false;
+    }
 
-public boolean hasWaitingRequest() {
+    public boolean hasWaitingRequest() {
         return waiting != null;
     }
 

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Authorizes requests of the text protocol. A verb needs the permissions of the Redis command that does the same. */
@@ -182,8 +181,7 @@ public final class VerbPermissions {
 
     private static String scriptCommand(Request request) {
         try {
-            ScriptCall call =
-                    ScriptCall.of(request);
+            ScriptCall call = ScriptCall.of(request);
             // A call that brings its own library runs arbitrary code.
             return call.function() != null && call.script().length == 0
                     ? "fcall"

@@ -11,11 +11,12 @@ import io.ringkv.redis.tree.PageId;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -109,14 +110,22 @@ final class MapKeyStore implements KeyStore {
         return rows.get(ByteBuffer.wrap(key));
     }
 
-@Override
-public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
-for (byte[] key : rows.keySet().stream().map(ByteBuffer::array).sorted(Arrays::compareUnsigned).toList()) {
-if (Arrays.compareUnsigned(key, from) >= 0 && !action.test(key)) { return; } }
-}
+    @Override
+    public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
+        for (byte[] key : rows.keySet().stream()
+                .map(ByteBuffer::array)
+                .sorted(Arrays::compareUnsigned)
+                .toList()) {
+            if (Arrays.compareUnsigned(key, from) >= 0 && !action.test(key)) {
+                return;
+            }
+        }
+    }
 
-@Override
-public long cursorOf(byte[] key) { return Integer.toUnsignedLong(Arrays.hashCode(key)) << 1 | 1; }
+    @Override
+    public long cursorOf(byte[] key) {
+        return Integer.toUnsignedLong(Arrays.hashCode(key)) << 1 | 1;
+    }
 
     @Override
     public void put(byte[] key, StoredValue value, long expiryMs) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
@@ -17,6 +18,8 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.CommandMonitor;
+import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.session.Session;
 
 import org.junit.jupiter.api.Test;
@@ -235,7 +238,7 @@ class RespCodecTest {
 
     @Test
     void keyspaceWideCommandsAreSentAfterTheirTransactionIsApplied() {
-        assertThat(send("MULTI", "SCRIPT LOAD 'return 1'", "SET a 1", "DBSIZE", "EXEC"))
+        assertThat(send("MULTI", "SCRIPT LOAD 'return 1'", "EVALSHA f00 1 a", "DBSIZE", "EXEC"))
                 .containsExactly("SCRIPT ", "BATCH a");
         assertThat(codec.isPaused()).isTrue();
         Reply written = Reply.ok().withItem(new Item(resp("+OK\r\n").line()));
@@ -431,18 +434,25 @@ class RespCodecTest {
                 .endsWith("ask for less in one transaction\r\n");
     }
 
-@Test
-void a_transaction_publishes_after_its_batch_if_the_cluster_is_not_upgraded() {
-codec = new RespCodec(new ClientState(7, "", "", false, new CommandMonitor(() -> 0), new LastCommits(), () -> 0), Login.ofServer(), Limits.DEFAULT, size -> true, () -> 0);
-Function<Request, Reply> format3 = request -> Formats.neededBy(request) > 3 ? Reply.error(ErrorCode.STARTING, "not upgraded")
- : request.verb() == Verb.BATCH ? Reply.ok().withItem(new Item(resp(":1\r\n").line())) : resp(":2\r\n");
+    @Test
+    void a_transaction_publishes_after_its_batch_if_the_cluster_is_not_upgraded() {
+        codec = new RespCodec(
+                new ClientState(
+                        7, "", "", false, new CommandMonitor(() -> 0), new LastCommits(), () -> 0),
+                Login.ofServer(),
+                Limits.DEFAULT,
+                size -> true,
+                () -> 0);
+        Function<Request, Reply> format3 = request -> Formats.neededBy(request) > 3
+                ? Reply.error(ErrorCode.STARTING, "not upgraded")
+                : request.verb() == Verb.BATCH
+                        ? Reply.ok().withItem(new Item(resp(":1\r\n").line()))
+                        : resp(":2\r\n");
 
-assertThat(send("MULTI", "PUBLISH c m", "INCR a", "EXEC", "GET a")).containsExactly("BATCH a");
-replies(format3);
-assertThat(send()).containsExactly("BATCH a");
-replies(format3);
-assertThat(send()).containsExactly("CALL ");
-assertThat(replies(format3)).isEqualTo("*2\r\n:2\r\n:1\r\n");
-assertThat(send()).containsExactly("GET a");
-}
+        assertThat(send("MULTI", "PUBLISH c m", "INCR a", "EXEC")).containsExactly("BATCH a"); replies(format3); assertThat(codec.isPaused()).isTrue();
+        assertThat(send()).containsExactly("BATCH a");
+        replies(format3);
+        assertThat(send()).containsExactly("CALL ");
+        assertThat(replies(format3)).isEqualTo("*2\r\n:2\r\n:1\r\n"); assertThat(codec.isPaused()).isFalse();
+    }
 }

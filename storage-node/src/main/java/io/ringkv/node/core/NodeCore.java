@@ -103,7 +103,8 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.peers.disconnected(now, connection);
             boolean wasPeer = parts.handshakes.inboundPeer(connection) != null;
             parts.handshakes.disconnected(connection);
-            if (wasPeer) { parts.requests.scripts.pinned().release(connection);
+            if (wasPeer) {
+                parts.requests.scripts.pinned().release(connection);
                 parts.clients.inboundPeersChanged();
             } else {
                 parts.clients.clientDisconnected(connection);

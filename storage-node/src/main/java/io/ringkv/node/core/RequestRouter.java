@@ -1,7 +1,7 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.cluster.PeerScripts;
 import io.ringkv.node.core.clients.ClientServices;
+import io.ringkv.node.core.cluster.PeerScripts;
 import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.write.ScriptKill;
@@ -39,8 +39,14 @@ final class RequestRouter {
                 parts.peerRequests.request(now, connection, sequence, request);
             case SCRIPT -> {
                 if (ScriptKill.isKillRequest(request)) {
-                    parts.scriptKill.request(now, connection, sequence, request); } else if (PeerScripts.isPinRequest(request) && parts.handshakes.inboundPeer(connection) != null) {
-parts.network.sendReply(connection, sequence, parts.requests.scripts.pinned().request(connection, request)); } else {
+                    parts.scriptKill.request(now, connection, sequence, request);
+                } else if (PeerScripts.isPinRequest(request)
+                        && parts.handshakes.inboundPeer(connection) != null) {
+                    parts.network.sendReply(
+                            connection,
+                            sequence,
+                            parts.requests.scripts.pinned().request(connection, request));
+                } else {
                     parts.requests.scripts.request(
                             request, reply -> parts.network.sendReply(connection, sequence, reply));
                 }

@@ -24,6 +24,7 @@ import io.ringkv.simulation.cluster.Replicas;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.history.Operation;
 import io.ringkv.simulation.messaging.MessagingClients;
+import io.ringkv.simulation.messaging.SimEventOrder;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.settings.WorkloadSettings;
 import io.ringkv.simulation.world.SimHost;
@@ -122,7 +123,7 @@ final class Workload {
                 evicts || !settings.usesCollections() ? null : collectionClient(network, cluster);
         messaging = evicts || !settings.usesMessages()
                 ? null
-                : new MessagingClients(world, network, cluster);
+                : new MessagingClients(world, network, cluster, settings.checksEventOrder());
         transactions = evicts || !settings.usesTransactions()
                 ? null
                 : new TransactionClients(world, settings, network, cluster);
@@ -222,7 +223,7 @@ final class Workload {
             transactions.runUntil(end);
         }
         if (pipelines != null) {
-            scanner.expectMoreKeys(pipelines::keysMax);
+            scanner.expectMoreKeys(() -> pipelines.keysMax() + SimEventOrder.KEYS_MAX);
             pipelines.runUntil(end);
         }
         backup.backUpUntil(end);

@@ -1,6 +1,7 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
@@ -26,11 +27,15 @@ public final class Args implements Invocation {
     private final Command command;
     private final List<byte[]> words;
     private final List<byte[]> keys;
-    private final long size; private final int format;
+    private final long size;
+    private final int format;
 
-    public Args(Command command, List<byte[]> words) { this(command, words, command.format()); }
+    public Args(Command command, List<byte[]> words) {
+        this(command, words, command.format());
+    }
 
-private Args(Command command, List<byte[]> words, int format) { this.format = format;
+    private Args(Command command, List<byte[]> words, int format) {
+        this.format = format;
         this.command = command;
         this.words = words;
         this.keys = command.keysIn(words);
@@ -50,9 +55,13 @@ private Args(Command command, List<byte[]> words, int format) { this.format = fo
     }
 
     /** Returns a command without keys as a part of a batch, which needs a newer format; null if it cannot be one. */
-public @Nullable Args asKeylessPart() { return KeylessCommands.includes(command) ? new Args(command, words, Formats.REPLY_CACHE) : null; }
+    public @Nullable Args asKeylessPart() {
+        return KeylessCommands.includes(command)
+                ? new Args(command, words, Formats.REPLY_CACHE)
+                : null;
+    }
 
-public Command command() {
+    public Command command() {
         return command;
     }
 

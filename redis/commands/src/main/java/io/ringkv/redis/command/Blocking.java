@@ -41,9 +41,11 @@ public interface Blocking {
     Args forKey(Args args, int index);
 
     /** Returns the command for all keys, given its {@linkplain #resolve resolved} forms {@linkplain #forKey for each}. */
-default Args forAllKeys(Args args, List<Args> resolved) { return args; }
+    default Args forAllKeys(Args args, List<Args> resolved) {
+        return args;
+    }
 
-/** Returns the command without arguments whose meaning would change during the wait. */
+    /** Returns the command without arguments whose meaning would change during the wait. */
     default Args resolve(Args args, Keyspace keys) throws RespException {
         return args;
     }

@@ -23,7 +23,8 @@ public final class CommandExecutor {
     /** Below half a region of the garbage collector, so that a chunk is an ordinary object. */
     private static final int CHUNK_BYTES = 448 << 10;
 
-    private final RespWriter writer = new RespWriter(); private final ScanCursors cursors = new ScanCursors();
+    private final RespWriter writer = new RespWriter();
+    private final ScanCursors cursors = new ScanCursors();
     private final Limits limits;
     private ByteBuf buffer = Unpooled.buffer();
 
@@ -47,7 +48,10 @@ public final class CommandExecutor {
         return execute(args, false, store, resp3);
     }
 
-    byte[] execute(Args args, boolean inScript, KeyStore store, boolean resp3) { boolean unused = run(args, KeylessCommands.handlerOf(args.command(), cursors, inScript),
+    byte[] execute(Args args, boolean inScript, KeyStore store, boolean resp3) {
+        boolean unused = run(
+                args,
+                KeylessCommands.handlerOf(args.command(), cursors, inScript),
                 new Keyspace(store, args.command().event(), null),
                 resp3,
                 limits.operationBytesMax());

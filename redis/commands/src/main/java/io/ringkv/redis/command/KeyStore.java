@@ -10,6 +10,7 @@ import io.ringkv.redis.wire.RespException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -48,30 +49,39 @@ public interface KeyStore extends PageStore {
     Row find(byte[] key);
 
     /**
- * Passes on the keys of the database that have the prefix, each once and in unsigned byte order, until the action
- * returns false. They include the operation's own writes, and maybe keys that no longer exist. The action may read keys.
- *
- * @param from the lowest key to pass on; not below the prefix
- */
-default void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) throws RespException { throw cannotList(); }
+     * Passes on the keys of the database that have the prefix, each once and in unsigned byte order, until the action
+     * returns false. They include the operation's own writes, and maybe keys that no longer exist. The action may read keys.
+     *
+     * @param from the lowest key to pass on; not below the prefix
+     */
+    default void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action)
+            throws RespException {
+        throw cannotList();
+    }
 
-/** Passes on all possible keys with the prefix. */
-default void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) throws RespException {
-forEachPossibleKey(prefix, prefix, key -> { action.accept(key); return true; });
-}
+    /** Passes on all possible keys with the prefix. */
+    default void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) throws RespException {
+        forEachPossibleKey(prefix, prefix, key -> {
+            action.accept(key);
+            return true;
+        });
+    }
 
-/** Returns the number of keys in the database, after the operation's own writes. An expired key counts until it is deleted. */
-default long keyCount() throws RespException { throw cannotList(); }
+    /** Returns the number of keys in the database, after the operation's own writes. An expired key counts until it is deleted. */
+    default long keyCount() throws RespException {
+        throw cannotList();
+    }
 
-/** Returns the error of a store that cannot see all keys of its database. */
-static RespException cannotList() {
-return new RespException("ERR a script that lists or counts the keys of several slots needs the main port, and a cluster whose members are all upgraded");
-}
+    /** Returns the error of a store that cannot see all keys of its database. */
+    static RespException cannotList() {
+        return new RespException(
+                "ERR a script that lists or counts the keys of several slots needs the main port, and a cluster whose members are all upgraded");
+    }
 
-/** Returns the cursor with which {@code SCAN} continues after this key: a positive, odd hash. */
-long cursorOf(byte[] key);
+    /** Returns the cursor with which {@code SCAN} continues after this key: a positive, odd hash. */
+    long cursorOf(byte[] key);
 
-/**
+    /**
      * Replaces the key's value, and frees the pages of the old one. An expiry time in the past deletes the key.
      */
     void put(byte[] key, StoredValue value, long expiryMs);

@@ -8,116 +8,140 @@ import io.ringkv.redis.wire.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.zip.CRC32C;
+import java.util.Objects;
 
 /** The commands without keys, as they run inside a transaction or a script. */
 final class KeylessCommands {
-private static final int COUNT_MIN = 100;
+    private static final int COUNT_MIN = 100;
 
-/** Scripts often loop over all pages, so theirs are long. */
-private static final int SCRIPT_COUNT_MIN = 1_000;
+    /** Scripts often loop over all pages, so theirs are long. */
+    private static final int SCRIPT_COUNT_MIN = 1_000;
 
-/** Lua's {@code unpack} takes fewer than 8,000 values. */
-private static final int COUNT_MAX = 4_000;
+    /** Lua's {@code unpack} takes fewer than 8,000 values. */
+    private static final int COUNT_MAX = 4_000;
 
-private static final int SAMPLE_KEYS = 100;
-private static final int BYTES_PER_KEY = 48;
-private static final int PATTERN_BYTES_MAX = 4_096;
-private static final byte[] FIRST = {};
+    private static final int SAMPLE_KEYS = 100;
+    private static final int BYTES_PER_KEY = 48;
+    private static final int PATTERN_BYTES_MAX = 4_096;
+    private static final byte[] FIRST = {};
 
-private KeylessCommands() {}
+    private KeylessCommands() {}
 
-/** Whether the command can be part of an operation although it has no keys. */
-static boolean includes(Command command) {
-return switch (command.name()) {
-case "publish", "spublish", "keys", "scan", "dbsize", "randomkey" -> true;
-default -> false;
-};
-}
+    /** Whether the command can be part of an operation although it has no keys. */
+    static boolean includes(Command command) {
+        return switch (command.name()) {
+            case "publish", "spublish", "keys", "scan", "dbsize", "randomkey" -> true;
+            default -> false;
+        };
+    }
 
-/** Returns the function with which an operation runs any command. */
-static @Nullable Handler handlerOf(Command command, ScanCursors cursors, boolean inScript) {
-if (command.isData() || !includes(command)) { return command.handler(); }
-return (Handler.Data) (args, keys, out) -> {
-switch (command.name()) {
-case "keys" -> keys(args, keys, out);
-case "scan" -> scan(KeyScan.parse(args), keys, out, cursors, inScript);
-case "dbsize" -> out.integer(keys.store().keyCount());
-case "randomkey" -> out.bulkOrNil(randomKey(keys));
-default -> out.integer(keys.publish(args.message()));
-}
-};
-}
+    /** Returns the function with which an operation runs any command. */
+    static @Nullable Handler handlerOf(Command command, ScanCursors cursors, boolean inScript) {
+        if (command.isData() || !includes(command)) {
+            return command.handler();
+        }
+        return (Handler.Data) (args, keys, out) -> {
+            switch (command.name()) {
+                case "keys" -> keys(args, keys, out);
+                case "scan" -> scan(KeyScan.parse(args), keys, out, cursors, inScript);
+                case "dbsize" -> out.integer(keys.store().keyCount());
+                case "randomkey" -> out.bulkOrNil(randomKey(keys));
+                default -> out.integer(keys.publish(args.message()));
+            }
+        };
+    }
 
-private static void keys(Args args, Keyspace keys, RespWriter out) throws RespException {
-Glob glob = glob(args.bytes(1));
-List<byte[]> found = new ArrayList<>();
-keys.store().forEachPossibleKey(glob.prefix(), key -> {
-if (matches(glob, key, keys)) { keys.reserve(key.length + BYTES_PER_KEY); found.add(key); }
-});
-writeExisting(found, null, keys, out);
-}
+    private static void keys(Args args, Keyspace keys, RespWriter out) throws RespException {
+        Glob glob = glob(args.bytes(1));
+        List<byte[]> found = new ArrayList<>();
+        keys.store().forEachPossibleKey(glob.prefix(), key -> {
+            if (matches(glob, key, keys)) {
+                keys.reserve(key.length + BYTES_PER_KEY);
+                found.add(key);
+            }
+        });
+        writeExisting(found, null, keys, out);
+    }
 
-private static void scan(KeyScan scan, Keyspace keys, RespWriter out, ScanCursors cursors, boolean inScript) throws RespException {
-Glob glob = glob(Objects.requireNonNullElse(scan.pattern(), new byte[] {'*'}));
-int count = (int) Math.min(Math.max(scan.count(), inScript ? SCRIPT_COUNT_MIN : COUNT_MIN), COUNT_MAX);
-byte[] from = cursors.startOf(Long.parseUnsignedLong(scan.cursor()), glob.prefix(), keys.store());
-List<byte[]> page = list(glob.prefix(), from, count + 1, keys);
-out.array(2);
-out.bulk(Long.toString(page.size() > count ? cursors.after(page.get(count - 1), keys.store(), inScript) : 0));
-writeExisting(page.stream().limit(count).filter(key -> matches(glob, key, keys)).toList(), scan.type(), keys, out);
-}
+    private static void scan(
+            KeyScan scan, Keyspace keys, RespWriter out, ScanCursors cursors, boolean inScript)
+            throws RespException {
+        Glob glob = glob(Objects.requireNonNullElse(scan.pattern(), new byte[] {'*'}));
+        int count = (int) Math.min(
+                Math.max(scan.count(), inScript ? SCRIPT_COUNT_MIN : COUNT_MIN), COUNT_MAX);
+        byte[] from =
+                cursors.startOf(Long.parseUnsignedLong(scan.cursor()), glob.prefix(), keys.store());
+        List<byte[]> page = list(glob.prefix(), from, count + 1, keys);
+        out.array(2);
+        out.bulk(Long.toString(
+                page.size() > count
+                        ? cursors.after(page.get(count - 1), keys.store(), inScript)
+                        : 0));
+        writeExisting(
+                page.stream()
+                        .limit(count)
+                        .filter(key -> matches(glob, key, keys))
+                        .toList(),
+                scan.type(),
+                keys,
+                out);
+    }
 
-/** Chooses among the keys that follow a random change of one of the first. That is cheap, but not uniform. */
-private static byte @Nullable [] randomKey(Keyspace keys) throws RespException {
-List<byte[]> sample = list(FIRST, FIRST, SAMPLE_KEYS, keys);
-if (sample.size() == SAMPLE_KEYS) {
-byte[] key = sample.get(keys.random().nextInt(SAMPLE_KEYS));
-byte[] from = Arrays.copyOf(key, 1 + keys.random().nextInt(key.length));
-from[from.length - 1] = key[keys.random().nextInt(key.length)];
-sample.addAll(list(FIRST, from, SAMPLE_KEYS, keys));
-}
-while (!sample.isEmpty()) {
-byte[] key = sample.remove(keys.random().nextInt(sample.size()));
-if (keys.type(key) != null) { return key; }
-}
-// All of them have expired or were deleted.
-keys.store().forEachPossibleKey(FIRST, FIRST, key -> {
-keys.spend(1);
-if (keys.type(key) != null) { sample.add(key); }
-return sample.isEmpty();
-});
-return sample.isEmpty() ? null : sample.get(0);
-}
+    /** Chooses among the keys that follow a random change of one of the first. That is cheap, but not uniform. */
+    private static byte @Nullable [] randomKey(Keyspace keys) throws RespException {
+        List<byte[]> sample = list(FIRST, FIRST, SAMPLE_KEYS, keys);
+        if (sample.size() == SAMPLE_KEYS) {
+            byte[] key = sample.get(keys.random().nextInt(SAMPLE_KEYS));
+            byte[] from = Arrays.copyOf(key, 1 + keys.random().nextInt(key.length));
+            from[from.length - 1] = key[keys.random().nextInt(key.length)];
+            sample.addAll(list(FIRST, from, SAMPLE_KEYS, keys));
+        }
+        while (!sample.isEmpty()) {
+            byte[] key = sample.remove(keys.random().nextInt(sample.size()));
+            if (keys.type(key) != null) {
+                return key;
+            }
+        }
+        // All of them have expired or were deleted.
+        keys.store().forEachPossibleKey(FIRST, FIRST, key -> {
+            keys.spend(1);
+            if (keys.type(key) != null) {
+                sample.add(key);
+            }
+            return sample.isEmpty();
+        });
+        return sample.isEmpty() ? null : sample.get(0);
+    }
 
-private static List<byte[]> list(byte[] prefix, byte[] from, int count, Keyspace keys) throws RespException {
-List<byte[]> found = new ArrayList<>();
-keys.store().forEachPossibleKey(prefix, from, key -> {
-keys.spend(1);
-keys.reserve(key.length + BYTES_PER_KEY);
-found.add(key);
-return found.size() < count;
-});
-return found;
-}
+    private static List<byte[]> list(byte[] prefix, byte[] from, int count, Keyspace keys)
+            throws RespException {
+        List<byte[]> found = new ArrayList<>();
+        keys.store().forEachPossibleKey(prefix, from, key -> {
+            keys.spend(1);
+            keys.reserve(key.length + BYTES_PER_KEY);
+            found.add(key);
+            return found.size() < count;
+        });
+        return found;
+    }
 
-private static Glob glob(byte[] pattern) throws RespException {
-if (pattern.length > PATTERN_BYTES_MAX) { throw new RespException("ERR a pattern has at most " + PATTERN_BYTES_MAX + " bytes"); }
-return new Glob(pattern);
-}
+    private static Glob glob(byte[] pattern) throws RespException {
+        if (pattern.length > PATTERN_BYTES_MAX) {
+            throw new RespException("ERR a pattern has at most " + PATTERN_BYTES_MAX + " bytes");
+        }
+        return new Glob(pattern);
+    }
 
-private static boolean matches(Glob glob, byte[] key, Keyspace keys) {
-long before = glob.steps();
-boolean matches = glob.matches(key);
-keys.spend(1 + glob.steps() - before);
-return matches;
-}
+    private static boolean matches(Glob glob, byte[] key, Keyspace keys) {
+        long before = glob.steps();
+        boolean matches = glob.matches(key);
+        keys.spend(1 + glob.steps() - before);
+        return matches;
+    }
 
-private static void writeExisting(
+    private static void writeExisting(
             List<byte[]> candidates, @Nullable String typeName, Keyspace keys, RespWriter out) {
         List<byte[]> existing = new ArrayList<>();
         for (byte[] key : candidates) {

@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -131,7 +130,9 @@ public final class Keyspace {
         pages().reserve(bytes);
     }
 
-KeyStore store() { return store; }
+    KeyStore store() {
+        return store;
+    }
 
     public boolean exists(byte[] key) {
         return store.find(key) != null;

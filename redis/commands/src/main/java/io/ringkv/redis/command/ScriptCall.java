@@ -1,7 +1,7 @@
 package io.ringkv.redis.command;
 
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.ParsedValue;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.wire.CommandReader;
@@ -18,11 +18,17 @@ import java.util.List;
  * @param digest whether {@code source} is the SHA-1 of the source, as for {@code EVALSHA}
  * @param function the function of {@code FCALL}; {@code source} is then its library, or empty until a node has looked it up
  */
-public record ScriptCall(boolean digest, ScriptSource source, List<byte[]> keys, List<byte[]> arguments, @Nullable String function) implements ParsedValue {
-/** The memory of a key or an argument besides its bytes. */
-private static final int WORD_BYTES = 24;
+public record ScriptCall(
+        boolean digest,
+        ScriptSource source,
+        List<byte[]> keys,
+        List<byte[]> arguments,
+        @Nullable String function)
+        implements ParsedValue {
+    /** The memory of a key or an argument besides its bytes. */
+    private static final int WORD_BYTES = 24;
 
-private static final String FCALL = "fcall ";
+    private static final String FCALL = "fcall ";
     private static final byte[] EVAL = "eval".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] EVALSHA = "evalsha".getBytes(StandardCharsets.US_ASCII);
 
@@ -30,35 +36,44 @@ private static final String FCALL = "fcall ";
         this(digest, new ScriptSource(script), keys, arguments, null);
     }
 
-/**
- * Returns the call of an {@code EVAL} request. That of an admitted request is parsed already.
- *
- * @throws IllegalArgumentException if the block is malformed
- */
-public static ScriptCall of(Request eval) {
-return eval.parsedValue() instanceof ScriptCall call ? call : decode(eval.requiredValue());
-}
+    /**
+     * Returns the call of an {@code EVAL} request. That of an admitted request is parsed already.
+     *
+     * @throws IllegalArgumentException if the block is malformed
+     */
+    public static ScriptCall of(Request eval) {
+        return eval.parsedValue() instanceof ScriptCall call ? call : decode(eval.requiredValue());
+    }
 
-public byte[] script() { return source.bytes(); }
+    public byte[] script() {
+        return source.bytes();
+    }
 
-/** Returns the same call with this source in place of its digest or source. */
-public ScriptCall with(ScriptSource other) { return new ScriptCall(false, other, keys, arguments, function); }
-
-@Override
-public long size() { return script().length + sizeOf(keys) + sizeOf(arguments); }
-
-private static long sizeOf(List<byte[]> words) {
-long bytes = 0;
-for (int i = 0; i < words.size(); i++) { bytes += WORD_BYTES + words.get(i).length; }
-return bytes;
-}
+    /** Returns the same call with this source in place of its digest or source. */
+    public ScriptCall with(ScriptSource other) {
+        return new ScriptCall(false, other, keys, arguments, function);
+    }
 
     @Override
-public byte[] encode() {
+    public long size() {
+        return script().length + sizeOf(keys) + sizeOf(arguments);
+    }
+
+    private static long sizeOf(List<byte[]> words) {
+        long bytes = 0;
+        for (int i = 0; i < words.size(); i++) {
+            bytes += WORD_BYTES + words.get(i).length;
+        }
+        return bytes;
+    }
+
+    @Override
+    public byte[] encode() {
         byte[] name = function != null
                 ? (FCALL + function).getBytes(StandardCharsets.UTF_8)
                 : digest ? EVALSHA : EVAL;
-        List<byte[]> words = new ArrayList<>(List.of(name, script(), WholeNumber.text(keys.size())));
+        List<byte[]> words =
+                new ArrayList<>(List.of(name, script(), WholeNumber.text(keys.size())));
         words.addAll(keys);
         words.addAll(arguments);
         return RespArray.encode(words);

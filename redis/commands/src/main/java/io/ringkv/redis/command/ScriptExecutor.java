@@ -8,6 +8,7 @@ import io.ringkv.redis.wire.RespException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Serves {@code redis.call} for one run of a script: checks that the script may use the command, then executes it like any other.
@@ -20,17 +21,20 @@ public record ScriptExecutor(
         CommandExecutor executor,
         KeyStore keys,
         boolean readOnly,
-        @Nullable User user, @Nullable Consumer<byte[]> onRead) {
+        @Nullable User user,
+        @Nullable Consumer<byte[]> onRead) {
     /** Returns the reply in RESP. */
     public byte[] call(List<byte[]> words, boolean resp3) {
         try {
-            Args args = validate(words); if (onRead != null && args.command().has(Flag.READONLY)) { args.keys().forEach(onRead); }
+            Args args = validate(words);
+            if (onRead != null && args.command().has(Flag.READONLY)) {
+                args.keys().forEach(onRead);
+            }
             return executor.execute(args, true, keys, resp3);
         } catch (RespException e) {
             return executor.error(e.error());
         }
     }
-
 
     private static boolean publishes(Command command) {
         return command.channels() == Declaration.Channels.FIRST;
@@ -52,7 +56,9 @@ public record ScriptExecutor(
         }
         Handler handler = command.handler();
         if (command.has(Flag.NOSCRIPT)
-                || !(handler instanceof Handler.Data || handler instanceof Handler.Local || KeylessCommands.includes(command))) {
+                || !(handler instanceof Handler.Data
+                        || handler instanceof Handler.Local
+                        || KeylessCommands.includes(command))) {
             throw new RespException(
                     command.group() == CommandGroup.GENERIC
                             ? "ERR commands that change the whole keyspace are not allowed from a script"

@@ -1,7 +1,8 @@
 package io.ringkv.redis.command;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
@@ -10,34 +11,48 @@ import java.util.zip.CRC32C;
  * hashes. It is comparable, which keeps a hash map fast despite collisions.
  */
 public final class ScriptSource implements Comparable<ScriptSource> {
-private final byte[] bytes;
-private int hash;
-private @Nullable String digest;
+    private final byte[] bytes;
+    private int hash;
+    private @Nullable String digest;
 
-public ScriptSource(byte[] bytes) { this.bytes = bytes; }
+    public ScriptSource(byte[] bytes) {
+        this.bytes = bytes;
+    }
 
-public byte[] bytes() { return bytes; }
+    public byte[] bytes() {
+        return bytes;
+    }
 
-/** Returns the SHA-1 in hexadecimal, which the script engine's function computes the first time. */
-public String digest(Function<byte[], String> sha1) {
-String known = digest;
-if (known == null) { known = sha1.apply(bytes); digest = known; }
-return known;
-}
+    /** Returns the SHA-1 in hexadecimal, which the script engine's function computes the first time. */
+    public String digest(Function<byte[], String> sha1) {
+        String known = digest;
+        if (known == null) {
+            known = sha1.apply(bytes);
+            digest = known;
+        }
+        return known;
+    }
 
-@Override
-public boolean equals(@Nullable Object other) {
-return other instanceof ScriptSource source && Arrays.equals(bytes, source.bytes);
-}
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ScriptSource source && Arrays.equals(bytes, source.bytes);
+    }
 
-/** A CRC costs a fraction of SHA-1 or {@link Arrays#hashCode}, which matters if each call brings its source. */
-@Override
-public int hashCode() {
-int known = hash;
-if (known == 0) { CRC32C crc = new CRC32C(); crc.update(bytes); known = (int) crc.getValue(); hash = known; }
-return known;
-}
+    /** A CRC costs a fraction of SHA-1 or {@link Arrays#hashCode}, which matters if each call brings its source. */
+    @Override
+    public int hashCode() {
+        int known = hash;
+        if (known == 0) {
+            CRC32C crc = new CRC32C();
+            crc.update(bytes);
+            known = (int) crc.getValue();
+            hash = known;
+        }
+        return known;
+    }
 
-@Override
-public int compareTo(ScriptSource other) { return Arrays.compare(bytes, other.bytes); }
+    @Override
+    public int compareTo(ScriptSource other) {
+        return Arrays.compare(bytes, other.bytes);
+    }
 }

@@ -1,6 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.command.ScriptSource;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.MAY_REPLICATE;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
@@ -16,6 +15,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
@@ -83,7 +83,8 @@ public final class ScriptCommands {
         Request.Builder request = Request.builder(Verb.EVAL)
                 .argument(keys.isEmpty() ? NO_KEY : keys.get(0))
                 .option(Option.RESP, call.client().resp3() ? 3 : 2)
-                .parsedValue(new ScriptCall(bySha1, new ScriptSource(script), keys, arguments, function));
+                .parsedValue(new ScriptCall(
+                        bySha1, new ScriptSource(script), keys, arguments, function));
         call.sendScript(
                 (call.args().writes() ? request : request.option(Option.READ_ONLY)).build(),
                 call.bytes(1));

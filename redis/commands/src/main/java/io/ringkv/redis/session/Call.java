@@ -1,5 +1,6 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Login;
@@ -89,8 +90,13 @@ public final class Call {
      * @param name the script's source or digest, or the name of the function
      */
     public void sendScript(Request eval, byte[] name) throws RespException {
-        Tracking tracking = client().tracking(); boolean isTracked = tracking != null && tracking.coversCommand() && client().isInServer();
-session.scriptRoutes().send(this, isTracked ? eval.toBuilder().option(Option.READ_KEYS).build() : eval, name);
+        Tracking tracking = client().tracking();
+        boolean isTracked = tracking != null && tracking.coversCommand() && client().isInServer();
+        session.scriptRoutes()
+                .send(
+                        this,
+                        isTracked ? eval.toBuilder().option(Option.READ_KEYS).build() : eval,
+                        name);
     }
 
     /** Returns the request with which this node, and not a primary, executes the command. */

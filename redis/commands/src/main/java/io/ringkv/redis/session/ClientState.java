@@ -109,9 +109,11 @@ public final class ClientState {
     }
 
     /** Whether the requests go to a node in this process, which is of the same release. */
-boolean isInServer() { return lastCommits != null; }
+    boolean isInServer() {
+        return lastCommits != null;
+    }
 
-public boolean clusterMode() {
+    public boolean clusterMode() {
         return clusterMode;
     }
 

@@ -1,8 +1,8 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Lined;
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -43,7 +43,12 @@ public final class MessageWriter {
             out.bulk("message");
             out.bulk(INVALIDATION_CHANNEL);
         }
-        if (key.length == 0) { out.nil(); } else { out.array(1); out.bulk(key); }
+        if (key.length == 0) {
+            out.nil();
+        } else {
+            out.array(1);
+            out.bulk(key);
+        }
     }
 
     /** A subscribed RESP2 client expects only arrays. */

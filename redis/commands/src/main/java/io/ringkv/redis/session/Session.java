@@ -234,14 +234,21 @@ public final class Session {
         List<Exec.Part> parts = new ArrayList<>();
         execParts = parts;
         for (Args args : commands) {
-dispatch(args);
-Args keyless = client.isInServer() ? args.asKeylessPart() : null;
-Exec.Part part = parts.get(parts.size() - 1);
-// For a cluster client, KEYS and its like cover only the slots of this node.
-if (keyless != null && part.requests().size() == 1 && (keyless.writes() || !client.clusterMode())) {
-parts.set(parts.size() - 1, new Exec.Part(part.requests(), part.handler(), DataCommands.inClientProtocol(keyless, client)));
-}
-}
+            dispatch(args);
+            Args keyless = client.isInServer() ? args.asKeylessPart() : null;
+            Exec.Part part = parts.get(parts.size() - 1);
+            // For a cluster client, KEYS and its like cover only the slots of this node.
+            if (keyless != null
+                    && part.requests().size() == 1
+                    && (keyless.writes() || !client.clusterMode())) {
+                parts.set(
+                        parts.size() - 1,
+                        new Exec.Part(
+                                part.requests(),
+                                part.handler(),
+                                DataCommands.inClientProtocol(keyless, client)));
+            }
+        }
         execParts = null;
         return parts;
     }

@@ -140,9 +140,11 @@ public final class Tracking {
     }
 
     /** Whether the keys that the current command reads are tracked. */
-boolean coversCommand() { return optIn ? cachingCommands > 0 : !broadcast && cachingCommands == 0; }
+    boolean coversCommand() {
+        return optIn ? cachingCommands > 0 : !broadcast && cachingCommands == 0;
+    }
 
-/** Returns the request that tracks the keys of a read or a script; null if there are none to track. */
+    /** Returns the request that tracks the keys of a read or a script; null if there are none to track. */
     @Nullable
     Request requestFor(Args args) {
         boolean reads = args.command().has(Flag.READONLY)

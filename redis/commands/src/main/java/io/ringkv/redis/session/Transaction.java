@@ -146,7 +146,9 @@ public final class Transaction {
         Session session = call.session();
         Exec exec = new Exec(
                 session.prepareExec(commands),
-                watched, call.client(), session.limits().transactionBytesMax(),
+                watched,
+                call.client(),
+                session.limits().transactionBytesMax(),
                 session::enqueue);
         List<Request> requests = exec.firstRequests();
         if (requests.isEmpty()) {

@@ -74,13 +74,13 @@ final class BlockingRead implements Blocking {
     }
 
     @Override
-public Args forAllKeys(Args args, List<Args> resolved) {
-List<byte[]> words = new ArrayList<>(args.words().subList(0, idIndex(args, 0)));
-resolved.forEach(one -> words.add(one.bytes(idIndex(one, 0))));
-return new Args(args.command(), words);
-}
+    public Args forAllKeys(Args args, List<Args> resolved) {
+        List<byte[]> words = new ArrayList<>(args.words().subList(0, idIndex(args, 0)));
+        resolved.forEach(one -> words.add(one.bytes(idIndex(one, 0))));
+        return new Args(args.command(), words);
+    }
 
-/** Replaces {@code $}, because a later attempt would skip the entries that it is woken for. */
+    /** Replaces {@code $}, because a later attempt would skip the entries that it is woken for. */
     @Override
     public Args resolve(Args args, Keyspace keys) throws RespException {
         List<byte[]> words = new ArrayList<>(args.words());

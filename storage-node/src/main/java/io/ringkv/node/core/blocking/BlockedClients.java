@@ -14,6 +14,7 @@ import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -22,6 +23,7 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,8 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final DataRequests data;
     private final WaitQueues localQueues;
     private final Journal journal;
-    private final OwnRequestIds popIds; private final LastCommits commits = new LastCommits();
+    private final OwnRequestIds popIds;
+    private final LastCommits commits = new LastCommits();
     private final NavigableMap<Long, Waiter> byId = new TreeMap<>();
     private final Map<Long, Waiter> byConnection = new LinkedHashMap<>();
     private final NavigableSet<Waiter> byDeadline =
@@ -100,7 +103,14 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         }
         Waiter waiter;
         try {
-            waiter = new Waiter(nextId, at, connection, sequence, request, memory, views.view().format() >= Formats.REPLY_CACHE ? commits : null);
+            waiter = new Waiter(
+                    nextId,
+                    at,
+                    connection,
+                    sequence,
+                    request,
+                    memory,
+                    views.view().format() >= Formats.REPLY_CACHE ? commits : null);
         } catch (RespException e) {
             network.sendReply(
                     connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
@@ -140,10 +150,12 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     }
 
     /** @param primary null for this node */
-    public void wake(Push push, @Nullable Peer primary) { long id = push.longField("id", 0);
+    public void wake(Push push, @Nullable Peer primary) {
+        long id = push.longField("id", 0);
         Map.Entry<Long, Waiter> first = byId.floorEntry(id);
         if (first != null && id < first.getKey() + first.getValue().parts.size()) {
-            commits.learn(first.getValue().parts.get((int) (id - first.getKey())).slot, push); first.getValue().wake();
+            commits.learn(first.getValue().parts.get((int) (id - first.getKey())).slot, push);
+            first.getValue().wake();
             resume(first.getValue());
         } else if (primary != null) {
             primary.sendOneWay(cancelRequest(id));
@@ -165,7 +177,10 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     @Override
     public void lost(long at, Peer peer) {
         if (config.rules().isEnabled(Rule.K2)) {
-            for (Waiter waiter : byId.values()) { waiter.wake(); resume(waiter); }
+            for (Waiter waiter : byId.values()) {
+                waiter.wake();
+                resume(waiter);
+            }
         }
     }
 

@@ -38,7 +38,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -154,13 +154,15 @@ public final class WaitQueues implements WaiterGate {
                         new Key(attempt.slot(), waited.get(i)), blocking.need(resolved, i), role));
             }
             boolean mayTake = mayTake(now, waiter, wanted, keys);
-if (mayTake && WaiterGate.mayBeTorn(attempt.request(), role)) {
-// The client keeps its reservation while it checks its other keys again.
-requests.reads.add(attempt, role, 0, Reply.conflict());
-return false;
-}
-cancel(waiter.connection, waiter.id);
-if (mayTake) { return true; }
+            if (mayTake && WaiterGate.mayBeTorn(attempt.request(), role)) {
+                // The client keeps its reservation while it checks its other keys again.
+                requests.reads.add(attempt, role, 0, Reply.conflict());
+                return false;
+            }
+            cancel(waiter.connection, waiter.id);
+            if (mayTake) {
+                return true;
+            }
         } catch (RespException | DamagedCollectionException e) {
             // The command itself reports the error.
             cancel(waiter.connection, waiter.id);
@@ -298,11 +300,19 @@ if (mayTake) { return true; }
         }
     }
 
-/** Names the slot's last transaction, which may be the cause, so that the next attempt does not conflict with it. */
-private void wake(Entry entry) {
-Push wake = Push.of(Push.WAKE).with("id", entry.waiter.id).with(Option.LAST_COMMIT.wireName(), entry.queues.get(0).role.lastCommit().toString());
-if (entry.waiter.connection == OperationReplies.LOCAL) { wakeLocal.accept(wake); } else { network.push(entry.waiter.connection, wake); }
-}
+    /** Names the slot's last transaction, which may be the cause, so that the next attempt does not conflict with it. */
+    private void wake(Entry entry) {
+        Push wake = Push.of(Push.WAKE)
+                .with("id", entry.waiter.id)
+                .with(
+                        Option.LAST_COMMIT.wireName(),
+                        entry.queues.get(0).role.lastCommit().toString());
+        if (entry.waiter.connection == OperationReplies.LOCAL) {
+            wakeLocal.accept(wake);
+        } else {
+            network.push(entry.waiter.connection, wake);
+        }
+    }
 
     private void dropWithWake(Predicate<Entry> condition) {
         for (Entry entry : entries.values().stream().filter(condition).toList()) {

@@ -13,10 +13,12 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Blocking;
+import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.wire.CommandReader;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
@@ -27,7 +29,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.LongPredicate;
 
 /**
  * One blocking command on its client's node. It tries its slots one after the other, with at most one attempt in flight
@@ -60,9 +61,9 @@ final class Waiter {
         boolean isQueued;
 
         /** The command as its primary has resolved it, which counts once the round is complete. */
-private @Nullable Args resolved;
+        private @Nullable Args resolved;
 
-private long ticket;
+        private long ticket;
         private boolean skipsQueue;
 
         Part(int slot, Args args, boolean skipsQueue) {
@@ -82,7 +83,8 @@ private long ticket;
     final Request request;
     private final Blocking blocking;
     private final List<byte[]> found = new ArrayList<>(1);
-    private final Reservation memory; private final @Nullable RoundCheck check;
+    private final Reservation memory;
+    private final @Nullable RoundCheck check;
     private long foundBytes;
     private int current;
     private boolean hasSlept;
@@ -95,23 +97,24 @@ private long ticket;
     /** The command that puts back what was taken for a client that is gone. */
     private @Nullable Part undo;
 
-/** The command for all keys, while it is tried as a cross-slot transaction. */
-private @Nullable Part whole;
+    /** The command for all keys, while it is tried as a cross-slot transaction. */
+    private @Nullable Part whole;
 
     private @Nullable Reply cancellation;
     private @Nullable Reply result;
 
     /**
- * @param memory takes what one slot has returned, while the others are tried
- * @param commits null if some primaries cannot check the conditions of attempts yet
- */
+     * @param memory takes what one slot has returned, while the others are tried
+     * @param commits null if some primaries cannot check the conditions of attempts yet
+     */
     Waiter(
             long id,
             long now,
             long connection,
             long sequence,
             Request request,
-            Reservation memory, @Nullable LastCommits commits)
+            Reservation memory,
+            @Nullable LastCommits commits)
             throws RespException {
         this.memory = memory;
         this.id = id;
@@ -128,15 +131,23 @@ private @Nullable Part whole;
         boolean isOnePart = args.isInOneSlot(request.database())
                 || blocking.waitedKeys(args).size() == 1;
         // A transaction cannot wait for all replicas.
-boolean isChecked = commits != null && !isOnePart && !(args.writes() && "all".equalsIgnoreCase(request.option(Option.LEVEL)));
-for (int i = 0; i < (isOnePart ? 1 : args.keys().size()); i++) {
+        boolean isChecked = commits != null
+                && !isOnePart
+                && !(args.writes() && "all".equalsIgnoreCase(request.option(Option.LEVEL)));
+        for (int i = 0; i < (isOnePart ? 1 : args.keys().size()); i++) {
             parts.add(new Part(
                     Slots.of(request.database(), args.keys().get(i)),
                     isOnePart ? args : blocking.forKey(args, i),
-                    !isChecked && blocking.runsFirst(args))); }
-check = isChecked ? new RoundCheck(Objects.requireNonNull(commits), parts.stream().mapToInt(part -> part.slot).toArray(), args.writes() && blocking.readsAllKeys()) : null;
-whole = isChecked && blocking.runsFirst(args) ? new Part(request.slot(), args, true) : null;
-}
+                    !isChecked && blocking.runsFirst(args)));
+        }
+        check = isChecked
+                ? new RoundCheck(
+                        Objects.requireNonNull(commits),
+                        parts.stream().mapToInt(part -> part.slot).toArray(),
+                        args.writes() && blocking.readsAllKeys())
+                : null;
+        whole = isChecked && blocking.runsFirst(args) ? new Part(request.slot(), args, true) : null;
+    }
 
     /** Estimates the memory of a waiting command, on its node or on a primary. Each key may get a copy of the options. */
     static long bytesOf(Args args) {
@@ -154,7 +165,9 @@ whole = isChecked && blocking.runsFirst(args) ? new Part(request.slot(), args, t
     /** Returns the next attempt; null if the wait is over, and {@link #result} is ready. */
     @Nullable
     Request attempt(long now, OwnRequestIds ids, long timeoutNanos) {
-        if (isOver()) { dropPartialRead(); finish(endOfWait());
+        if (isOver()) {
+            dropPartialRead();
+            finish(endOfWait());
             return null;
         }
         Part part = part();
@@ -173,9 +186,13 @@ whole = isChecked && blocking.runsFirst(args) ? new Part(request.slot(), args, t
             attempt.option(Option.FORWARDED);
         }
         if (check != null && undo == null) {
-if (whole == null) { check.addCondition(current, attempt); } else { attempt.option(Option.CROSS_SLOT); }
-}
-String level = request.option(Option.LEVEL);
+            if (whole == null) {
+                check.addCondition(current, attempt);
+            } else {
+                attempt.option(Option.CROSS_SLOT);
+            }
+        }
+        String level = request.option(Option.LEVEL);
         if (level != null && part.args.writes()) {
             attempt.option(Option.LEVEL, level);
         }
@@ -227,18 +244,24 @@ String level = request.option(Option.LEVEL);
             return finish(RespValue.errorIn(reply.block()) == null ? endOfWait() : reply);
         }
         Part part = part();
-if (whole != null) { return onTransactionReply(part, reply); }
-if (check != null) {
-check.observe(current, reply);
-if (reply.status() == Status.CONFLICT) { return repeatRound(check); }
-}
-part.skipsQueue = false;
-part.isQueued &= reply.status() == Status.NOT_FOUND || skippedQueue;
+        if (whole != null) {
+            return onTransactionReply(part, reply);
+        }
+        if (check != null) {
+            check.observe(current, reply);
+            if (reply.status() == Status.CONFLICT) {
+                return repeatRound(check);
+            }
+        }
+        part.skipsQueue = false;
+        part.isQueued &= reply.status() == Status.NOT_FOUND || skippedQueue;
         byte[] block = reply.block();
         if (reply.status() == Status.NOT_FOUND) {
             part.ticket = reply.longField("ticket", 0);
-            part.resolved = block == null ? null : new Args(part.args.command(), CommandReader.parse(block));
-return nextPart();
+            part.resolved = block == null
+                    ? null
+                    : new Args(part.args.command(), CommandReader.parse(block));
+            return nextPart();
         }
         if (block == null || RespValue.isNil(block)) {
             // The attempt was not queued, so nobody would wake it.
@@ -250,45 +273,59 @@ return nextPart();
     }
 
     private Next onTransactionReply(Part part, Reply reply) {
-byte[] block = Objects.requireNonNull(reply.block());
-if (reply.status() == Status.NOT_FOUND) {
-Args resolved = new Args(part.args.command(), CommandReader.parse(block));
-for (int i = 0; i < parts.size(); i++) { parts.get(i).args = blocking.forKey(resolved, i); }
-} else if (!RespValue.isNil(block)) {
-return RespValue.errorIn(block) == null ? onData(part, block) : finish(reply);
-}
-// All keys were empty, so the wait may time out. The next round joins their queues.
-whole = null;
-hasSlept = true;
-return Next.ATTEMPT;
-}
+        byte[] block = Objects.requireNonNull(reply.block());
+        if (reply.status() == Status.NOT_FOUND) {
+            Args resolved = new Args(part.args.command(), CommandReader.parse(block));
+            for (int i = 0; i < parts.size(); i++) {
+                parts.get(i).args = blocking.forKey(resolved, i);
+            }
+        } else if (!RespValue.isNil(block)) {
+            return RespValue.errorIn(block) == null ? onData(part, block) : finish(reply);
+        }
+        // All keys were empty, so the wait may time out. The next round joins their queues.
+        whole = null;
+        hasSlept = true;
+        return Next.ATTEMPT;
+    }
 
-private Next repeatRound(RoundCheck failed) {
-if (failed.needsTransactionAfterConflict(current)) {
-whole = new Part(request.slot(), blocking.forAllKeys(Args.of(request), parts.stream().map(part -> part.args).toList()), true);
-}
-dropPartialRead();
-parts.forEach(part -> part.resolved = null);
-current = 0;
-return Next.ATTEMPT;
-}
+    private Next repeatRound(RoundCheck failed) {
+        if (failed.needsTransactionAfterConflict(current)) {
+            whole = new Part(
+                    request.slot(),
+                    blocking.forAllKeys(
+                            Args.of(request),
+                            parts.stream().map(part -> part.args).toList()),
+                    true);
+        }
+        dropPartialRead();
+        parts.forEach(part -> part.resolved = null);
+        current = 0;
+        return Next.ATTEMPT;
+    }
 
-/** What some of the slots have returned may be half of a transaction. Without the check it may have been taken, too. */
-private void dropPartialRead() {
-if (check != null && !found.isEmpty()) { found.clear(); memory.release(foundBytes); foundBytes = 0; current = 0; }
-}
+    /** What some of the slots have returned may be half of a transaction. Without the check it may have been taken, too. */
+    private void dropPartialRead() {
+        if (check != null && !found.isEmpty()) {
+            found.clear();
+            memory.release(foundBytes);
+            foundBytes = 0;
+            current = 0;
+        }
+    }
 
-private Next onData(Part part, byte[] block) {
+    private Next onData(Part part, byte[] block) {
         List<byte[]> putBack =
                 isGone ? blocking.undo(part.args, RespValue.parse(block)) : List.of();
         if (!putBack.isEmpty()) {
-            undo = new Part(Slots.of(request.database(), putBack.get(1)),
+            undo = new Part(
+                    Slots.of(request.database(), putBack.get(1)),
                     new Args(Objects.requireNonNull(RedisCommands.TABLE.find(putBack)), putBack),
                     true);
             return Next.ATTEMPT;
         }
         found.add(block);
-        if (whole == null && blocking.readsAllKeys()
+        if (whole == null
+                && blocking.readsAllKeys()
                 && foundBytes + block.length < Limits.OPERATION_BYTES_MAX
                 && memory.tryAdd(block.length)) {
             foundBytes += block.length;
@@ -303,15 +340,24 @@ private Next onData(Part part, byte[] block) {
     }
 
     private Next nextPart() {
-        if (current + 1 < parts.size()) { current++; return Next.ATTEMPT; }
-if (check != null) {
-boolean hasResult = !found.isEmpty() || parts.stream().anyMatch(part -> part.resolved != null);
-if (hasResult && check.mayBeTorn()) { return repeatRound(check); }
-check.resetConflicts();
-}
-for (Part part : parts) { part.args = Objects.requireNonNullElse(part.resolved, part.args); part.resolved = null; }
-current = 0;
-hasSlept = true;
+        if (current + 1 < parts.size()) {
+            current++;
+            return Next.ATTEMPT;
+        }
+        if (check != null) {
+            boolean hasResult =
+                    !found.isEmpty() || parts.stream().anyMatch(part -> part.resolved != null);
+            if (hasResult && check.mayBeTorn()) {
+                return repeatRound(check);
+            }
+            check.resetConflicts();
+        }
+        for (Part part : parts) {
+            part.args = Objects.requireNonNullElse(part.resolved, part.args);
+            part.resolved = null;
+        }
+        current = 0;
+        hasSlept = true;
         if (!found.isEmpty() || isOver()) {
             return finish(endOfWait());
         }
@@ -319,7 +365,8 @@ hasSlept = true;
     }
 
     private Next onError(long now, Reply error, boolean repeatsPops) {
-        dropPartialRead(); boolean isUnknown = error.errorClass() == ErrorClass.UNKNOWN;
+        dropPartialRead();
+        boolean isUnknown = error.errorClass() == ErrorClass.UNKNOWN;
         boolean isExpired = error.isError(ErrorCode.TOO_OLD);
         boolean mustRepeat = isUncertain() || isUnknown && !isExpired && repeatsPops;
         if (isUnknown && pop != null) {

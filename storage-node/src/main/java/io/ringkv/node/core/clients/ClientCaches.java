@@ -8,8 +8,12 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.script.ReadKeys;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -21,6 +25,7 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.command.ScriptCall;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -82,78 +87,124 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         return receivers.containsKey(connection);
     }
 
-/** Registers keys before they are read, here and at their primaries. */
-void track(long connection, int database, List<byte[]> names) {
-Map<String, List<byte[]>> byPrimary = new TreeMap<>();
-for (byte[] name : names) {
-if (addReader(connection, keyOf(database, name))) { byPrimary.computeIfAbsent(primaryOf(database, name), any -> new ArrayList<>()).add(name); }
-}
-byPrimary.forEach((node, keys) -> {
-if (node.equals(config.id())) { keys.forEach(name -> localKeys.track(OperationReplies.LOCAL, database, name)); }
-else { peers.of(node).sendOneWay(trackRequest(database, RespArray.encode(keys)).build()); }
-});
-shrink(TrackedKeys.DROPS_PER_KEY * names.size());
-}
+    /** Registers keys before they are read, here and at their primaries. */
+    void track(long connection, int database, List<byte[]> names) {
+        Map<String, List<byte[]>> byPrimary = new TreeMap<>();
+        for (byte[] name : names) {
+            if (addReader(connection, keyOf(database, name))) {
+                byPrimary
+                        .computeIfAbsent(primaryOf(database, name), any -> new ArrayList<>())
+                        .add(name);
+            }
+        }
+        byPrimary.forEach((node, keys) -> {
+            if (node.equals(config.id())) {
+                keys.forEach(name -> localKeys.track(OperationReplies.LOCAL, database, name));
+            } else {
+                peers.of(node)
+                        .sendOneWay(
+                                trackRequest(database, RespArray.encode(keys)).build());
+            }
+        });
+        shrink(TrackedKeys.DROPS_PER_KEY * names.size());
+    }
 
-/** Registers the keys that the scripts of an operation have read, and returns its reply without them. */
-Reply trackScripts(Operation operation, Reply reply) {
-Request request = operation.request();
-if (!reportsKeys(request) || !reply.isOk()) { return reply; }
-boolean isCrossSlot = reply.field(Option.CROSS_SLOT.wireName()) != null;
-if (request.parts().isEmpty()) { return ReadKeys.removeFrom(reply, reads -> trackScript(operation, request, reads, isCrossSlot)); }
-List<Item> items = new ArrayList<>(reply.items());
-for (int i = 0; i < Math.min(items.size(), request.parts().size()); i++) {
-Request part = request.parts().get(i);
-Reply ofPart = new Reply(null, List.of(), items.get(i).line());
-items.set(i, new Item(ReadKeys.removeFrom(ofPart, reads -> trackScript(operation, part, reads, isCrossSlot)).line()));
-}
-return reply.withItems(items);
-}
+    /** Registers the keys that the scripts of an operation have read, and returns its reply without them. */
+    Reply trackScripts(Operation operation, Reply reply) {
+        Request request = operation.request();
+        if (!reportsKeys(request) || !reply.isOk()) {
+            return reply;
+        }
+        boolean isCrossSlot = reply.field(Option.CROSS_SLOT.wireName()) != null;
+        if (request.parts().isEmpty()) {
+            return ReadKeys.removeFrom(
+                    reply, reads -> trackScript(operation, request, reads, isCrossSlot));
+        }
+        List<Item> items = new ArrayList<>(reply.items());
+        for (int i = 0; i < Math.min(items.size(), request.parts().size()); i++) {
+            Request part = request.parts().get(i);
+            Reply ofPart = new Reply(null, List.of(), items.get(i).line());
+            items.set(
+                    i,
+                    new Item(ReadKeys.removeFrom(
+                                    ofPart,
+                                    reads -> trackScript(operation, part, reads, isCrossSlot))
+                            .line()));
+        }
+        return reply.withItems(items);
+    }
 
-private static boolean reportsKeys(Request request) {
-return request.parts().isEmpty() ? request.has(Option.READ_KEYS) : request.parts().stream().anyMatch(ClientCaches::reportsKeys);
-}
+    private static boolean reportsKeys(Request request) {
+        return request.parts().isEmpty()
+                ? request.has(Option.READ_KEYS)
+                : request.parts().stream().anyMatch(ClientCaches::reportsKeys);
+    }
 
-private void trackScript(Operation operation, Request script, List<ReadKeys.Read> reads, boolean isCrossSlot) {
-long connection = operation.connection();
-int database = operation.request().database();
-if (!isTracking(connection) || views.view().format() < Formats.REPLY_CACHE) { return; }
-if (reads.isEmpty()) { send(connection, Message.invalidation(new byte[0])); }
-Set<Key> declared = new LinkedHashSet<>();
-ScriptCall.of(script).keys().forEach(name -> declared.add(keyOf(database, name)));
-Map<String, List<ReadKeys.Read>> byPrimary = new TreeMap<>();
-for (ReadKeys.Read read : reads) {
-Key key = keyOf(database, read.key());
-boolean isDeclared = declared.contains(key);
-if (!isDeclared) { addReader(connection, key); }
-// A declared key was registered before, but the manager's read can overtake that.
-if (!isDeclared || isCrossSlot && readers.containsKey(key)) { byPrimary.computeIfAbsent(primaryOf(database, read.key()), any -> new ArrayList<>()).add(read); }
-}
-byPrimary.forEach((node, keys) -> {
-if (node.equals(config.id())) { localKeys.trackAfterRead(OperationReplies.LOCAL, database, keys); }
-else { peers.of(node).sendOneWay(trackRequest(database, ReadKeys.encode(keys)).option(Option.READ_KEYS).build()); }
-});
-shrink(TrackedKeys.DROPS_PER_KEY * reads.size());
-}
+    private void trackScript(
+            Operation operation, Request script, List<ReadKeys.Read> reads, boolean isCrossSlot) {
+        long connection = operation.connection();
+        int database = operation.request().database();
+        if (!isTracking(connection) || views.view().format() < Formats.REPLY_CACHE) {
+            return;
+        }
+        if (reads.isEmpty()) {
+            send(connection, Message.invalidation(new byte[0]));
+        }
+        Set<Key> declared = new LinkedHashSet<>();
+        ScriptCall.of(script).keys().forEach(name -> declared.add(keyOf(database, name)));
+        Map<String, List<ReadKeys.Read>> byPrimary = new TreeMap<>();
+        for (ReadKeys.Read read : reads) {
+            Key key = keyOf(database, read.key());
+            boolean isDeclared = declared.contains(key);
+            if (!isDeclared) {
+                addReader(connection, key);
+            }
+            // A declared key was registered before, but the manager's read can overtake that.
+            if (!isDeclared || isCrossSlot && readers.containsKey(key)) {
+                byPrimary
+                        .computeIfAbsent(primaryOf(database, read.key()), any -> new ArrayList<>())
+                        .add(read);
+            }
+        }
+        byPrimary.forEach((node, keys) -> {
+            if (node.equals(config.id())) {
+                localKeys.trackAfterRead(OperationReplies.LOCAL, database, keys);
+            } else {
+                peers.of(node)
+                        .sendOneWay(trackRequest(database, ReadKeys.encode(keys))
+                                .option(Option.READ_KEYS)
+                                .build());
+            }
+        });
+        shrink(TrackedKeys.DROPS_PER_KEY * reads.size());
+    }
 
-private static Key keyOf(int database, byte[] name) { return new Key(Slots.of(database, name), name); }
+    private static Key keyOf(int database, byte[] name) {
+        return new Key(Slots.of(database, name), name);
+    }
 
-/** Returns whether the key had no reader. */
-private boolean addReader(long connection, Key key) {
-Set<Long> known = readers.computeIfAbsent(key, any -> new LinkedHashSet<>(2));
-boolean isNew = known.isEmpty();
-memory.add((known.add(connection) ? READER_BYTES : 0L) + (isNew ? ENTRY_BYTES + key.bytes().length : 0));
-return isNew;
-}
+    /** Returns whether the key had no reader. */
+    private boolean addReader(long connection, Key key) {
+        Set<Long> known = readers.computeIfAbsent(key, any -> new LinkedHashSet<>(2));
+        boolean isNew = known.isEmpty();
+        memory.add((known.add(connection) ? READER_BYTES : 0L)
+                + (isNew ? ENTRY_BYTES + key.bytes().length : 0));
+        return isNew;
+    }
 
-/** Returns this node in place of an unreachable primary. It then invalidates the key at once. */
-private String primaryOf(int database, byte[] name) {
-Assignment assignment = views.view().assignment(Slots.of(database, name));
-Peer primary = assignment == null ? null : peers.get(assignment.primary());
-return primary != null && primary.ready() ? primary.id() : config.id();
-}
+    /** Returns this node in place of an unreachable primary. It then invalidates the key at once. */
+    private String primaryOf(int database, byte[] name) {
+        Assignment assignment = views.view().assignment(Slots.of(database, name));
+        Peer primary = assignment == null ? null : peers.get(assignment.primary());
+        return primary != null && primary.ready() ? primary.id() : config.id();
+    }
 
-private static Request.Builder trackRequest(int database, byte[] keys) { return Request.builder(Verb.TRACK).option(Option.DB, database).value(keys).tag("t"); }
+    private static Request.Builder trackRequest(int database, byte[] keys) {
+        return Request.builder(Verb.TRACK)
+                .option(Option.DB, database)
+                .value(keys)
+                .tag("t");
+    }
 
     void tick() {
         localKeys.shrink(INVALIDATIONS_PER_TURN);

@@ -17,6 +17,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.script.ReadKeys;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -85,11 +86,18 @@ public final class ClientServices implements StatsSource {
                 this::wakeLocal);
         this.blocked = new BlockedClients(
                 config, ports, views, peers, requests.data, waitQueues, requests.ownIds);
-        this.trackedKeys = new TrackedKeys(network, roles, requests.writes.multiKey::newestRow, ports.memory(), this::invalidateLocal, expiries::expirePromptly);
+        this.trackedKeys = new TrackedKeys(
+                network,
+                roles,
+                requests.writes.multiKey::newestRow,
+                ports.memory(),
+                this::invalidateLocal,
+                expiries::expirePromptly);
         this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
         this.pubSub = new PubSubRequests(config, broker, network);
         this.directory = new ClientDirectory(config, network, views, peers, blocked);
-        replies.sendLocalRepliesTo(blocked::onReply); replies.filterScriptReplies(caches::trackScripts);
+        replies.sendLocalRepliesTo(blocked::onReply);
+        replies.filterScriptReplies(caches::trackScripts);
         requests.writes.multiKey.admitWaitersWith(waitQueues);
         requests.writes.log.onKeyChanged(this::keyChanged);
         broker.subscribers().invalidateWith(caches::send);
@@ -98,7 +106,8 @@ public final class ClientServices implements StatsSource {
         peers.listen(caches);
     }
 
-    private void wakeLocal(Push push) { blocked.wake(push, null);
+    private void wakeLocal(Push push) {
+        blocked.wake(push, null);
     }
 
     private void invalidateLocal(Push push) {
@@ -197,8 +206,15 @@ public final class ClientServices implements StatsSource {
             case MESSAGES -> broker.receive(peer, request);
             case CLIENTS -> directory.fromPeer(request);
             case TRACK -> {
-                if (request.has(Option.READ_KEYS)) { trackedKeys.trackAfterRead(connection, request.database(), ReadKeys.decode(request.requiredValue())); }
-else { keys(request).forEach(key -> trackedKeys.track(connection, request.database(), key)); }
+                if (request.has(Option.READ_KEYS)) {
+                    trackedKeys.trackAfterRead(
+                            connection,
+                            request.database(),
+                            ReadKeys.decode(request.requiredValue()));
+                } else {
+                    keys(request)
+                            .forEach(key -> trackedKeys.track(connection, request.database(), key));
+                }
                 yield Reply.ok();
             }
             default -> {

@@ -1,19 +1,24 @@
 package io.ringkv.node.core.clients;
 
-import java.util.function.BiFunction;
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.multikey.WatchPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.script.ReadKeys;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -30,15 +35,20 @@ public final class TrackedKeys {
     private static final int ENTRY_BYTES = 256;
 
     /** Beyond this, keys are invalidated unseen, because reading them would stall the event loop. */
-private static final int LOOKUPS_MAX = 256;
+    private static final int LOOKUPS_MAX = 256;
 
-@FunctionalInterface
-interface RowSource { @Nullable Row newest(int slot, Key key); }
+    @FunctionalInterface
+    interface RowSource {
+        @Nullable
+        Row newest(int slot, Key key);
+    }
 
-private record Readers(int database, Set<Long> connections) {}
+    private record Readers(int database, Set<Long> connections) {}
 
     private final Network network;
-    private final RoleTable roles; private final RowSource rows; private final Runnable onTracked;
+    private final RoleTable roles;
+    private final RowSource rows;
+    private final Runnable onTracked;
     private final Reservation memory;
     private final Consumer<Push> invalidateLocal;
     private final Set<PrimaryRole> usedRoles = new LinkedHashSet<>();
@@ -48,9 +58,13 @@ private record Readers(int database, Set<Long> connections) {}
     /** @param invalidateLocal takes the pushes for this node's own clients */
     TrackedKeys(
             Network network,
-            RoleTable roles, RowSource rows,
+            RoleTable roles,
+            RowSource rows,
             MemoryAccount account,
-            Consumer<Push> invalidateLocal, Runnable onTracked) { this.rows = rows; this.onTracked = onTracked;
+            Consumer<Push> invalidateLocal,
+            Runnable onTracked) {
+        this.rows = rows;
+        this.onTracked = onTracked;
         this.network = network;
         this.roles = roles;
         this.memory = account.reservation(Purpose.TRACKED_KEYS);
@@ -64,7 +78,8 @@ private record Readers(int database, Set<Long> connections) {}
             send(connection, invalidation(database, name));
             return;
         }
-        onTracked.run(); usedRoles.add(role);
+        onTracked.run();
+        usedRoles.add(role);
         connections.add(connection);
         byKey.computeIfAbsent(new Key(slot, name), any -> {
                     memory.add(ENTRY_BYTES + name.length);
@@ -76,20 +91,30 @@ private record Readers(int database, Set<Long> connections) {}
     }
 
     /** Tracks keys that have been read already, or invalidates them if they may have changed since. */
-void trackAfterRead(long connection, int database, List<ReadKeys.Read> reads) {
-int lookups = 0;
-for (ReadKeys.Read read : reads) {
-int slot = Slots.of(database, read.key());
-PrimaryRole role = roles.of(slot);
-boolean isCurrent = role != null && role.term() == read.position().term();
-if (role != null && isCurrent && role.lastSequence() != read.position().sequence()) {
-isCurrent = ++lookups <= LOOKUPS_MAX && WatchPosition.isUnchanged(role.slot().watermarks().purged(), rows.newest(slot, new Key(slot, read.key())), read.position());
-}
-if (isCurrent) { track(connection, database, read.key()); } else { send(connection, invalidation(database, read.key())); }
-}
-}
+    void trackAfterRead(long connection, int database, List<ReadKeys.Read> reads) {
+        int lookups = 0;
+        for (ReadKeys.Read read : reads) {
+            int slot = Slots.of(database, read.key());
+            PrimaryRole role = roles.of(slot);
+            boolean isCurrent = role != null && role.term() == read.position().term();
+            if (role != null
+                    && isCurrent
+                    && role.lastSequence() != read.position().sequence()) {
+                isCurrent = ++lookups <= LOOKUPS_MAX
+                        && WatchPosition.isUnchanged(
+                                role.slot().watermarks().purged(),
+                                rows.newest(slot, new Key(slot, read.key())),
+                                read.position());
+            }
+            if (isCurrent) {
+                track(connection, database, read.key());
+            } else {
+                send(connection, invalidation(database, read.key()));
+            }
+        }
+    }
 
-/** Invalidates up to this many of the oldest keys, while the memory budget needs their memory. */
+    /** Invalidates up to this many of the oldest keys, while the memory budget needs their memory. */
     void shrink(int keysMax) {
         for (int i = 0; i < keysMax && memory.mustShrink(); i++) {
             keyChanged(byKey.keySet().iterator().next());

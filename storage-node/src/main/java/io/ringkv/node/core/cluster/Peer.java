@@ -93,7 +93,8 @@ public final class Peer {
     private Lease lease = Lease.NONE;
     private final PeerSyncs syncs = new PeerSyncs(this);
     private final StoreOverLimit storeOverLimit = new StoreOverLimit();
-    private final RoundTrip roundTrip = new RoundTrip(); private final PeerScripts scripts = new PeerScripts(this);
+    private final RoundTrip roundTrip = new RoundTrip();
+    private final PeerScripts scripts = new PeerScripts(this);
 
     /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
@@ -132,7 +133,8 @@ public final class Peer {
         hasFailed = true;
         connection = -1;
         ready = false;
-        storeOverLimit.forget(); scripts.forget();
+        storeOverLimit.forget();
+        scripts.forget();
         inFlight.clear();
         firstInFlight = 0;
         addInFlight(-inFlightBytes);
@@ -204,9 +206,11 @@ public final class Peer {
         return isConfirming && confirmedRound >= time;
     }
 
-    public PeerScripts scripts() { return scripts; }
+    public PeerScripts scripts() {
+        return scripts;
+    }
 
-public RoundTrip roundTrip() {
+    public RoundTrip roundTrip() {
         return roundTrip;
     }
 

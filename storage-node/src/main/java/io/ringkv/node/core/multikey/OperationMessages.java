@@ -69,8 +69,8 @@ public final class OperationMessages {
     /** Returns the number of receivers. */
     long publish(Message message, long bytesMax) throws RespException {
         if (bytes + message.bytes() > bytesMax) {
-            throw new RespException(
-                    "ERR one script or transaction may publish at most " + (bytesMax >> 20) + " MiB");
+            throw new RespException("ERR one script or transaction may publish at most "
+                    + (bytesMax >> 20) + " MiB");
         }
         add(message);
         hasPublished = true;

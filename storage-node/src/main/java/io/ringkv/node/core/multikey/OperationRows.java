@@ -11,15 +11,12 @@ import io.ringkv.protocol.record.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The read set and write buffer of one multi-key operation, on top of the newest rows of its slot (rule G2). Nothing
@@ -315,25 +312,32 @@ public final class OperationRows {
         return PageKeys.isReserved(key) ? null : live(entry(key));
     }
 
-/** Passes on the written and the stored keys that have this prefix, in order, until the action returns false. */
-void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
-// That a key is missing may be due to any write that is not committed yet (rule G4).
-highestSequenceRead = position.lastSequence();
-KeyMerge.forEach(new KeyRange(from, KeyRange.ofPrefix(prefix).to()), written.stream().map(entry -> entry.key.bytes()).toList(), rows::keysFrom, action);
-}
+    /** Passes on the written and the stored keys that have this prefix, in order, until the action returns false. */
+    void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
+        // That a key is missing may be due to any write that is not committed yet (rule G4).
+        highestSequenceRead = position.lastSequence();
+        KeyMerge.forEach(
+                new KeyRange(from, KeyRange.ofPrefix(prefix).to()),
+                written.stream().map(entry -> entry.key.bytes()).toList(),
+                rows::keysFrom,
+                action);
+    }
 
-long keyCount() { highestSequenceRead = position.lastSequence(); return position.keys() + keyCountChange(); }
+    long keyCount() {
+        highestSequenceRead = position.lastSequence();
+        return position.keys() + keyCountChange();
+    }
 
-/** Returns how many more keys the slot has after the operation's writes so far. */
-public long keyCountChange() {
-loadReplacedRows();
-long change = 0;
-for (Entry entry : written) {
-change += live(entry) == null ? 0 : 1;
-change -= entry.before == null || entry.before.isTombstone() ? 0 : 1;
-}
-return change;
-}
+    /** Returns how many more keys the slot has after the operation's writes so far. */
+    public long keyCountChange() {
+        loadReplacedRows();
+        long change = 0;
+        for (Entry entry : written) {
+            change += live(entry) == null ? 0 : 1;
+            change -= entry.before == null || entry.before.isTombstone() ? 0 : 1;
+        }
+        return change;
+    }
 
     /** Writes a value without reading the old one, whose pages are freed. Returns the key's new version. */
     Version put(byte[] key, StoredValue value, long expiryMs) {

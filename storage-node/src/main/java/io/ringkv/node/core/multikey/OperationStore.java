@@ -1,5 +1,7 @@
 package io.ringkv.node.core.multikey;
 
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.redis.command.KeyStore;
 
 import java.util.Collection;
@@ -14,6 +16,9 @@ public interface OperationStore extends KeyStore {
     /** Returns its rows in each slot that it has used so far. */
     Collection<OperationRows> allRows();
 
-@Override
-default long cursorOf(byte[] key) { int slot = Slots.of(Slots.databaseOf(slot()), key); return new Key(slot, key).scanCursor(slot); }
+    @Override
+    default long cursorOf(byte[] key) {
+        int slot = Slots.of(Slots.databaseOf(slot()), key);
+        return new Key(slot, key).scanCursor(slot);
+    }
 }

@@ -15,7 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Shows the rows of one operation to Redis commands, and stops a command that exceeds the operation's budget. */
@@ -134,15 +134,27 @@ public final class RowKeyStore implements OperationStore {
         return rows.find(key);
     }
 
-@Override
-public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) throws RespException {
-requireWholeDatabase(); spend(rows.count()); rows.forEachPossibleKey(prefix, from, action); }
+    @Override
+    public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action)
+            throws RespException {
+        requireWholeDatabase();
+        spend(rows.count());
+        rows.forEachPossibleKey(prefix, from, action);
+    }
 
-@Override
-public long keyCount() throws RespException { requireWholeDatabase(); spend(rows.count()); return rows.keyCount(); }
+    @Override
+    public long keyCount() throws RespException {
+        requireWholeDatabase();
+        spend(rows.count());
+        return rows.keyCount();
+    }
 
-private void requireWholeDatabase() throws RespException {
-if (Slots.databaseOf(slot()) == 0) { leaveSlot(); throw KeyStore.cannotList(); } }
+    private void requireWholeDatabase() throws RespException {
+        if (Slots.databaseOf(slot()) == 0) {
+            leaveSlot();
+            throw KeyStore.cannotList();
+        }
+    }
 
     @Override
     public void put(byte[] key, StoredValue value, long expiryMs) {

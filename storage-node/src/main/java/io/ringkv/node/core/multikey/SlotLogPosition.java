@@ -14,7 +14,13 @@ import io.ringkv.redis.tree.PageId;
  * @param keys the number of keys in the slot; known only on its primary
  */
 public record SlotLogPosition(
-        int slot, long term, long lastSequence, Version purged, Rules rules, long pagesAllocated, long keys) {
+        int slot,
+        long term,
+        long lastSequence,
+        Version purged,
+        Rules rules,
+        long pagesAllocated,
+        long keys) {
     public SlotLogPosition(int slot, long term, long lastSequence, Version purged, Rules rules) {
         this(slot, term, lastSequence, purged, rules, 0, 0);
     }
@@ -30,7 +36,9 @@ public record SlotLogPosition(
                 role.term(),
                 role.lastSequence(),
                 role.slot().watermarks().purged(),
-                role.rules(), 0, role.slot().counts().keys());
+                role.rules(),
+                0,
+                role.slot().counts().keys());
     }
 
     /** Whether this is still the end of the slot's log, and the role still serves the slot. */

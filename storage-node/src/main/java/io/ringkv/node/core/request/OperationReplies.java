@@ -1,6 +1,5 @@
 package io.ringkv.node.core.request;
 
-import java.util.function.BiFunction;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.forward.FrameReceiver;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -67,7 +67,8 @@ public final class OperationReplies {
     private final Reservation requestMemory;
     private final Reservation replyMemory;
     private @Nullable ObjLongConsumer<Reply> localReceiver;
-    private BiFunction<Operation, Reply, Reply> scriptFilter = (operation, reply) -> reply; private long epoch;
+    private BiFunction<Operation, Reply, Reply> scriptFilter = (operation, reply) -> reply;
+    private long epoch;
     private long inFlight;
 
     public OperationReplies(
@@ -167,9 +168,11 @@ public final class OperationReplies {
     }
 
     /** Sets the function that the replies to the scripts of this node's clients pass through. */
-public void filterScriptReplies(BiFunction<Operation, Reply, Reply> filter) { scriptFilter = filter; }
+    public void filterScriptReplies(BiFunction<Operation, Reply, Reply> filter) {
+        scriptFilter = filter;
+    }
 
-public void complete(Operation operation, Reply reply) {
+    public void complete(Operation operation, Reply reply) {
         Consumer<Reply> holder =
                 deferred.isEmpty() || reply.isError() ? null : deferred.get(new Address(operation));
         if (holder != null) {
@@ -186,8 +189,10 @@ public void complete(Operation operation, Reply reply) {
         InvariantViolation.require(inFlight >= 0, "every operation is answered once");
         RetryState retry = operation.retry();
         Reply result = retry == null ? reply : retry.finishWith(reply);
-        if (!operation.isForwarded() && operation.request().hasScript()) { result = scriptFilter.apply(operation, result); }
-Reply withEpoch = operation.epoch() < epoch ? result.with("epoch", epoch) : result;
+        if (!operation.isForwarded() && operation.request().hasScript()) {
+            result = scriptFilter.apply(operation, result);
+        }
+        Reply withEpoch = operation.epoch() < epoch ? result.with("epoch", epoch) : result;
         traces.replied(operation, withEpoch);
         if (operation.isForwarded() && !FrameReceiver.isFramed(operation.sequence())) {
             frames.flush(operation.connection());

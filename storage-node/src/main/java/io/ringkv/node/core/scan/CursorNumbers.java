@@ -77,7 +77,6 @@ final class CursorNumbers {
         return (int) (number >>> Key.CURSOR_HASH_BITS);
     }
 
-
     long numberOf(int database, byte[] key) {
         int slot = Slots.of(database, key);
         long number = new Key(slot, key).scanCursor(slot);

@@ -1,8 +1,5 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.redis.command.ScriptSource;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import io.ringkv.node.core.coordinator.UserSync;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -12,6 +9,7 @@ import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -19,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -37,10 +37,10 @@ public final class Functions {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     /** The sources of the libraries that were called since the last change, by name. */
-private final Map<String, ScriptSource> sources = new LinkedHashMap<>();
+    private final Map<String, ScriptSource> sources = new LinkedHashMap<>();
 
-private @Nullable Libraries librariesOfSources;
-private @Nullable UserSync store;
+    private @Nullable Libraries librariesOfSources;
+    private @Nullable UserSync store;
 
     Functions(BackgroundCompiler compiler) {
         this.compiler = compiler;
@@ -71,20 +71,28 @@ private @Nullable UserSync store;
                     eval, call, "ERR Can not execute a script with write flag using *_ro command.");
         }
         Request.Builder resolved = eval.toBuilder()
-                .parsedValue(new ScriptCall(false, sourceOf(match.library()), call.keys(), call.arguments(), match.function().name()));
-return (readOnly && !eval.has(Option.READ_ONLY)
+                .parsedValue(new ScriptCall(
+                        false,
+                        sourceOf(match.library()),
+                        call.keys(),
+                        call.arguments(),
+                        match.function().name()));
+        return (readOnly && !eval.has(Option.READ_ONLY)
                         ? resolved.option(Option.READ_ONLY)
                         : resolved)
                 .build();
     }
 
     @SuppressWarnings("ReferenceEquality") // Every change creates a new instance.
-private ScriptSource sourceOf(Library library) {
-if (librariesOfSources != store().libraries()) { librariesOfSources = store().libraries(); sources.clear(); }
-return sources.computeIfAbsent(library.name(), any -> new ScriptSource(library.source()));
-}
+    private ScriptSource sourceOf(Library library) {
+        if (librariesOfSources != store().libraries()) {
+            librariesOfSources = store().libraries();
+            sources.clear();
+        }
+        return sources.computeIfAbsent(library.name(), any -> new ScriptSource(library.source()));
+    }
 
-/** Returns a script that replies with the error, so that the rest of a transaction still runs. */
+    /** Returns a script that replies with the error, so that the rest of a transaction still runs. */
     private static Request failing(Request eval, ScriptCall call, String error) {
         byte[] script = ("return {err='" + error + "'}").getBytes(StandardCharsets.US_ASCII);
         return eval.toBuilder()

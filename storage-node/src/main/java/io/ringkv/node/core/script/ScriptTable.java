@@ -1,19 +1,19 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.protocol.Option;
-import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptException;
@@ -47,7 +47,8 @@ public final class ScriptTable implements Peers.Listener {
     private final Peers peers;
     private final Scripts scripts;
     private final BackgroundCompiler compiler;
-    private final Functions functions; private final PinnedScripts pinned;
+    private final Functions functions;
+    private final PinnedScripts pinned;
     /** The sources by digest, oldest first. */
     private final Map<String, ScriptSource> sources = new LinkedHashMap<>();
 
@@ -66,9 +67,13 @@ public final class ScriptTable implements Peers.Listener {
         this.peers = peers;
         this.scripts = scripts;
         this.compiler = new BackgroundCompiler(ports, bounds);
-        this.functions = new Functions(compiler); this.pinned = new PinnedScripts(ports.memory().reservation(Purpose.SCRIPTS), bytesMax); }
+        this.functions = new Functions(compiler);
+        this.pinned = new PinnedScripts(ports.memory().reservation(Purpose.SCRIPTS), bytesMax);
+    }
 
-public PinnedScripts pinned() { return pinned; }
+    public PinnedScripts pinned() {
+        return pinned;
+    }
 
     public Functions functions() {
         return functions;
@@ -80,32 +85,49 @@ public PinnedScripts pinned() { return pinned; }
      * @throws IllegalArgumentException if a block is not a valid script call
      */
     public Request withSources(long connection, Request request) throws RespException {
-if (!request.hasScript()) { return request; }
-if (request.verb() == Verb.EVAL) { return withSource(connection, request); }
-List<Request> parts = new ArrayList<>();
-for (Request part : request.parts()) { parts.add(withSources(connection, part)); }
-return request.toBuilder().parts(parts).build();
-}
+        if (!request.hasScript()) {
+            return request;
+        }
+        if (request.verb() == Verb.EVAL) {
+            return withSource(connection, request);
+        }
+        List<Request> parts = new ArrayList<>();
+        for (Request part : request.parts()) {
+            parts.add(withSources(connection, part));
+        }
+        return request.toBuilder().parts(parts).build();
+    }
 
-private Request withSource(long connection, Request eval) throws RespException {
-ScriptCall call = ScriptCall.of(eval);
-String function = call.function();
-String digest = eval.option(Option.PINNED);
-if (digest != null) {
-return eval.toBuilder().without(Option.PINNED).parsedValue(call.with(pinned.get(connection, digest))).build();
-}
-if (function != null && call.script().length == 0) { return functions.resolve(eval, call, function); }
-ScriptSource source = function == null ? cachedSource(call) : null;
-return eval.toBuilder().parsedValue(source == null ? call : call.with(source)).build();
-}
+    private Request withSource(long connection, Request eval) throws RespException {
+        ScriptCall call = ScriptCall.of(eval);
+        String function = call.function();
+        String digest = eval.option(Option.PINNED);
+        if (digest != null) {
+            return eval.toBuilder()
+                    .without(Option.PINNED)
+                    .parsedValue(call.with(pinned.get(connection, digest)))
+                    .build();
+        }
+        if (function != null && call.script().length == 0) {
+            return functions.resolve(eval, call, function);
+        }
+        ScriptSource source = function == null ? cachedSource(call) : null;
+        return eval.toBuilder()
+                .parsedValue(source == null ? call : call.with(source))
+                .build();
+    }
 
-private @Nullable ScriptSource cachedSource(ScriptCall call) {
-if (call.digest()) { return sources.get(new String(call.script(), StandardCharsets.US_ASCII)); }
-if (cache(call.source(), false)) { broadcast(peerRequest(call.script(), false)); }
-return cached.get(call.source());
-}
+    private @Nullable ScriptSource cachedSource(ScriptCall call) {
+        if (call.digest()) {
+            return sources.get(new String(call.script(), StandardCharsets.US_ASCII));
+        }
+        if (cache(call.source(), false)) {
+            broadcast(peerRequest(call.script(), false));
+        }
+        return cached.get(call.source());
+    }
 
-/** @param respond receives the reply, in a later event loop turn if a long script has to be compiled */
+    /** @param respond receives the reply, in a later event loop turn if a long script has to be compiled */
     public void request(Request request, Consumer<Reply> respond) {
         String subcommand =
                 request.arguments().isEmpty() ? "" : request.argument(0).toUpperCase(Locale.ROOT);
@@ -125,7 +147,9 @@ return cached.get(call.source());
             return flush(request);
         }
         if (source != null && subcommand.equals(PEER_SUBCOMMAND)) {
-            cache(new ScriptSource(source), request.argumentCount() > 1 && request.argument(1).equals(LOADED));
+            cache(
+                    new ScriptSource(source),
+                    request.argumentCount() > 1 && request.argument(1).equals(LOADED));
             return Reply.ok();
         }
         return Reply.error(

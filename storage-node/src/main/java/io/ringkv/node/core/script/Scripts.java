@@ -1,7 +1,7 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.multikey.OperationStore;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -18,6 +18,7 @@ import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptExecutor;
+import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.script.Commands;
 import io.ringkv.script.Script;
@@ -33,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Runs Lua scripts, each as part of one multi-key operation on the rows of its slot (rule G2). A compiled script is
@@ -83,7 +85,9 @@ public final class Scripts {
                         .toList());
     }
 
-    private Script compile(ScriptSource shared, boolean isLibrary, ScriptBudget budget) { byte[] source = shared.bytes(); Script known = compiled.get(shared);
+    private Script compile(ScriptSource shared, boolean isLibrary, ScriptBudget budget) {
+        byte[] source = shared.bytes();
+        Script known = compiled.get(shared);
         // No source is valid as both kinds, so the other kind fails to compile.
         if (known == null || isLibrary != (known.library() != null)) {
             known = engine().withMemory(
@@ -183,12 +187,18 @@ public final class Scripts {
      * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
      */
     public Reply run(Request request, OperationStore store, ScriptBudget budget) {
-if (!request.has(Option.READ_KEYS)) { return run(request, store, budget, null); }
-ReadKeys read = new ReadKeys(store);
-return read.addTo(run(request, store, budget, read::add));
-}
+        if (!request.has(Option.READ_KEYS)) {
+            return run(request, store, budget, null);
+        }
+        ReadKeys read = new ReadKeys(store);
+        return read.addTo(run(request, store, budget, read::add));
+    }
 
-private Reply run(Request request, KeyStore store, ScriptBudget budget, @Nullable Consumer<byte[]> onRead) {
+    private Reply run(
+            Request request,
+            KeyStore store,
+            ScriptBudget budget,
+            @Nullable Consumer<byte[]> onRead) {
         ScriptCall call = ScriptCall.of(request);
         if (call.digest()) {
             return NO_SCRIPT;
@@ -200,7 +210,8 @@ private Reply run(Request request, KeyStore store, ScriptBudget budget, @Nullabl
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             CommandBridge bridge = new CommandBridge(
-                    new ScriptExecutor(RedisCommands.TABLE, executor, store, readOnly, user, onRead),
+                    new ScriptExecutor(
+                            RedisCommands.TABLE, executor, store, readOnly, user, onRead),
                     budget);
             byte[] reply = engine().withMemory(
                             budget::mayHold,

@@ -66,7 +66,8 @@ final class RequestAdmission {
         Request request;
         try {
             request = Operation.isMultiKey(received)
-                    ? scriptTable.withSources(connection, 
+                    ? scriptTable.withSources(
+                            connection,
                             CallRequests.resolve(received, config.bounds().limits()))
                     : received;
         } catch (IllegalArgumentException e) {

@@ -1,8 +1,5 @@
 package io.ringkv.node.core.transaction;
 
-import java.util.Objects;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
@@ -29,14 +26,13 @@ import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sends this node's cross-slot transactions to the manager, in order, and relays the replies. After a failover or a
@@ -90,15 +86,15 @@ final class TransactionSender implements Peers.Listener {
     }
 
     /** The transactions of one connection, in order. */
-private static final class Pipeline {
-final Set<Pending> all = new LinkedHashSet<>();
-final Set<Pending> unsent = new LinkedHashSet<>();
+    private static final class Pipeline {
+        final Set<Pending> all = new LinkedHashSet<>();
+        final Set<Pending> unsent = new LinkedHashSet<>();
 
-/** Those that were sent, and whose repetition may run again. */
-final Set<Pending> unstored = new LinkedHashSet<>();
-}
+        /** Those that were sent, and whose repetition may run again. */
+        final Set<Pending> unstored = new LinkedHashSet<>();
+    }
 
-private final NodeConfig config;
+    private final NodeConfig config;
     private final DurableView views;
     private final Peers peers;
     private final DataRequests data;
@@ -108,10 +104,10 @@ private final NodeConfig config;
     private final TransactionManager localManager;
     private final Map<Long, Pipeline> pipelines = new LinkedHashMap<>();
 
-/** The pipelines that may be able to send more. */
-private final Set<Pipeline> ready = new LinkedHashSet<>();
+    /** The pipelines that may be able to send more. */
+    private final Set<Pipeline> ready = new LinkedHashSet<>();
 
-/** The manager that the transactions in flight were sent to, and its term. */
+    /** The manager that the transactions in flight were sent to, and its term. */
     private String manager = "";
 
     private long term;
@@ -157,7 +153,11 @@ private final Set<Pipeline> ready = new LinkedHashSet<>();
             origin.awaitTransaction(true);
         }
         Pending transaction = new Pending(operation, sent.build(), retry, origin);
-        Pipeline pipeline = pipelines.computeIfAbsent(operation.connection(), any -> new Pipeline()); pipeline.all.add(transaction); pipeline.unsent.add(transaction); ready.add(pipeline);
+        Pipeline pipeline =
+                pipelines.computeIfAbsent(operation.connection(), any -> new Pipeline());
+        pipeline.all.add(transaction);
+        pipeline.unsent.add(transaction);
+        ready.add(pipeline);
     }
 
     boolean hasPendingWork() {
@@ -187,45 +187,57 @@ private final Set<Pipeline> ready = new LinkedHashSet<>();
             restart();
         }
         while (!ready.isEmpty() && canSend()) {
-Pipeline next = ready.iterator().next();
-ready.remove(next);
-sendInOrder(now, next);
-}
-}
+            Pipeline next = ready.iterator().next();
+            ready.remove(next);
+            sendInOrder(now, next);
+        }
+    }
 
-private Stream<Pending> pending() { return pipelines.values().stream().flatMap(pipeline -> pipeline.all.stream()); }
+    private Stream<Pending> pending() {
+        return pipelines.values().stream().flatMap(pipeline -> pipeline.all.stream());
+    }
 
-/**
+    /**
      * A transaction without a stored reply runs again when it is repeated, so no later write of its connection may
      * commit before it has its reply. The writes of a pipeline therefore store their replies, and wait for its reads.
      */
     private void sendInOrder(long now, Pipeline pipeline) {
-while (!pipeline.unsent.isEmpty()) {
-Pending next = pipeline.unsent.iterator().next();
-boolean writes = next.request.writes();
-if (next.isAbandoned) { finish(next, UNREACHABLE); continue; }
-if (writes && !pipeline.unstored.isEmpty()) { return; }
-pipeline.unsent.remove(next);
-next.storesId |= writes && pipeline.all.size() > 1;
-if (!next.storesId) { pipeline.unstored.add(next); }
-send(now, next);
-}
-}
+        while (!pipeline.unsent.isEmpty()) {
+            Pending next = pipeline.unsent.iterator().next();
+            boolean writes = next.request.writes();
+            if (next.isAbandoned) {
+                finish(next, UNREACHABLE);
+                continue;
+            }
+            if (writes && !pipeline.unstored.isEmpty()) {
+                return;
+            }
+            pipeline.unsent.remove(next);
+            next.storesId |= writes && pipeline.all.size() > 1;
+            if (!next.storesId) {
+                pipeline.unstored.add(next);
+            }
+            send(now, next);
+        }
+    }
 
-private void restart() {
-for (Pipeline pipeline : pipelines.values()) {
-for (Pending each : pipeline.all) {
-each.attempt++;
-if (each.isInFlight) { each.isInFlight = false; each.markUncertain(); }
-}
-pipeline.unstored.clear();
-pipeline.unsent.clear();
-pipeline.unsent.addAll(pipeline.all);
-ready.add(pipeline);
-}
-}
+    private void restart() {
+        for (Pipeline pipeline : pipelines.values()) {
+            for (Pending each : pipeline.all) {
+                each.attempt++;
+                if (each.isInFlight) {
+                    each.isInFlight = false;
+                    each.markUncertain();
+                }
+            }
+            pipeline.unstored.clear();
+            pipeline.unsent.clear();
+            pipeline.unsent.addAll(pipeline.all);
+            ready.add(pipeline);
+        }
+    }
 
-private void send(long now, Pending transaction) {
+    private void send(long now, Pending transaction) {
         Request.Builder request = new Forwarded(
                         views.epoch(), transaction.operation.deadline() - now, null)
                 .addTo(transaction.request).toBuilder();
@@ -243,8 +255,10 @@ private void send(long now, Pending transaction) {
             localManager.add(new Transaction(
                     OperationReplies.LOCAL, transaction.operation.with(request.build()), onReply));
         } else {
-            Peer peer = peers.of(manager); peer.sendRequest(peer.scripts().prepare(request.build(), views.view().format()),
-                            new ReplyOrLoss(onReply, TransactionManager.TERM_ENDED));
+            Peer peer = peers.of(manager);
+            peer.sendRequest(
+                    peer.scripts().prepare(request.build(), views.view().format()),
+                    new ReplyOrLoss(onReply, TransactionManager.TERM_ENDED));
         }
     }
 
@@ -261,10 +275,17 @@ private void send(long now, Pending transaction) {
 
     private void finish(Pending transaction, Reply reply) {
         long connection = transaction.operation.connection();
-Pipeline pipeline = Objects.requireNonNull(pipelines.get(connection));
-pipeline.all.remove(transaction); pipeline.unsent.remove(transaction); pipeline.unstored.remove(transaction);
-if (pipeline.all.isEmpty()) { pipelines.remove(connection); ready.remove(pipeline); } else if (!pipeline.unsent.isEmpty()) { ready.add(pipeline); }
-transaction.attempt++;
+        Pipeline pipeline = Objects.requireNonNull(pipelines.get(connection));
+        pipeline.all.remove(transaction);
+        pipeline.unsent.remove(transaction);
+        pipeline.unstored.remove(transaction);
+        if (pipeline.all.isEmpty()) {
+            pipelines.remove(connection);
+            ready.remove(pipeline);
+        } else if (!pipeline.unsent.isEmpty()) {
+            ready.add(pipeline);
+        }
+        transaction.attempt++;
         if (transaction.origin != null) {
             transaction.origin.awaitTransaction(false);
         }
@@ -278,20 +299,28 @@ transaction.attempt++;
 
     /** The manager replies to those in flight by their deadline. */
     void tick(long now) {
-        if (!pipelines.isEmpty()) { failUnlessInFlight(pending().filter(each -> each.operation.deadline() <= now)); }
+        if (!pipelines.isEmpty()) {
+            failUnlessInFlight(pending().filter(each -> each.operation.deadline() <= now));
+        }
     }
 
     /** Drops the waiting transactions of a client that has given up, and may retry them elsewhere. */
     void abandon(long connection) {
         Pipeline pipeline = pipelines.get(connection);
-if (pipeline != null) { pipeline.all.forEach(each -> each.isAbandoned = true); failUnlessInFlight(pipeline.all.stream()); }
-}
+        if (pipeline != null) {
+            pipeline.all.forEach(each -> each.isAbandoned = true);
+            failUnlessInFlight(pipeline.all.stream());
+        }
+    }
 
-private void failUnlessInFlight(Stream<Pending> transactions) {
-transactions.filter(each -> !each.isInFlight).toList().forEach(each -> finish(each, UNREACHABLE));
-}
+    private void failUnlessInFlight(Stream<Pending> transactions) {
+        transactions
+                .filter(each -> !each.isInFlight)
+                .toList()
+                .forEach(each -> finish(each, UNREACHABLE));
+    }
 
-@Override
+    @Override
     public void opened(long now, Peer peer) {
         // The transactions that wait for this peer are sent at the end of the turn.
     }

@@ -16,15 +16,19 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Evaluates multi-key operations (batches, scripts, Redis commands, COPY and RENAME), each atomically and
@@ -214,17 +218,25 @@ public final class MultiKeyEvaluator {
     }
 
     /** A blocking read of several slots that finds nothing learns where to wait from, as from a wait queue. */
-private Reply call(Request request) {
-Reply reply = scripts.call(request, store);
-if (request.writes() || !request.has(Option.WAITER) || !request.has(Option.CROSS_SLOT) || !RespValue.isNil(Objects.requireNonNull(reply.block()))) { return reply; }
-Args args = Args.of(request);
-try {
-Args resolved = Objects.requireNonNull(args.command().blocking()).resolve(args, new Keyspace(store));
-return Reply.notFound().withBlock(RespArray.encode(resolved.words()));
-} catch (RespException e) { return Reply.error(ErrorCode.COMMAND_FAILED, e.error()); }
-}
+    private Reply call(Request request) {
+        Reply reply = scripts.call(request, store);
+        if (request.writes()
+                || !request.has(Option.WAITER)
+                || !request.has(Option.CROSS_SLOT)
+                || !RespValue.isNil(Objects.requireNonNull(reply.block()))) {
+            return reply;
+        }
+        Args args = Args.of(request);
+        try {
+            Args resolved = Objects.requireNonNull(args.command().blocking())
+                    .resolve(args, new Keyspace(store));
+            return Reply.notFound().withBlock(RespArray.encode(resolved.words()));
+        } catch (RespException e) {
+            return Reply.error(ErrorCode.COMMAND_FAILED, e.error());
+        }
+    }
 
-private Reply batch(Request request) {
+    private Reply batch(Request request) {
         List<Item> items = new ArrayList<>(request.parts().size());
         boolean continuesOnFailure = request.has(Option.EACH);
         long replyBytes = 0;

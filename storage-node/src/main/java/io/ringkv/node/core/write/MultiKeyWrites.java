@@ -13,6 +13,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.script.TimeSliceBudget;
@@ -20,6 +21,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.script.StoppedException;
 
@@ -78,13 +80,21 @@ public final class MultiKeyWrites {
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     public void execute(long now, Operation operation, PrimaryRole role) {
         if (operation.request().has(Option.WAITER)) {
-if (!waiterGate.admit(now, operation, role)) { return; }
-if (WaiterGate.mayBeTorn(operation.request(), role)) {
-// The repetition of a pop stores this reply, so that the original cannot take effect.
-finish(now, operation, role, new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()), List.of());
-return;
-}
-}
+            if (!waiterGate.admit(now, operation, role)) {
+                return;
+            }
+            if (WaiterGate.mayBeTorn(operation.request(), role)) {
+                // The repetition of a pop stores this reply, so that the original cannot take
+                // effect.
+                finish(
+                        now,
+                        operation,
+                        role,
+                        new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()),
+                        List.of());
+                return;
+            }
+        }
         long nowMs = clock.millis(now);
         MultiKeyEvaluator.Decision decision =
                 evaluateNow(operation, SlotLogPosition.of(role), nowMs);
@@ -126,9 +136,11 @@ return;
     }
 
     /** Returns the newest row of a key, which may be a tombstone. */
-public @Nullable Row newestRow(int slot, Key key) { return rows.find(slot, key); }
+    public @Nullable Row newestRow(int slot, Key key) {
+        return rows.find(slot, key);
+    }
 
-private OperationRows newRows(SlotLogPosition position, long nowMs) {
+    private OperationRows newRows(SlotLogPosition position, long nowMs) {
         return new OperationRows(
                 key -> rows.find(position.slot(), key),
                 position,

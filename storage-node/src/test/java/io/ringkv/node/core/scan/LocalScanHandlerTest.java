@@ -86,7 +86,7 @@ class LocalScanHandlerTest {
                 .findFirst()
                 .orElseThrow()
                 .key();
-        long number = CursorNumbers.of(ScriptedNode.SLOT, new Key(ScriptedNode.SLOT, page));
+        long number = new Key(ScriptedNode.SLOT, page).scanCursor(ScriptedNode.SLOT);
         assertThat(PartialScan.of(primary.execute(SCAN + " --cursor=#" + number))
                         .lastScannedKey())
                 .isNull();

@@ -78,8 +78,11 @@ class ScriptsTest {
         assertThat(primary.records()).isEmpty();
     }
 
-@Test
-void a_script_cannot_delete_all_keys() { assertThat(run("return redis.call('flushdb')")).startsWith("-ERR commands that change the whole keyspace are not allowed"); }
+    @Test
+    void a_script_cannot_delete_all_keys() {
+        assertThat(run("return redis.call('flushdb')"))
+                .startsWith("-ERR commands that change the whole keyspace are not allowed");
+    }
 
     @Test
     void a_script_is_sent_to_every_node_and_runs_by_its_digest() {

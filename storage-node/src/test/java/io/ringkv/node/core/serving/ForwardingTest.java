@@ -1,6 +1,5 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.PeerScripts;
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.TestViews.view;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.node.core.ScriptedNode;
+import io.ringkv.node.core.cluster.PeerScripts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -115,16 +115,23 @@ class ForwardingTest {
         assertThat(node.newestTo("n2", Verb.EVAL).has(Option.READ_ONLY)).isTrue();
     }
 
-@Test
-void a_long_script_travels_as_its_digest_once_the_primary_has_pinned_it() {
-Request.Builder eval = Request.builder(Verb.EVAL).argument(KEY).parsedValue(new ScriptCall(false, ("return 1 --" + "x".repeat(20_000)).getBytes(UTF_8), List.of(), List.of()));
-ScriptedNode node = sendInOneTurn(Formats.NEWEST, eval, eval, eval);
-assertThat(node.newestTo("n2", Verb.EVAL).requiredValue()).hasSizeGreaterThan(20_000);
+    @Test
+    void a_long_script_travels_as_its_digest_once_the_primary_has_pinned_it() {
+        Request.Builder eval = Request.builder(Verb.EVAL)
+                .argument(KEY)
+                .parsedValue(new ScriptCall(
+                        false,
+                        ("return 1 --" + "x".repeat(20_000)).getBytes(UTF_8),
+                        List.of(),
+                        List.of()));
+        ScriptedNode node = sendInOneTurn(Formats.NEWEST, eval, eval, eval);
+        assertThat(node.newestTo("n2", Verb.EVAL).requiredValue()).hasSizeGreaterThan(20_000);
 
-node.replies("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok());
-node.client(eval);
+        node.replies("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok());
+        node.client(eval);
 
-assertThat(node.newestTo("n2", Verb.EVAL).requiredValue()).hasSizeLessThan(100);
-assertThat(sendInOneTurn(3, eval, eval, eval).sentTo("n2", Verb.SCRIPT)).noneMatch(PeerScripts::isPinRequest);
-}
+        assertThat(node.newestTo("n2", Verb.EVAL).requiredValue()).hasSizeLessThan(100);
+        assertThat(sendInOneTurn(3, eval, eval, eval).sentTo("n2", Verb.SCRIPT))
+                .noneMatch(PeerScripts::isPinRequest);
+    }
 }

@@ -7,6 +7,8 @@ import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,8 +24,10 @@ public final class MessagingClients {
     private final SimJobQueue jobs;
     private final SimChannel channel;
     private final SimCache cache;
+    private final @Nullable SimEventOrder order;
 
-    public MessagingClients(World world, SimNetwork network, SimCluster cluster) {
+    public MessagingClients(
+            World world, SimNetwork network, SimCluster cluster, boolean checksOrder) {
         context = new Context(world, network, cluster.nodes(), new ArrayList<>());
         random = world.stream("messaging");
         SimHost host = new SimHost(world, "producer", 1, 0);
@@ -33,6 +37,7 @@ public final class MessagingClients {
         jobs = new SimJobQueue(context, producer);
         channel = new SimChannel(context, jobs);
         cache = new SimCache(context);
+        order = checksOrder ? new SimEventOrder(context, cluster) : null;
     }
 
     public void runUntil(long end) {
@@ -40,6 +45,9 @@ public final class MessagingClients {
             jobs.step();
             channel.step();
             cache.step();
+            if (order != null) {
+                order.step();
+            }
             context.world().after(random.nextLong(STEP_NANOS_MAX), () -> runUntil(end));
         }
     }
@@ -73,6 +81,14 @@ public final class MessagingClients {
         }
         if (!await(() -> !cache.isOlderThan(jobs.lastAcknowledged()), boundNanos)) {
             context.violated("a cached key has changed without an invalidation");
+        }
+        SimEventOrder checked = order;
+        if (checked != null) {
+            if (!await(() -> !checked.hasStaleCache(), boundNanos)) {
+                context.violated(
+                        "a key that a script has read has changed without an invalidation");
+            }
+            checked.checkMessages();
         }
         return context.violations();
     }

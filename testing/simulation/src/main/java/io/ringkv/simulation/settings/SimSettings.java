@@ -184,6 +184,11 @@ public record SimSettings(
                         .anyMatch(hunted::equals);
     }
 
+    /** Whether further clients check the order of events. They join a third of the runs that use messages. */
+    public boolean checksEventOrder() {
+        return hunted == null && seed % 9 == 8;
+    }
+
     /** Whether clients run transactions across slots: in the third run of three. */
     public boolean usesTransactions() {
         return hunted == null ? seed % 3 == 0 : hunted.name().startsWith("X");

@@ -32,7 +32,9 @@ public final class Vocabulary {
             Option.ID_OF_NODE,
             Option.CROSS_SLOT,
             Option.STORE_ID,
-            Option.PINNED, Option.READ_KEYS, Option.LAST_COMMIT);
+            Option.PINNED,
+            Option.READ_KEYS,
+            Option.LAST_COMMIT);
 
     private final Map<String, List<String>> commands = new LinkedHashMap<>();
     private final Map<String, List<String>> commandArguments;
