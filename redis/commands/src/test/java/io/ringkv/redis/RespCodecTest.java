@@ -449,10 +449,13 @@ class RespCodecTest {
                         ? Reply.ok().withItem(new Item(resp(":1\r\n").line()))
                         : resp(":2\r\n");
 
-        assertThat(send("MULTI", "PUBLISH c m", "INCR a", "EXEC")).containsExactly("BATCH a"); replies(format3); assertThat(codec.isPaused()).isTrue();
+        assertThat(send("MULTI", "PUBLISH c m", "INCR a", "EXEC")).containsExactly("BATCH a");
+        replies(format3);
+        assertThat(codec.isPaused()).isTrue();
         assertThat(send()).containsExactly("BATCH a");
         replies(format3);
         assertThat(send()).containsExactly("CALL ");
-        assertThat(replies(format3)).isEqualTo("*2\r\n:2\r\n:1\r\n"); assertThat(codec.isPaused()).isFalse();
+        assertThat(replies(format3)).isEqualTo("*2\r\n:2\r\n:1\r\n");
+        assertThat(codec.isPaused()).isFalse();
     }
 }

@@ -93,6 +93,21 @@ class EventOrderScenarioTest extends Scenario {
         }
     }
 
+    @Test
+    void a_pop_from_a_backlog_sees_a_move_to_its_first_key_whole() {
+        RedisClient writer = script.redis(first);
+        RedisClient reader = script.redis(third);
+        for (int round = 0; round < 30; round++) {
+            lastReply(multi(writer, named("DEL HIGH LOW"), named("RPUSH LOW a b c")));
+            assertThat(lastReply(reader.send(named("BLPOP HIGH LOW 0"))))
+                    .isEqualTo(named("[LOW, a]"));
+            writer.send(named("LMOVE LOW HIGH LEFT LEFT"));
+            script.seconds(round * 0.00005);
+
+            assertThat(lastReply(reader.send(named("BLPOP HIGH LOW 0")))).endsWith(" b]");
+        }
+    }
+
     private String named(String text) {
         return text.replace("TWIN", "{HIGH}twin").replace("HIGH", high).replace("LOW", low);
     }
@@ -103,16 +118,16 @@ class EventOrderScenarioTest extends Scenario {
         RedisClient writer = script.redis(first);
         RedisClient worker = script.redis(third);
         RedisClient reader = script.redis(third);
-        for (int i = 0; i < 500; i++) {
+        for (int i = 0; i < 1_500; i++) {
             multi(writer, "INCR " + KEY, "RPUSH " + low + " " + i, "XADD " + stream + " * f v");
             script.seconds(0.002);
             if (i == 50) {
-                worker.send(named("BLPOP HIGH LOW 0")).send(named("BLPOP HIGH LOW 0"));
+                worker.send(named("BLPOP HIGH LOW 0")).send(named("BLMPOP 0 2 HIGH LOW LEFT"));
                 reader.send("XREAD COUNT 1 BLOCK 0 STREAMS " + high + " " + stream + " $ $");
             }
         }
 
-        assertThat(worker.received()).containsExactly(named("[LOW, 0]"), named("[LOW, 1]"));
+        assertThat(worker.received()).containsExactly(named("[LOW, 0]"), named("[LOW, [1]]"));
         assertThat(reader.received()).singleElement().asString().startsWith("[[" + stream);
     }
 

@@ -38,6 +38,11 @@ public final class Head {
         return children;
     }
 
+    /** Returns the number of entries in the first tree of a stored head. */
+    public static long sizeOf(byte[] stored) {
+        return new Page(roots(stored).get(0)).count();
+    }
+
     public Tree tree(int number) {
         while (trees.size() <= number) {
             trees.add(new Tree(pages, new Page(0)));

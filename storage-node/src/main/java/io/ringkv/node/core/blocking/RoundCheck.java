@@ -1,5 +1,6 @@
 package io.ringkv.node.core.blocking;
 
+import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -59,6 +60,12 @@ final class RoundCheck {
         if (known != null && !mayBeTorn) {
             attempt.option(Option.SINCE, known.toString());
         }
+    }
+
+    /** On the primary: whether the attempt has no condition, or names the slot's last transaction. */
+    static boolean holds(Request attempt, PrimaryRole role) {
+        return !attempt.has(Option.LAST_COMMIT)
+                || role.lastCommit().toString().equals(attempt.option(Option.SINCE));
     }
 
     void observe(int index, Reply reply) {

@@ -19,6 +19,7 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Blocking;
 import io.ringkv.redis.command.Keyspace;
@@ -93,6 +94,7 @@ public final class WaitQueues implements WaiterGate {
 
     private final NodeConfig config;
     private final Reservation memory;
+    private final ListFronts fronts;
     private final Network network;
     private final RequestPath requests;
     private final OperationReplies replies;
@@ -120,6 +122,7 @@ public final class WaitQueues implements WaiterGate {
         this.config = config;
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
+        this.fronts = new ListFronts(memory);
         this.requests = requests;
         this.replies = replies;
         this.clock = clock;
@@ -129,16 +132,16 @@ public final class WaitQueues implements WaiterGate {
 
     /** Admits the attempt if a key has something that is not reserved for older clients, or else queues it, in one step. */
     @Override
-    public boolean admit(long now, Operation attempt, PrimaryRole role) {
+    public Admission admit(long now, Operation attempt, PrimaryRole role) {
         WaiterId waiter =
                 new WaiterId(attempt.connection(), attempt.request().longOption(Option.WAITER, 0));
         if (!isReachable(waiter)) {
             replies.unavailable(
                     attempt, "the connection of the client's node has closed; nothing was applied");
-            return false;
+            return Admission.ANSWERED;
         }
         if (waiter.id == 0) {
-            return true;
+            return runUnlessTorn(attempt, role);
         }
         Args args = Args.of(attempt.request());
         OperationRows rows = requests.writes.multiKey.peek(now, role);
@@ -154,23 +157,23 @@ public final class WaitQueues implements WaiterGate {
                         new Key(attempt.slot(), waited.get(i)), blocking.need(resolved, i), role));
             }
             boolean mayTake = mayTake(now, waiter, wanted, keys);
-            if (mayTake && WaiterGate.mayBeTorn(attempt.request(), role)) {
+            if (mayTake && !fronts.admit(now, attempt, role, keys)) {
                 // The client keeps its reservation while it checks its other keys again.
                 requests.reads.add(attempt, role, 0, Reply.conflict());
-                return false;
+                return Admission.ANSWERED;
             }
             cancel(waiter.connection, waiter.id);
             if (mayTake) {
-                return true;
+                return Admission.RUN;
             }
         } catch (RespException | DamagedCollectionException e) {
             // The command itself reports the error.
             cancel(waiter.connection, waiter.id);
-            return true;
+            return runUnlessTorn(attempt, role);
         }
         if (!memory.admits(Waiter.bytesOf(args))) {
             replies.complete(attempt, memory.refuse());
-            return false;
+            return Admission.ANSWERED;
         }
         Reply queued = Reply.notFound().with("ticket", enqueue(now, waiter, attempt, wanted));
         requests.reads.add(
@@ -180,7 +183,11 @@ public final class WaitQueues implements WaiterGate {
                 resolved.equals(args)
                         ? queued
                         : queued.withBlock(RespArray.encode(resolved.words())));
-        return false;
+        return Admission.ANSWERED;
+    }
+
+    private static Admission runUnlessTorn(Operation attempt, PrimaryRole role) {
+        return RoundCheck.holds(attempt.request(), role) ? Admission.RUN : Admission.CONFLICT;
     }
 
     private static Keyspace keyspace(OperationRows rows) {
@@ -253,7 +260,8 @@ public final class WaitQueues implements WaiterGate {
         }
     }
 
-    public void keyChanged(Key key) {
+    public void keyChanged(Key key, Row row) {
+        fronts.keyChanged(key, row);
         if (!byKey.isEmpty() && byKey.containsKey(key)) {
             changed.add(key);
         }
@@ -322,6 +330,7 @@ public final class WaitQueues implements WaiterGate {
     }
 
     public void tick(long now) {
+        fronts.tick(now);
         while (!reservations.isEmpty() && reservations.iterator().next().reservedUntil <= now) {
             Entry late = reservations.iterator().next();
             boolean isLocal = late.waiter.connection == OperationReplies.LOCAL;

@@ -115,7 +115,7 @@ public final class ClientServices implements StatsSource {
     }
 
     private void keyChanged(PrimaryRole role, Key key, Row row) {
-        waitQueues.keyChanged(key);
+        waitQueues.keyChanged(key, row);
         trackedKeys.keyChanged(key);
         expiries.keyChanged(role, key, row);
         if (!keyEvents.isEmpty()) {

@@ -49,7 +49,7 @@ public final class MultiKeyWrites {
     private final Scripts scripts;
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
-    private WaiterGate waiterGate = (now, attempt, role) -> true;
+    private WaiterGate waiterGate = (now, attempt, role) -> WaiterGate.Admission.RUN;
     private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
 
     MultiKeyWrites(
@@ -80,18 +80,16 @@ public final class MultiKeyWrites {
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     public void execute(long now, Operation operation, PrimaryRole role) {
         if (operation.request().has(Option.WAITER)) {
-            if (!waiterGate.admit(now, operation, role)) {
-                return;
-            }
-            if (WaiterGate.mayBeTorn(operation.request(), role)) {
-                // The repetition of a pop stores this reply, so that the original cannot take
-                // effect.
+            WaiterGate.Admission admission = waiterGate.admit(now, operation, role);
+            if (admission == WaiterGate.Admission.CONFLICT) {
                 finish(
                         now,
                         operation,
                         role,
                         new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()),
                         List.of());
+            }
+            if (admission != WaiterGate.Admission.RUN) {
                 return;
             }
         }
