@@ -451,8 +451,8 @@ class RespCodecTest {
 
         assertThat(send("MULTI", "PUBLISH c m", "INCR a", "EXEC")).containsExactly("BATCH a");
         replies(format3);
-        assertThat(codec.isPaused()).isTrue();
         assertThat(send()).containsExactly("BATCH a");
+        assertThat(codec.isPaused()).isTrue();
         replies(format3);
         assertThat(send()).containsExactly("CALL ");
         assertThat(replies(format3)).isEqualTo("*2\r\n:2\r\n:1\r\n");
