@@ -111,7 +111,8 @@ final class WrappedCommands {
         if (command == null
                 || !command.accepts(words.size())
                 || command.handler() instanceof SessionHandler
-                        && !List.of("keys", "scan").contains(command.name())) {
+                        && !List.of("keys", "scan", "dbsize", "randomkey")
+                                .contains(command.name())) {
             assertThat(reply).as("%s", words).matches("-ERR .*script.*\r\n");
             return wire.call(words);
         }
