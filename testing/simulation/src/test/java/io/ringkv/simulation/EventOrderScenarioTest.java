@@ -37,14 +37,42 @@ class EventOrderScenarioTest extends Scenario {
         assertCommitOrder(high);
     }
 
+    @Test
+    void the_messages_of_cross_slot_transactions_arrive_in_commit_order() {
+        assertCommitOrder(low);
+    }
+
+    @Test
+    void the_message_of_a_cross_slot_script_precedes_whatever_follows_its_reply() {
+        RedisClient subscriber = script.redis(third).send("SUBSCRIBE prices");
+        script.seconds(0.1);
+        for (int i = 0; i < 30; i++) {
+            subscriber.received().clear();
+            script.redis(replicas.get(i % 3))
+                    .send(
+                            "EVAL",
+                            "redis.call('mset', KEYS[1], 1, KEYS[2], 1) redis.call('publish', 'prices', 1)",
+                            "2",
+                            high,
+                            low)
+                    .send("PUBLISH prices 2");
+            script.seconds(0.5);
+
+            assertThat(subscriber.received())
+                    .containsExactly("[message, prices, 1]", "[message, prices, 2]");
+        }
+    }
+
     private void assertCommitOrder(String otherKey) {
         RedisClient subscriber = script.redis(third).send("SUBSCRIBE prices");
         List<RedisClient> writers = replicas.stream().map(script::redis).toList();
         script.seconds(0.1);
         for (int i = 0; i < 90; i++) {
+            // The first key differs, so the messages cannot simply follow the log of its slot.
             multi(
                     writers.get(i % 3),
                     "PUBLISH prices " + i,
+                    "EXISTS " + (i % 2 == 0 ? high : otherKey),
                     "RPUSH " + high + " " + i,
                     "EXISTS " + otherKey);
         }
@@ -134,6 +162,24 @@ class EventOrderScenarioTest extends Scenario {
     @Test
     void keyless_commands_run_at_their_place_in_one_slot() {
         assertKeylessCommandsRunInPlace(1);
+    }
+
+    @Test
+    void keyless_commands_run_at_their_place_across_slots() {
+        assertKeylessCommandsRunInPlace(0);
+    }
+
+    @Test
+    void a_script_lists_and_counts_the_keys_of_all_slots() {
+        script.redis(first, named("MSET HIGH 1 LOW 1"));
+
+        assertThat(script.redis(
+                        third,
+                        "EVAL",
+                        "redis.call('del', KEYS[1]) return {redis.call('keys', '*'), redis.call('dbsize')}",
+                        "1",
+                        high))
+                .isEqualTo(named("[[LOW], 1]"));
     }
 
     private void assertKeylessCommandsRunInPlace(int database) {

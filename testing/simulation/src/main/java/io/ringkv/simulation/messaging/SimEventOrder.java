@@ -121,6 +121,7 @@ public final class SimEventOrder {
                 "MULTI",
                 "PUBLISH order " + id,
                 "INCR " + counter,
+                "EXISTS " + (random.nextBoolean() ? counter : high),
                 "EXEC");
     }
 
@@ -173,7 +174,8 @@ public final class SimEventOrder {
         lister.sendIfIdle(
                 reply -> {
                     List<RespValue> replies = reply.elements();
-                    if (replies.get(1).elements().size() != 1
+                    if (replies.stream().anyMatch(each -> each.type() == RespValue.Type.ERROR)
+                            || replies.get(1).elements().size() != 1
                             || !replies.get(4).elements().isEmpty()
                             || Long.parseLong(replies.get(2).text())
                                     != Long.parseLong(replies.get(5).text()) + 1) {
@@ -181,7 +183,7 @@ public final class SimEventOrder {
                                 "KEYS or DBSIZE did not run at its place in a transaction");
                     }
                 },
-                "SELECT " + DATABASE,
+                "SELECT " + (random.nextInt(4) == 0 ? 0 : DATABASE),
                 "MULTI",
                 "SET " + key + " 1",
                 "KEYS " + key,
