@@ -74,6 +74,7 @@ final class OptionSet {
             EPOCH,
             MODE);
     static final OptionSet KEY_LOCATION = of(DB);
+    static final OptionSet TRACK = of(DB, Option.READ_KEYS);
     static final OptionSet VIEW = of(IF_NEWER);
     static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT);
     static final OptionSet GET = READ.and(Option.LAST_COMMIT);
@@ -102,6 +103,8 @@ final class OptionSet {
             Option.READ_ONLY,
             Option.RESP,
             Option.RIGHTS,
+            Option.PINNED,
+            Option.READ_KEYS,
             REQUEST_ID,
             SETTLED);
     static final OptionSet CALL = READ.and(
@@ -112,6 +115,7 @@ final class OptionSet {
             Option.LAST_COMMIT,
             Option.WAITER,
             Option.TICKET,
+            Option.SINCE,
             Option.RESP,
             Option.CURSOR,
             REQUEST_ID,

@@ -104,6 +104,7 @@ public final class NodeCore implements Actor, DiskEvents {
             boolean wasPeer = parts.handshakes.inboundPeer(connection) != null;
             parts.handshakes.disconnected(connection);
             if (wasPeer) {
+                parts.requests.scripts.pinned().release(connection);
                 parts.clients.inboundPeersChanged();
             } else {
                 parts.clients.clientDisconnected(connection);

@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -131,9 +130,8 @@ public final class Keyspace {
         pages().reserve(bytes);
     }
 
-    /** See {@link KeyStore#forEachPossibleKey}. */
-    void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) throws RespException {
-        store.forEachPossibleKey(prefix, action);
+    KeyStore store() {
+        return store;
     }
 
     public boolean exists(byte[] key) {

@@ -15,6 +15,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
@@ -82,7 +83,8 @@ public final class ScriptCommands {
         Request.Builder request = Request.builder(Verb.EVAL)
                 .argument(keys.isEmpty() ? NO_KEY : keys.get(0))
                 .option(Option.RESP, call.client().resp3() ? 3 : 2)
-                .value(new ScriptCall(bySha1, script, keys, arguments, function).encode());
+                .parsedValue(new ScriptCall(
+                        bySha1, new ScriptSource(script), keys, arguments, function));
         call.sendScript(
                 (call.args().writes() ? request : request.option(Option.READ_ONLY)).build(),
                 call.bytes(1));

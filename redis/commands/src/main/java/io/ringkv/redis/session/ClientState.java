@@ -108,6 +108,11 @@ public final class ClientState {
         return lastCommits;
     }
 
+    /** Whether the requests go to a node in this process, which is of the same release. */
+    boolean isInServer() {
+        return lastCommits != null;
+    }
+
     public boolean clusterMode() {
         return clusterMode;
     }

@@ -147,9 +147,10 @@ public final class Transaction {
         Exec exec = new Exec(
                 session.prepareExec(commands),
                 watched,
+                call.client(),
                 session.limits().transactionBytesMax(),
                 session::enqueue);
-        List<Request> requests = exec.firstRequests(call.client());
+        List<Request> requests = exec.firstRequests();
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));
         } else if (exec.mustRunAlone()

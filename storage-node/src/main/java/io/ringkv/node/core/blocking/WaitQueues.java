@@ -19,6 +19,7 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Blocking;
 import io.ringkv.redis.command.Keyspace;
@@ -38,7 +39,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -93,12 +94,13 @@ public final class WaitQueues implements WaiterGate {
 
     private final NodeConfig config;
     private final Reservation memory;
+    private final ListFronts fronts;
     private final Network network;
     private final RequestPath requests;
     private final OperationReplies replies;
     private final ClusterClock clock;
     private final LongPredicate isOpen;
-    private final LongConsumer wakeLocal;
+    private final Consumer<Push> wakeLocal;
     private final Map<Key, Map<Blocking.Need, Queue>> byKey = new LinkedHashMap<>();
     private final Map<WaiterId, Entry> entries = new LinkedHashMap<>();
     private final Set<Entry> reservations = new LinkedHashSet<>();
@@ -116,10 +118,11 @@ public final class WaitQueues implements WaiterGate {
             OperationReplies replies,
             ClusterClock clock,
             LongPredicate isOpen,
-            LongConsumer wakeLocal) {
+            Consumer<Push> wakeLocal) {
         this.config = config;
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
+        this.fronts = new ListFronts(memory);
         this.requests = requests;
         this.replies = replies;
         this.clock = clock;
@@ -129,16 +132,16 @@ public final class WaitQueues implements WaiterGate {
 
     /** Admits the attempt if a key has something that is not reserved for older clients, or else queues it, in one step. */
     @Override
-    public boolean admit(long now, Operation attempt, PrimaryRole role) {
+    public Admission admit(long now, Operation attempt, PrimaryRole role) {
         WaiterId waiter =
                 new WaiterId(attempt.connection(), attempt.request().longOption(Option.WAITER, 0));
         if (!isReachable(waiter)) {
             replies.unavailable(
                     attempt, "the connection of the client's node has closed; nothing was applied");
-            return false;
+            return Admission.ANSWERED;
         }
         if (waiter.id == 0) {
-            return true;
+            return runUnlessTorn(attempt, role);
         }
         Args args = Args.of(attempt.request());
         OperationRows rows = requests.writes.multiKey.peek(now, role);
@@ -153,17 +156,24 @@ public final class WaitQueues implements WaiterGate {
                 wanted.add(new Queue(
                         new Key(attempt.slot(), waited.get(i)), blocking.need(resolved, i), role));
             }
-            if (mayTake(now, waiter, wanted, keys)) {
-                return true;
+            boolean mayTake = mayTake(now, waiter, wanted, keys);
+            if (mayTake && !fronts.admit(now, attempt, role, keys)) {
+                // The client keeps its reservation while it checks its other keys again.
+                requests.reads.add(attempt, role, 0, Reply.conflict());
+                return Admission.ANSWERED;
+            }
+            cancel(waiter.connection, waiter.id);
+            if (mayTake) {
+                return Admission.RUN;
             }
         } catch (RespException | DamagedCollectionException e) {
             // The command itself reports the error.
             cancel(waiter.connection, waiter.id);
-            return true;
+            return runUnlessTorn(attempt, role);
         }
         if (!memory.admits(Waiter.bytesOf(args))) {
             replies.complete(attempt, memory.refuse());
-            return false;
+            return Admission.ANSWERED;
         }
         Reply queued = Reply.notFound().with("ticket", enqueue(now, waiter, attempt, wanted));
         requests.reads.add(
@@ -173,14 +183,17 @@ public final class WaitQueues implements WaiterGate {
                 resolved.equals(args)
                         ? queued
                         : queued.withBlock(RespArray.encode(resolved.words())));
-        return false;
+        return Admission.ANSWERED;
+    }
+
+    private static Admission runUnlessTorn(Operation attempt, PrimaryRole role) {
+        return RoundCheck.holds(attempt.request(), role) ? Admission.RUN : Admission.CONFLICT;
     }
 
     private static Keyspace keyspace(OperationRows rows) {
         return new Keyspace(new RowKeyStore(rows, () -> false, 0));
     }
 
-    /** Also removes the waiter's earlier entry. */
     private boolean mayTake(long now, WaiterId waiter, List<Queue> wanted, Keyspace keys)
             throws RespException {
         // Older clients get the elements of this turn first.
@@ -191,7 +204,6 @@ public final class WaitQueues implements WaiterGate {
                 .forEach(key -> reserve(now, key));
         Entry earlier = entries.get(waiter);
         Queue reservedIn = earlier == null ? null : earlier.reservedIn;
-        cancel(waiter.connection, waiter.id);
         for (Queue each : wanted) {
             Queue existing =
                     byKey.getOrDefault(each.key, Collections.emptyMap()).get(each.need);
@@ -248,7 +260,8 @@ public final class WaitQueues implements WaiterGate {
         }
     }
 
-    public void keyChanged(Key key) {
+    public void keyChanged(Key key, Row row) {
+        fronts.keyChanged(key, row);
         if (!byKey.isEmpty() && byKey.containsKey(key)) {
             changed.add(key);
         }
@@ -278,7 +291,7 @@ public final class WaitQueues implements WaiterGate {
                 oldest.reservedUntil = now + RESERVATION_NANOS;
                 queue.reserved++;
                 reservations.add(oldest);
-                wake(oldest.waiter);
+                wake(oldest);
             }
         }
     }
@@ -295,22 +308,29 @@ public final class WaitQueues implements WaiterGate {
         }
     }
 
-    private void wake(WaiterId waiter) {
-        if (waiter.connection == OperationReplies.LOCAL) {
-            wakeLocal.accept(waiter.id);
+    /** Names the slot's last transaction, which may be the cause, so that the next attempt does not conflict with it. */
+    private void wake(Entry entry) {
+        Push wake = Push.of(Push.WAKE)
+                .with("id", entry.waiter.id)
+                .with(
+                        Option.LAST_COMMIT.wireName(),
+                        entry.queues.get(0).role.lastCommit().toString());
+        if (entry.waiter.connection == OperationReplies.LOCAL) {
+            wakeLocal.accept(wake);
         } else {
-            network.push(waiter.connection, Push.of(Push.WAKE).with("id", waiter.id));
+            network.push(entry.waiter.connection, wake);
         }
     }
 
     private void dropWithWake(Predicate<Entry> condition) {
         for (Entry entry : entries.values().stream().filter(condition).toList()) {
             cancel(entry.waiter.connection, entry.waiter.id);
-            wake(entry.waiter);
+            wake(entry);
         }
     }
 
     public void tick(long now) {
+        fronts.tick(now);
         while (!reservations.isEmpty() && reservations.iterator().next().reservedUntil <= now) {
             Entry late = reservations.iterator().next();
             boolean isLocal = late.waiter.connection == OperationReplies.LOCAL;

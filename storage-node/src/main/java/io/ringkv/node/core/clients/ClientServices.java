@@ -17,6 +17,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.script.ReadKeys;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -85,11 +86,18 @@ public final class ClientServices implements StatsSource {
                 this::wakeLocal);
         this.blocked = new BlockedClients(
                 config, ports, views, peers, requests.data, waitQueues, requests.ownIds);
-        this.trackedKeys = new TrackedKeys(network, roles, ports.memory(), this::invalidateLocal);
+        this.trackedKeys = new TrackedKeys(
+                network,
+                roles,
+                requests.writes.multiKey::newestRow,
+                ports.memory(),
+                this::invalidateLocal,
+                expiries::expirePromptly);
         this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
         this.pubSub = new PubSubRequests(config, broker, network);
         this.directory = new ClientDirectory(config, network, views, peers, blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
+        replies.filterScriptReplies(caches::trackScripts);
         requests.writes.multiKey.admitWaitersWith(waitQueues);
         requests.writes.log.onKeyChanged(this::keyChanged);
         broker.subscribers().invalidateWith(caches::send);
@@ -98,8 +106,8 @@ public final class ClientServices implements StatsSource {
         peers.listen(caches);
     }
 
-    private void wakeLocal(long id) {
-        blocked.wake(id, null);
+    private void wakeLocal(Push push) {
+        blocked.wake(push, null);
     }
 
     private void invalidateLocal(Push push) {
@@ -107,7 +115,7 @@ public final class ClientServices implements StatsSource {
     }
 
     private void keyChanged(PrimaryRole role, Key key, Row row) {
-        waitQueues.keyChanged(key);
+        waitQueues.keyChanged(key, row);
         trackedKeys.keyChanged(key);
         expiries.keyChanged(role, key, row);
         if (!keyEvents.isEmpty()) {
@@ -198,8 +206,15 @@ public final class ClientServices implements StatsSource {
             case MESSAGES -> broker.receive(peer, request);
             case CLIENTS -> directory.fromPeer(request);
             case TRACK -> {
-                keys(request)
-                        .forEach(key -> trackedKeys.track(connection, request.database(), key));
+                if (request.has(Option.READ_KEYS)) {
+                    trackedKeys.trackAfterRead(
+                            connection,
+                            request.database(),
+                            ReadKeys.decode(request.requiredValue()));
+                } else {
+                    keys(request)
+                            .forEach(key -> trackedKeys.track(connection, request.database(), key));
+                }
                 yield Reply.ok();
             }
             default -> {
@@ -209,8 +224,7 @@ public final class ClientServices implements StatsSource {
         };
     }
 
-    private List<byte[]> keys(Request track) {
-        expiries.expirePromptly();
+    private static List<byte[]> keys(Request track) {
         return RespValue.parse(track.requiredValue()).elements().stream()
                 .map(RespValue::bytes)
                 .toList();
@@ -219,7 +233,7 @@ public final class ClientServices implements StatsSource {
     /** Takes a push of a primary. Returns false if it is not for this class. */
     public boolean push(Peer primary, Push push) {
         switch (push.event()) {
-            case Push.WAKE -> blocked.wake(push.longField("id", 0), primary);
+            case Push.WAKE -> blocked.wake(push, primary);
             case Push.INVALIDATE -> caches.invalidate(push);
             default -> {
                 return false;

@@ -94,6 +94,7 @@ public final class Peer {
     private final PeerSyncs syncs = new PeerSyncs(this);
     private final StoreOverLimit storeOverLimit = new StoreOverLimit();
     private final RoundTrip roundTrip = new RoundTrip();
+    private final PeerScripts scripts = new PeerScripts(this);
 
     /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
@@ -133,6 +134,7 @@ public final class Peer {
         connection = -1;
         ready = false;
         storeOverLimit.forget();
+        scripts.forget();
         inFlight.clear();
         firstInFlight = 0;
         addInFlight(-inFlightBytes);
@@ -202,6 +204,10 @@ public final class Peer {
     /** Whether the peer has confirmed this node's terms in a round sent at this time or later. */
     public boolean hasConfirmedSince(long time) {
         return isConfirming && confirmedRound >= time;
+    }
+
+    public PeerScripts scripts() {
+        return scripts;
     }
 
     public RoundTrip roundTrip() {

@@ -9,6 +9,7 @@ import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -33,6 +36,10 @@ public final class Functions {
     /** The first one is running. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
+    /** The sources of the libraries that were called since the last change, by name. */
+    private final Map<String, ScriptSource> sources = new LinkedHashMap<>();
+
+    private @Nullable Libraries librariesOfSources;
     private @Nullable UserSync store;
 
     Functions(BackgroundCompiler compiler) {
@@ -64,24 +71,32 @@ public final class Functions {
                     eval, call, "ERR Can not execute a script with write flag using *_ro command.");
         }
         Request.Builder resolved = eval.toBuilder()
-                .value(new ScriptCall(
-                                false,
-                                match.library().source(),
-                                call.keys(),
-                                call.arguments(),
-                                match.function().name())
-                        .encode());
+                .parsedValue(new ScriptCall(
+                        false,
+                        sourceOf(match.library()),
+                        call.keys(),
+                        call.arguments(),
+                        match.function().name()));
         return (readOnly && !eval.has(Option.READ_ONLY)
                         ? resolved.option(Option.READ_ONLY)
                         : resolved)
                 .build();
     }
 
+    @SuppressWarnings("ReferenceEquality") // Every change creates a new instance.
+    private ScriptSource sourceOf(Library library) {
+        if (librariesOfSources != store().libraries()) {
+            librariesOfSources = store().libraries();
+            sources.clear();
+        }
+        return sources.computeIfAbsent(library.name(), any -> new ScriptSource(library.source()));
+    }
+
     /** Returns a script that replies with the error, so that the rest of a transaction still runs. */
     private static Request failing(Request eval, ScriptCall call, String error) {
         byte[] script = ("return {err='" + error + "'}").getBytes(StandardCharsets.US_ASCII);
         return eval.toBuilder()
-                .value(new ScriptCall(false, script, call.keys(), List.of()).encode())
+                .parsedValue(new ScriptCall(false, script, call.keys(), List.of()))
                 .build();
     }
 

@@ -67,6 +67,7 @@ final class RequestAdmission {
         try {
             request = Operation.isMultiKey(received)
                     ? scriptTable.withSources(
+                            connection,
                             CallRequests.resolve(received, config.bounds().limits()))
                     : received;
         } catch (IllegalArgumentException e) {

@@ -13,6 +13,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.script.TimeSliceBudget;
@@ -20,6 +21,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.script.StoppedException;
 
@@ -47,7 +49,7 @@ public final class MultiKeyWrites {
     private final Scripts scripts;
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
-    private WaiterGate waiterGate = (now, attempt, role) -> true;
+    private WaiterGate waiterGate = (now, attempt, role) -> WaiterGate.Admission.RUN;
     private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
 
     MultiKeyWrites(
@@ -77,8 +79,19 @@ public final class MultiKeyWrites {
 
     /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
     public void execute(long now, Operation operation, PrimaryRole role) {
-        if (operation.request().has(Option.WAITER) && !waiterGate.admit(now, operation, role)) {
-            return;
+        if (operation.request().has(Option.WAITER)) {
+            WaiterGate.Admission admission = waiterGate.admit(now, operation, role);
+            if (admission == WaiterGate.Admission.CONFLICT) {
+                finish(
+                        now,
+                        operation,
+                        role,
+                        new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()),
+                        List.of());
+            }
+            if (admission != WaiterGate.Admission.RUN) {
+                return;
+            }
         }
         long nowMs = clock.millis(now);
         MultiKeyEvaluator.Decision decision =
@@ -118,6 +131,11 @@ public final class MultiKeyWrites {
     /** Returns the rows of a slot for a short read outside of an operation. */
     public OperationRows peek(long now, PrimaryRole role) {
         return newRows(SlotLogPosition.of(role), clock.millis(now));
+    }
+
+    /** Returns the newest row of a key, which may be a tombstone. */
+    public @Nullable Row newestRow(int slot, Key key) {
+        return rows.find(slot, key);
     }
 
     private OperationRows newRows(SlotLogPosition position, long nowMs) {

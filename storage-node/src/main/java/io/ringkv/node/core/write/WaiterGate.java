@@ -6,6 +6,13 @@ import io.ringkv.node.core.request.Operation;
 /** Decides whether the attempt of a blocked client may run. */
 @FunctionalInterface
 public interface WaiterGate {
-    /** Returns false if the attempt has got another reply instead. */
-    boolean admit(long now, Operation attempt, PrimaryRole role);
+    enum Admission {
+        RUN,
+        /** The attempt may see half of a transaction. Its refusal is stored, so that no copy of it takes effect later. */
+        CONFLICT,
+        /** The attempt has got its reply. */
+        ANSWERED
+    }
+
+    Admission admit(long now, Operation attempt, PrimaryRole role);
 }

@@ -79,9 +79,9 @@ class ScriptsTest {
     }
 
     @Test
-    void a_script_cannot_count_keys() {
-        assertThat(run("return redis.call('dbsize')"))
-                .startsWith("-ERR commands on the whole keyspace are not allowed from a script");
+    void a_script_cannot_delete_all_keys() {
+        assertThat(run("return redis.call('flushdb')"))
+                .startsWith("-ERR commands that change the whole keyspace are not allowed");
     }
 
     @Test

@@ -33,6 +33,9 @@ public final class Vocabulary {
             Option.CROSS_SLOT,
             Option.STORE_ID,
             Option.QUEUE_TIMEOUT,
+
+            Option.PINNED,
+            Option.READ_KEYS,
             Option.LAST_COMMIT);
 
     private final Map<String, List<String>> commands = new LinkedHashMap<>();
