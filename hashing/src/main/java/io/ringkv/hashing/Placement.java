@@ -85,6 +85,12 @@ public final class Placement {
                         .toList());
     }
 
+    /** Returns the placement in which every slot of database 0 has the replica set of the transaction log. */
+    public Placement colocated() {
+        return new Placement(members, settings, IntStream.range(0, Slots.ALL)
+                .mapToObj(slot -> replicasOf(slot < Slots.COUNT ? Slots.TRANSACTION_LOG : slot)).toList());
+    }
+
     /** Returns the members that hold a slot, its preferred primary first. */
     public List<String> replicasOf(int slot) {
         return replicaSets.get(Slots.check(slot, Slots.ALL));

@@ -89,6 +89,7 @@ public enum Option {
 
     ZONE(OptionKind.TEXT),
     PRIMARY_REGION(OptionKind.TEXT),
+    COLOCATE(OptionKind.TEXT),
     WEIGHT(OptionKind.NUMBER),
     STORE(OptionKind.TEXT),
     WRITES(OptionKind.TEXT),

@@ -152,7 +152,7 @@ final class OptionSet {
     static final OptionSet CHANGE = of(PLAN, IF_EPOCH);
     static final OptionSet DRAIN = of(CANCEL, PLAN, IF_EPOCH);
     static final OptionSet REMOVE = of(FORCE, PLAN, IF_EPOCH, DATA_ID);
-    static final OptionSet REBALANCE = of(THROTTLE, IF_EPOCH, NODE, WEIGHT, ZONE, PRIMARY_REGION);
+    static final OptionSet REBALANCE = of(THROTTLE, IF_EPOCH, NODE, WEIGHT, ZONE, PRIMARY_REGION, Option.COLOCATE);
     static final OptionSet MESSAGES = of(ROUND, POS, Option.GAP, Option.RESEND);
     static final OptionSet PROBE = of(NODE, TIMEOUT, EPOCH);
     static final OptionSet PEER = of(

@@ -164,6 +164,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         if (!parts.maintenance.waitsToForm()) {
             parts.proposals.propose(() -> parts.ringMembership.updateRing(parts.now));
         }
+parts.colocator.tick(parts.now);
         if (parts.now - viewChangedAt >= MOVE_DELAY_NANOS) {
             parts.proposals.propose(parts.moves::next);
         }
@@ -218,7 +219,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": "
                     + ViewChanges.describe(entry, before, parts.metadata.view()));
         }
-        parts.proposals.committed(entry, applied);
+        if (parts.proposals.leading()) { parts.colocator.metadataChanged(); }
+parts.proposals.committed(entry, applied);
     }
 
     /** Returns how often this coordinator has become the leader. */
@@ -236,6 +238,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.maintenance.becameLeader();
             parts.formatUpgrade.becameLeader();
             parts.ringMembership.becameLeader();
+parts.colocator.becameLeader(parts.now);
             if (parts.accessWarnings.isUnrestricted()) {
                 parts.journal.accept(Users.NO_USERS_WARNING);
             }

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.connection.Forwarding;
 import io.ringkv.coordinator.core.connection.OutboundConnections;
@@ -69,7 +70,8 @@ final class CoordinatorParts {
     final Queries queries;
     final LeaderMaintenance maintenance;
     final RingMembership ringMembership;
-    final FormatUpgrade formatUpgrade;
+    final Colocator colocator;
+final FormatUpgrade formatUpgrade;
     final CoordinatorMembers members;
     final OperatorRequests operatorRequests;
     final NodeRequests nodeRequests;
@@ -106,6 +108,7 @@ final class CoordinatorParts {
                 network, metadata, nodeStates, () -> log.group().self());
         this.userChanges = new UserChanges(
                 metadata, proposals, formatUpgrade, userPropagation, accessWarnings);
+this.colocator = new Colocator(metadata, moves, journal);
         LossReport lossReport = new LossReport(metadata);
         LostMajorities lostMajorities = new LostMajorities(metadata);
         ClusterStatus status = new ClusterStatus(
@@ -122,8 +125,7 @@ final class CoordinatorParts {
                 new SafeToStop(metadata, nodeStates),
                 handshakes,
                 formatUpgrade,
-                waitingCoordinators,
-                accessWarnings);
+                waitingCoordinators, accessWarnings, colocator);
         this.maintenance = new LeaderMaintenance(
                 config, metadata, nodeStates, membership, proposals::propose, journal);
         this.ringMembership = new RingMembership(config, metadata, nodeStates, moves);
@@ -166,8 +168,7 @@ final class CoordinatorParts {
                         nodeStates,
                         membership,
                         proposals,
-                        probing,
-                        clock,
+                        probing, colocator, clock,
                         config.nodeTimeoutNanos()),
                 this::rebuilding);
         outbound.add(probing, forwarding, candidateCheck, formatUpgrade, enforcedUsers);

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.group.WaitingCoordinators;
@@ -24,6 +25,7 @@ final class Queries {
     private final FormatUpgrade formatUpgrade;
     private final WaitingCoordinators waitingCoordinators;
     private final AccessWarnings accessWarnings;
+private final Colocator colocator;
 
     Queries(
             Metadata metadata,
@@ -32,7 +34,8 @@ final class Queries {
             CoordinatorHandshakes handshakes,
             FormatUpgrade formatUpgrade,
             WaitingCoordinators waitingCoordinators,
-            AccessWarnings accessWarnings) {
+            AccessWarnings accessWarnings, Colocator colocator) {
+this.colocator = colocator;
         this.waitingCoordinators = waitingCoordinators;
         this.accessWarnings = accessWarnings;
         this.metadata = metadata;
@@ -55,7 +58,7 @@ final class Queries {
             case LIST_NODES -> ViewReplies.nodes(view);
             case STATUS ->
                 accessWarnings.addedTo(
-                        formatUpgrade.addedTo(waitingCoordinators.addedTo(status.status())));
+                        formatUpgrade.addedTo(waitingCoordinators.addedTo(colocator.addedTo(status.status()))));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();

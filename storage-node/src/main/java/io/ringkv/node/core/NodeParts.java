@@ -339,9 +339,7 @@ final class NodeParts {
         coordinator.whenRegistered(this::registered);
         heartbeat.addOption(Option.SUSPECTS, gossip::suspects);
         heartbeat.addOption(Option.UNCONNECTED, peers::unconnected);
-        handoff = new PrimaryHandoff(
-                config,
-                primaryRoles,
+        handoff = new PrimaryHandoff(config, primaryRoles, roleTable,
                 views,
                 moveThrottle,
                 () -> requests.writes.admission.full(),

@@ -1,5 +1,7 @@
 package io.ringkv.simulation;
 
+import java.util.EnumSet;
+import io.ringkv.simulation.settings.Fault;
 import static io.ringkv.simulation.SeedsTest.SECONDS;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,7 +40,7 @@ class RegressionSeedsTest {
             })
     @Tag("long")
     void a_seed_that_once_failed_passes(long seed) {
-        SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
+        SimSettings drawn = spread(seed);
         Simulation.Outcome outcome =
                 new Simulation(drawn.cluster(drawn.cluster().withSlots(Slots.COUNT))).run();
         assertThat(outcome.problems()).isEmpty();
@@ -55,7 +57,12 @@ class RegressionSeedsTest {
     @ValueSource(longs = {97112383, 145970521, 29, 146862316})
     @Tag("slow")
     void a_seed_that_once_failed_with_few_slots_passes(long seed) {
-        SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
+        SimSettings drawn = spread(seed);
         assertThat(new Simulation(drawn).run().problems()).isEmpty();
     }
+
+/** These seeds found their bugs without colocation. */
+private static SimSettings spread(long seed) {
+return SimSettings.draw(seed, SECONDS, Rules.ALL).faults(EnumSet.complementOf(EnumSet.of(Fault.COLOCATE)));
+}
 }

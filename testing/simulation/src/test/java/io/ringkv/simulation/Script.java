@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.ErrorClass;
@@ -148,6 +149,12 @@ final class Script {
         }
         return true;
     }
+
+    /** Turns colocation on, and waits until database 0 is served by the primary of the transaction log. */
+void colocate() {
+cluster.coordinators().colocate("on");
+waitFor("database 0 to be colocated", () -> ColocatedSlots.isComplete(cluster.view()) && cluster.members().stream().filter(SimHost::running).allMatch(this::serves));
+}
 
     SimHost primaryOf(String key) {
         return replicasOf(key).get(0);

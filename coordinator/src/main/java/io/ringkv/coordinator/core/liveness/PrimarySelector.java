@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
@@ -85,6 +86,7 @@ public final class PrimarySelector {
             BiPredicate<Assignment, String> eligible,
             boolean forced) {
         Map<String, BitSet> bySuccessor = new TreeMap<>();
+SlotSet colocated = ColocatedSlots.of(view);
         for (View.AssignedSlots assigned : view.assignedSlots()) {
             SlotSet affected = affectedSlots.apply(assigned);
             if (!affected.isEmpty()) {
@@ -101,7 +103,8 @@ public final class PrimarySelector {
                         .filter(member -> forced || !member.suspect())
                         .map(Member::id)
                         .toList();
-                distribute(affected, intact, best(view, assignment, intact), bySuccessor);
+                List<String> best = best(view, assignment, intact);
+distribute(affected, intact, affected.intersects(colocated) ? leastLagging(best, colocated) : best, bySuccessor);
                 if (intact.isEmpty()) {
                     distributeInSync(
                             new View.AssignedSlots(assignment, affected), alive, bySuccessor);
@@ -155,6 +158,14 @@ public final class PrimarySelector {
                 && holder.isUp()
                 && !holder.suspect()
                 && nodeStates.canBePrimary(view, assignment.voters(), node);
+    }
+
+    /** Narrows the candidates to one, so that colocated slots stay together even if it has to fetch some of them. */
+    private List<String> leastLagging(List<String> candidates, SlotSet slots) {
+        return candidates.stream()
+                .sorted(Comparator.comparingInt(node -> nodeStates.of(node).laggingSlots.intersection(slots).size()))
+                .limit(1)
+                .toList();
     }
 
     private static boolean isLive(@Nullable Member holder) {

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.membership;
 
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.liveness.HeartbeatReader;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.Probing;
@@ -24,6 +25,7 @@ public final class Heartbeats {
     private final Membership membership;
     private final Proposals proposals;
     private final Probing probing;
+private final Colocator colocator;
     private final WallClock clock;
     private final long nodeTimeoutNanos;
 
@@ -33,7 +35,7 @@ public final class Heartbeats {
             NodeStates nodeStates,
             Membership membership,
             Proposals proposals,
-            Probing probing,
+            Probing probing, Colocator colocator,
             WallClock clock,
             long nodeTimeoutNanos) {
         this.network = network;
@@ -42,7 +44,8 @@ public final class Heartbeats {
         this.membership = membership;
         this.proposals = proposals;
         this.probing = probing;
-        this.clock = clock;
+        this.colocator = colocator;
+this.clock = clock;
         this.nodeTimeoutNanos = nodeTimeoutNanos;
     }
 
@@ -75,16 +78,13 @@ public final class Heartbeats {
                     (int) Math.min(Shards.MAX, request.longOption(Option.SHARDS, 1));
         }
         Target target = metadata.target();
-        network.sendReply(
-                connection,
-                sequence,
-                Reply.ok()
-                        .with("epoch", metadata.view().epoch())
+        Reply reply = Reply.ok().with("epoch", metadata.view().epoch())
                         .with("clock", clock.millis())
                         .with("format", Formats.NEWEST)
                         .with("users", metadata.users().version())
                         .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
-                        .with("throttle", shareOf(member, target.bytesPerSecond())));
+                        .with("throttle", shareOf(member, target.bytesPerSecond()));
+network.sendReply(connection, sequence, colocator.expeditesMoves() ? reply.with("expedite", 1) : reply);
         proposals.propose(() -> membership.onHeartbeat(member.id()));
         if (membership.awaitsAdmission(member)) {
             admit(now, member, node);

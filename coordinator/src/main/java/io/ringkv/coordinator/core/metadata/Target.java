@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.metadata;
 
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.view.Member;
@@ -29,7 +30,7 @@ public record Target(
         Map<String, Leaving> leaving,
         Mode mode,
         long bytesPerSecond,
-        String primaryRegion) {
+        String primaryRegion, Colocation colocation) {
     /** The next step for a member when all its data has moved away. */
     public enum Leaving {
         /** It stays a member until an operator stops or removes it. */
@@ -49,7 +50,7 @@ public record Target(
 
     /** The target before the cluster has formed. */
     public static final Target NONE =
-            new Target(List.of(), 0, new TreeMap<>(), Mode.RUNNING, 0, "");
+            new Target(List.of(), 0, new TreeMap<>(), Mode.RUNNING, 0, "", Colocation.OFF);
 
     public Target {
         members = List.copyOf(members);
@@ -76,7 +77,8 @@ public record Target(
                 .filter(member -> member.state() == MemberState.DRAINING)
                 .forEach(member -> leaving.put(member.node(), Target.Leaving.DRAINS));
         return new Target(
-                ringMembers(holders), view.replicas(), leaving, Target.Mode.RUNNING, 0, "");
+                ringMembers(holders), view.replicas(), leaving, Target.Mode.RUNNING, 0, "",
+ holders.size() > 1 && !ColocatedSlots.of(view).isEmpty() ? Colocation.ON : Colocation.OFF);
     }
 
     public boolean isOnRing(String id) {
@@ -89,23 +91,27 @@ public record Target(
     }
 
     public Target withMembers(List<RingMember> newMembers) {
-        return new Target(newMembers, replicas, leaving, mode, bytesPerSecond, primaryRegion);
+        return new Target(newMembers, replicas, leaving, mode, bytesPerSecond, primaryRegion, colocation);
     }
 
     public Target withReplicas(int newReplicas) {
-        return new Target(members, newReplicas, leaving, mode, bytesPerSecond, primaryRegion);
+        return new Target(members, newReplicas, leaving, mode, bytesPerSecond, primaryRegion, colocation);
     }
 
     public Target withMode(Mode newMode) {
-        return new Target(members, replicas, leaving, newMode, bytesPerSecond, primaryRegion);
+        return new Target(members, replicas, leaving, newMode, bytesPerSecond, primaryRegion, colocation);
     }
 
     public Target withBytesPerSecond(long rate) {
-        return new Target(members, replicas, leaving, mode, rate, primaryRegion);
+        return new Target(members, replicas, leaving, mode, rate, primaryRegion, colocation);
     }
 
     public Target withPrimaryRegion(String region) {
-        return new Target(members, replicas, leaving, mode, bytesPerSecond, region);
+        return new Target(members, replicas, leaving, mode, bytesPerSecond, region, colocation);
+    }
+
+    public Target withColocation(Colocation newColocation) {
+        return new Target(members, replicas, leaving, mode, bytesPerSecond, primaryRegion, newColocation);
     }
 
     /** Removes all shards of the node from the ring. */
@@ -114,14 +120,14 @@ public record Target(
         more.put(id, kind);
         List<RingMember> others = new ArrayList<>(members);
         others.removeIf(member -> Shards.sameNode(member.id(), id));
-        return new Target(others, replicas, more, mode, bytesPerSecond, primaryRegion);
+        return new Target(others, replicas, more, mode, bytesPerSecond, primaryRegion, colocation);
     }
 
     /** Cancels the member's leaving. */
     public Target withoutLeaving(String id) {
         Map<String, Leaving> fewer = new TreeMap<>(leaving);
         fewer.remove(id);
-        return new Target(members, replicas, fewer, mode, bytesPerSecond, primaryRegion);
+        return new Target(members, replicas, fewer, mode, bytesPerSecond, primaryRegion, colocation);
     }
 
     /** Encodes the target as space-separated words of one log line. */
@@ -137,6 +143,10 @@ public record Target(
             text.append(" =").append(member.zone());
         }
         leaving.forEach((id, kind) -> text.append(" -").append(id).append(' ').append(kind));
+        // Coordinators before format 4 cannot read this word.
+        if (!colocation.equals(Colocation.OFF)) {
+            text.append(" &").append(colocation.state());
+        }
         return (primaryRegion.isEmpty() ? text : text.append(" @").append(primaryRegion))
                 .toString();
     }
@@ -153,6 +163,7 @@ public record Target(
         List<RingMember> members = new ArrayList<>();
         Map<String, Leaving> leaving = new TreeMap<>();
         String primaryRegion = "";
+Colocation colocation = Colocation.OFF;
         while (line.hasMore()) {
             String word = line.word();
             if (word.startsWith("+")) {
@@ -161,10 +172,12 @@ public record Target(
                 leaving.put(word.substring(1), Leaving.valueOf(line.word()));
             } else if (word.startsWith("@")) {
                 primaryRegion = word.substring(1);
+} else if (word.startsWith("&")) {
+colocation = new Colocation(Colocation.State.valueOf(word.substring(1)));
             } else {
                 throw line.malformed();
             }
         }
-        return new Target(members, replicas, leaving, mode, rate, primaryRegion);
+        return new Target(members, replicas, leaving, mode, rate, primaryRegion, colocation);
     }
 }

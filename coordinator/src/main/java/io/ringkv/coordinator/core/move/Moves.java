@@ -169,7 +169,8 @@ public final class Moves {
                 || !target.members().equals(placedFor.members())
                 || target.replicas() != placedFor.replicas()
                 || !target.primaryRegion().equals(placedFor.primaryRegion())
-                || virtualNodes != placedVirtualNodes) {
+                || target.colocation().isColocated() != placedFor.colocation().isColocated()
+|| virtualNodes != placedVirtualNodes) {
             known = PlacedSlots.compute(target, virtualNodes);
             placed = known;
             placedFor = target;

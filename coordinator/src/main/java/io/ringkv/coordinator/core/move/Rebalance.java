@@ -1,5 +1,7 @@
 package io.ringkv.coordinator.core.move;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -66,11 +68,29 @@ public final class Rebalance {
             }
             target = target.withPrimaryRegion(hasRegion(region) ? region : "");
         }
+        String mode = request.option(Option.COLOCATE);
+        if (mode != null) {
+            Colocation colocation = target.colocation().withMode(mode);
+            if (colocation == null) {
+                return Decision.refused("--colocate accepts on and off, not " + mode);
+            }
+            if (metadata.view().format() < Formats.COLOCATION) {
+                return Decision.refused("colocation needs all members to be upgraded; kv doctor lists their versions");
+            }
+            target = target.withColocation(colocation);
+        }
+        return decide(request, target);
+    }
+
+    private Decision decide(Request request, Target target) {
         String action = request.argument(0).toUpperCase(Locale.ROOT);
         if (PlanOverride.isGiven(request) && !action.equals("PLAN")) {
             return Decision.refused(
                     "a weight and a zone are given to a node when it starts; --node,"
                             + " --weight and --zone apply only to PLAN, which shows what such a change would move");
+        }
+        if (request.has(Option.COLOCATE) && !action.equals("PLAN") && !action.equals("START")) {
+            return Decision.refused("--colocate applies only to PLAN and START");
         }
         return switch (action) {
             case "PLAN" -> plan(request, target);
@@ -148,7 +168,9 @@ public final class Rebalance {
         Reply status = planFor(moves.placed(), target.bytesPerSecond())
                 .addedTo(Reply.ok(), this::slotsNeeding)
                 .with("moves", target.mode().name().toLowerCase(Locale.ROOT))
-                .with("throttle", target.bytesPerSecond());
+                .with("throttle", target.bytesPerSecond())
+.with("colocate", target.colocation().mode())
+.with("colocated", ColocatedSlots.isComplete(metadata.view()) ? "yes" : "no");
         return target.primaryRegion().isEmpty()
                 ? status
                 : status.with("primary-region", target.primaryRegion());

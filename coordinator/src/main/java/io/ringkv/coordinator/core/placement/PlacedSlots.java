@@ -18,7 +18,7 @@ import java.util.Map;
 /** The placement of all slots on the ring of some members. Slots with the same replica set are grouped. */
 public final class PlacedSlots {
     private record Inputs(
-            List<RingMember> members, int replicas, int virtualNodes, String primaryRegion) {}
+            List<RingMember> members, int replicas, int virtualNodes, String primaryRegion, boolean colocated) {}
 
     /**
      * The last result. Forming a cluster and planning its moves need the same placement several times, and computing it
@@ -36,13 +36,14 @@ public final class PlacedSlots {
 
     private PlacedSlots(Inputs inputs) {
         this.inputs = inputs;
-        Placement placement = Placement.compute(
+        Placement spread = Placement.compute(
                         inputs.members(),
                         new RingSettings(
                                 Math.max(1, inputs.replicas()),
                                 inputs.virtualNodes(),
                                 InitialPlacement.LOAD_BOUND))
                 .preferring(inputs.primaryRegion());
+Placement placement = inputs.colocated() ? spread.colocated() : spread;
         Map<List<String>, Integer> indexes = new LinkedHashMap<>();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             int next = indexes.size();
@@ -54,12 +55,12 @@ public final class PlacedSlots {
     }
 
     public static PlacedSlots compute(List<RingMember> members, int replicas, int virtualNodes) {
-        return compute(new Inputs(List.copyOf(members), replicas, virtualNodes, ""));
+        return compute(new Inputs(List.copyOf(members), replicas, virtualNodes, "", false));
     }
 
     public static PlacedSlots compute(Target target, int virtualNodes) {
         return compute(new Inputs(
-                target.members(), target.replicas(), virtualNodes, target.primaryRegion()));
+                target.members(), target.replicas(), virtualNodes, target.primaryRegion(), target.colocation().isColocated()));
     }
 
     private static PlacedSlots compute(Inputs inputs) {

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.membership;
 
+import io.ringkv.coordinator.core.move.Colocator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
@@ -38,7 +39,7 @@ class HeartbeatsTest {
             cluster.membership,
             proposals,
             probing,
-            () -> 1_700_000_000_000L,
+            new Colocator(cluster.metadata, cluster.moves, event -> {}), () -> 1_700_000_000_000L,
             3_000_000_000L);
 
     @BeforeEach

@@ -61,8 +61,7 @@ class RecordCodecTest {
                         3,
                         new TreeMap<>(Map.of("n3", Target.Leaving.GOES)),
                         Target.Mode.PAUSED,
-                        50_000_000,
-                        "eu")),
+                        50_000_000, "eu", Colocation.ON)),
                 new MetadataRecord.TermsActive(List.of(
                         new SlotTerms.Entry(4, some),
                         new SlotTerms.Entry(9, SlotSet.parse("16383")))),

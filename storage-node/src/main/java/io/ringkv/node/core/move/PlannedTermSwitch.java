@@ -37,6 +37,9 @@ public final class PlannedTermSwitch {
         /** Whether the change is not urgent. Idle slots then go first and do not wait for busy ones. */
         boolean canWait();
 
+/** Whether the idle slots among the last candidates should wait for the busy ones anyway. */
+default boolean switchesTogether() { return false; }
+
         /** Requests the next terms. This node must be registered. The reply goes to {@link #onReply}. */
         void requestTerms(List<PrimaryRole> roles);
     }
@@ -143,7 +146,7 @@ public final class PlannedTermSwitch {
 
     private void begin(long now) {
         batch.addAll(policy.candidates());
-        boolean idleFirst = policy.canWait() && (!someNotSwitched || includesBusySlots);
+        boolean idleFirst = policy.canWait() && !policy.switchesTogether() && (!someNotSwitched || includesBusySlots);
         includesBusySlots = !idleFirst;
         if (idleFirst && batch.stream().anyMatch(this::canSwitchNow)) {
             batch.removeIf(role -> !canSwitchNow(role));

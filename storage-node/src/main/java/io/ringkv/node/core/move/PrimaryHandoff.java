@@ -1,5 +1,8 @@
 package io.ringkv.node.core.move;
 
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
@@ -26,7 +29,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Hands off primary roles to other nodes (rule T9). Roles return to the preferred primary once it is in sync, one batch
  * of slots at a time. If this node is shutting down or its disk is full, all roles are handed off. The coordinator
- * starts the terms of the new primaries.
+ * starts the terms of the new primaries. Colocated slots leave in one batch with the transaction log, and any that were
+ * left behind follow it.
  */
 public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
     private static final int BATCH_SLOTS = 512;
@@ -34,23 +38,29 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
 
     private final NodeConfig config;
     private final PrimaryRoles primaryRoles;
+private final RoleTable roleTable;
     private final DurableView views;
     private final MoveThrottle throttle;
     private final BooleanSupplier diskFull;
     private final CoordinatorLink coordinator;
     private final PlannedTermSwitch termSwitch;
     private boolean leaving;
+private SlotSet colocated = SlotSet.NONE;
+
+/** The next primary of the colocated slots, which is chosen once for each batch; null for none. */
+private @Nullable String commonSuccessor;
 
     public PrimaryHandoff(
             NodeConfig config,
-            PrimaryRoles primaryRoles,
+            PrimaryRoles primaryRoles, RoleTable roleTable,
             DurableView views,
             MoveThrottle throttle,
             BooleanSupplier diskFull,
             CoordinatorLink coordinator) {
         this.config = config;
         this.primaryRoles = primaryRoles;
-        this.views = views;
+        this.roleTable = roleTable;
+this.views = views;
         this.throttle = throttle;
         this.diskFull = diskFull;
         this.coordinator = coordinator;
@@ -70,7 +80,9 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
     @Override
     public List<PrimaryRole> candidates() {
         List<PrimaryRole> candidates = new ArrayList<>();
-        if (!isUrgent() && !hasHealthyPreferredPrimary()) {
+        colocated = ColocatedSlots.of(views.view());
+commonSuccessor = colocated.isEmpty() ? null : chooseCommonSuccessor();
+if (!isUrgent() && commonSuccessor == null && !hasHealthyPreferredPrimary()) {
             return candidates;
         }
         int batchMax = batchSize();
@@ -101,10 +113,48 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
      * disk waits for them.
      */
     private int batchSize() {
-        if (leaving) {
+        if (leaving || commonSuccessor != null) {
             return SlotSet.SLOTS;
         }
         return diskFull.getAsBoolean() ? BATCH_SLOTS : throttle.batchSize(BATCH_SLOTS);
+    }
+
+    private @Nullable String chooseCommonSuccessor() {
+        PrimaryRole log = roleTable.of(Slots.TRANSACTION_LOG);
+        if (log == null) {
+            Member manager = views.view().primaryOf(Slots.TRANSACTION_LOG);
+            boolean mustTryOthers = isUrgent() && termSwitch.failedTries() > 0;
+            return manager == null || mustTryOthers || ColocatedSlots.isComplete(views.view()) ? null : manager.id();
+        }
+        Follower successor = ownSuccessor(log);
+        if (successor == null) {
+            return null;
+        }
+        String node = successor.voter().node();
+        return isUrgent() || canTakeAllColocated(node) ? node : null;
+    }
+
+    private boolean canTakeAllColocated(String node) {
+        for (PrimaryRole role : primaryRoles.all()) {
+            if (colocated.contains(role.slot().number()) && (!role.active() || eligibleFollower(role, node) == null)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private @Nullable Follower eligibleFollower(PrimaryRole role, @Nullable String node) {
+        for (Follower follower : role.followers()) {
+            if (follower.voter().node().equals(node) && canBecomePrimary(follower)) {
+                return follower;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public boolean switchesTogether() {
+        return commonSuccessor != null;
     }
 
     private long pauseNanos() {
@@ -186,11 +236,10 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
      * Returns the follower that should become primary; null if there is none. A follower that has every write comes
      * first. After a failed handoff the choice moves on to the next follower.
      */
-    private @Nullable Follower successor(PrimaryRole role) {
+    private @Nullable Follower ownSuccessor(PrimaryRole role) {
         boolean urgent = isUrgent();
-        boolean isPreferred = role.assignment().voters().get(0).node().equals(config.id());
-        if (isPreferred && !urgent) {
-            return null;
+        if (staysHere(role)) {
+return null;
         }
         List<Follower> eligible = new ArrayList<>(2);
         for (Follower follower : role.followers()) {
@@ -202,6 +251,19 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
             eligible.removeIf(follower -> !follower.isCaughtUp());
         }
         return eligible.isEmpty() ? null : eligible.get(termSwitch.failedTries() % eligible.size());
+    }
+
+    /** Like {@link #ownSuccessor}, but a colocated slot goes its own way only if it cannot stay here. */
+    private @Nullable Follower successor(PrimaryRole role) {
+        if (!colocated.contains(role.slot().number()) || staysHere(role)) {
+            return ownSuccessor(role);
+        }
+        Follower common = eligibleFollower(role, commonSuccessor);
+        return common == null && isUrgent() ? ownSuccessor(role) : common;
+    }
+
+    private boolean staysHere(PrimaryRole role) {
+        return !isUrgent() && role.assignment().voters().get(0).node().equals(config.id());
     }
 
     private boolean canBecomePrimary(Follower follower) {

@@ -34,6 +34,10 @@ public final class MoveThrottle {
     private boolean paused;
     private long configuredRate;
     private boolean busy;
+
+/** While database 0 colocates or spreads, clients wait for the result. Their load then limits only the bytes. */
+private boolean expedited;
+
     private double tokens;
     private long filledAt;
     private long countedAt;
@@ -46,6 +50,7 @@ public final class MoveThrottle {
     /** Reads the pause flag and the rate limit. */
     public void onHeartbeatReply(Reply reply) {
         paused = "paused".equals(reply.field("moves"));
+        expedited = reply.field("expedite") != null;
         long rate = reply.longField("throttle", 0);
         if (rate != configuredRate) {
             // Bytes sent at the old rate are not charged at the new one.
@@ -84,8 +89,7 @@ public final class MoveThrottle {
      * @param idleValue the batch size without client load, which is also the maximum
      */
     public int batchSize(int idleValue) {
-        if (!busy) {
-            return idleValue;
+        if (!limitsSlots()) { return idleValue;
         }
         long sustainable = BUSY_PAUSE_SECONDS * rateEstimator.bytesPerSecond() / SLOT_BYTES_MIN;
         return (int) Math.min(sustainable, idleValue);
@@ -99,8 +103,10 @@ public final class MoveThrottle {
      */
     public long pauseNanos(long idleValue) {
         long pause = BUSY_PAUSE_SECONDS * SECOND_NANOS;
-        return busy ? pause / 2 + random.nextLong(pause) : idleValue;
+        return limitsSlots() ? pause / 2 + random.nextLong(pause) : idleValue;
     }
+
+private boolean limitsSlots() { return busy && !expedited; }
 
     /** Returns 0 for no limit. */
     private long bytesPerSecond() {
@@ -130,7 +136,7 @@ public final class MoveThrottle {
     public void sent(int bytes, boolean lastChunk) {
         rateEstimator.recordTransfer();
         if (bytesPerSecond() > 0) {
-            tokens -= busy && lastChunk ? Math.max(bytes, SLOT_BYTES_MIN) : bytes;
+            tokens -= limitsSlots() && lastChunk ? Math.max(bytes, SLOT_BYTES_MIN) : bytes;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.simulation.cluster;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.protocol.Request;
@@ -224,4 +225,9 @@ public final class SimCoordinators {
         CoordinatorCore core = leadingCore();
         return core == null ? SlotSet.SLOTS : core.slotsToMove();
     }
+
+/** Does what {@code kv rebalance start --colocate=mode} does. */
+public void colocate(String mode) {
+sendAsOperator(Request.builder(Verb.REBALANCE).option(Option.COLOCATE, mode).argument("START").build());
+}
 }

@@ -52,6 +52,7 @@ public final class FaultInjector {
     }
 
     public void start() {
+if (settings.faults().meanNanos().containsKey(Fault.COLOCATE)) { membership.colocate("on"); }
         settings.faults().meanNanos().forEach((fault, mean) -> {
             if (mean > 0) {
                 scheduleNext(fault, mean, world.stream(fault.toString()));
@@ -103,7 +104,8 @@ public final class FaultInjector {
             case STEER -> membership.interruptRebalance(random);
             case RELOCATE -> membership.relocate(random);
             case RESHARD -> membership.reshard(random);
-            case REMOVE -> membership.remove(random);
+            case COLOCATE -> membership.changeColocation(random);
+case REMOVE -> membership.remove(random);
             case APPEND ->
                 throw new IllegalStateException(
                         "this fault is injected by the log, not by a timer");

@@ -64,7 +64,9 @@ public enum Fault {
     /** A node is removed, by force if its disk is lost, and rejoins with an empty disk. */
     REMOVE(20, 80),
     /** A node is killed, and returns with another number of shards. In such a run, nodes also begin with several. */
-    RESHARD(8, 40);
+    RESHARD(8, 40),
+/** Database 0 is colocated at the start, and an operator changes that setting now and then. */
+COLOCATE(8, 80);
 
     final int fromSeconds;
     final int toSeconds;
@@ -92,7 +94,7 @@ public enum Fault {
                 || this == SPLIT
                 || this == RELOCATE
                 || this == REMOVE
-                || this == RESHARD;
+                || this == RESHARD || this == COLOCATE;
     }
 
     /** Whether the fault needs several coordinators. */

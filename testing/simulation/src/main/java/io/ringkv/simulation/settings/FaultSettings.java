@@ -43,13 +43,14 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
     }
 
     /**
-     * Adds the rare faults, each in one of six runs. A disk is lost permanently only if the other disks are a majority.
+     * Adds the rare faults, each in one of six runs, and colocation in one of three.
+     * A disk is lost permanently only if the other disks are a majority.
      */
     FaultSettings withRare(SplittableRandom random, ClusterSettings cluster) {
         Map<Fault, Long> extended = new EnumMap<>(Fault.class);
         extended.putAll(meanNanos);
         for (Fault fault : Fault.values()) {
-            if (fault.isRare() && random.nextInt(6) == 0) {
+            if (fault.isRare() && random.nextInt(fault == Fault.COLOCATE ? 3 : 6) == 0) {
                 long mean = random.nextInt(fault.fromSeconds, fault.toSeconds) * SECOND;
                 boolean isTooSlow = fault == Fault.RESHARD
                         && (cluster.slots() > RESHARD_SLOTS_MAX

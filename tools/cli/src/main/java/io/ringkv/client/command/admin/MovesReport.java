@@ -52,11 +52,11 @@ final class MovesReport {
         if (mode != null) {
             report.field("moves", mode).field("throttle", rate);
         }
-        String region = moves.reply().field("primary-region");
-        if (region != null) {
-            report.field("primary-region", region);
-        }
-        for (Item item : moves.reply().items()) {
+        for (String name : List.of("primary-region", "colocate", "colocated")) {
+String value = moves.reply().field(name);
+if (value != null) { report.field(name, value); }
+}
+for (Item item : moves.reply().items()) {
             Object[] cells = new Object[1 + FIELDS.size()];
             cells[0] = item.word(1);
             for (int i = 0; i < FIELDS.size(); i++) {
@@ -70,6 +70,9 @@ final class MovesReport {
     }
 
     private static String summary(PendingMoves moves, long rate, long seconds) {
+        if (moves.isEmpty() && "on".equals(moves.reply().field("colocate")) && "no".equals(moves.reply().field("colocated"))) {
+return "no data has to move, but primaries still change" + moves.pausedNote();
+}
         if (moves.isEmpty()) {
             return "nothing is left to move" + moves.pausedNote();
         }

@@ -49,6 +49,9 @@ public final class RebalanceCommand extends InspectCommand {
         status
     }
 
+    /** The modes of colocation, named as in the text protocol. */
+    private enum Colocate { on, off }
+
     @Parameters(
             paramLabel = "plan|start|pause|resume|cancel|status",
             description = "What to do, or to show.")
@@ -69,6 +72,9 @@ public final class RebalanceCommand extends InspectCommand {
             description = "With plan or start: the region whose replicas become the primaries.")
     private @Nullable String primaryRegion;
 
+@Option(names = "--colocate", paramLabel = "on|off", description = "With plan or start: whether database 0 gets one primary, which speeds up cross-slot transactions.")
+private @Nullable Colocate colocate;
+
     @Mixin
     private final WhatIfOptions whatIf = new WhatIfOptions();
 
@@ -82,6 +88,7 @@ public final class RebalanceCommand extends InspectCommand {
                 ifEpoch.addedTo(PendingMoves.request(action.name().toUpperCase(Locale.ROOT)));
         addWhatIf(request);
         addPrimaryRegion(request);
+if (colocate != null) { addPlacement(request, io.ringkv.protocol.Option.COLOCATE, colocate.name()); }
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
         if (throttleRate >= 0) {
             request.option(io.ringkv.protocol.Option.THROTTLE, Long.toString(throttleRate));
@@ -103,16 +110,17 @@ public final class RebalanceCommand extends InspectCommand {
                 region,
                 "[A-Za-z0-9._-]{1,64}",
                 "a name of letters, digits and . _ -");
-        if (action != Action.plan && action != Action.start) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "--primary-region goes with plan and start; write kv rebalance start --primary-region="
-                            + region);
-        }
-        request.option(io.ringkv.protocol.Option.PRIMARY_REGION, region);
-    }
+        addPlacement(request, io.ringkv.protocol.Option.PRIMARY_REGION, region);
+}
 
-    private void addWhatIf(Request.Builder request) {
+private void addPlacement(Request.Builder request, io.ringkv.protocol.Option option, String value) {
+if (action != Action.plan && action != Action.start) {
+throw new CommandException(ExitCode.USAGE, option + " goes with plan and start; write kv rebalance start " + option + "=" + value);
+}
+request.option(option, value);
+}
+
+private void addWhatIf(Request.Builder request) {
         if (whatIf.isGiven() && action != Action.plan) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -1,0 +1,30 @@
+package io.ringkv.protocol.view;
+
+import java.util.function.BiPredicate;
+import io.ringkv.protocol.Formats;
+import io.ringkv.hashing.Slots;
+/** Tells from a view whether database 0 lies with the transaction log. */
+public final class ColocatedSlots {
+    private static final SlotSet GROUP = SlotSet.HASH_SLOTS.union(SlotSet.parse(Integer.toString(Slots.TRANSACTION_LOG)));
+
+    private ColocatedSlots() {}
+
+    /**
+     * Returns the slots that should keep a common primary: database 0 and the log if all of them have one replica set
+     * in one order of preference, and otherwise none.
+     */
+    public static SlotSet of(View view) {
+        return allMatch(view, (slot, log) -> slot.voters().equals(log.voters())) ? GROUP : SlotSet.NONE;
+    }
+
+    /** Whether all of database 0 has both the replica set and the primary of the log. */
+    public static boolean isComplete(View view) {
+        return allMatch(view, (slot, log) -> slot.voters().equals(log.voters()) && slot.primary().equals(log.primary()));
+    }
+
+    private static boolean allMatch(View view, BiPredicate<Assignment, Assignment> isWithLog) {
+        Assignment log = view.assignment(Slots.TRANSACTION_LOG);
+        return log != null && view.format() >= Formats.COLOCATION
+                && view.assignedSlots().stream().allMatch(each -> isWithLog.test(each.assignment(), log) || !each.slots().intersects(GROUP));
+    }
+}

@@ -1,0 +1,111 @@
+package io.ringkv.simulation;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.simulation.cluster.SimCluster;
+import java.util.List;
+import io.ringkv.protocol.view.ColocatedSlots;
+import io.ringkv.node.port.StoreHealth;
+import io.ringkv.simulation.settings.ClusterSettings;
+import io.ringkv.hashing.Slots;
+import org.junit.jupiter.api.Test;
+import io.ringkv.simulation.world.SimHost;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.function.BooleanSupplier;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A client transfers between accounts in many slots, and checks every reply, while database 0 changes its place. */
+class ColocationScenarioTest {
+    private static final int SECONDS_MAX = 30;
+
+    private final Script script = new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
+    private final SimCluster cluster = script.cluster();
+    private final SimHost preferred = manager();
+    private final List<SimHost> others = cluster.nodes().stream().filter(node -> !node.equals(preferred)).toList();
+    private final List<String> accounts = script.keys("account", 20);
+    private RedisClient client = script.redis(others.get(0));
+    private int transfers;
+
+    @AfterEach
+    void theTotalIsZero() {
+        assertThat(accounts.stream().mapToLong(key -> Long.parseLong(script.redis(others.get(0), "INCRBY " + key + " 0"))).sum()).isZero();
+        assertThat(script.broken()).isEmpty();
+    }
+
+    private SimHost manager() {
+        return cluster.member(Objects.requireNonNull(cluster.view().primaryOf(Slots.TRANSACTION_LOG)).id());
+    }
+
+    private boolean isColocated() {
+        return ColocatedSlots.isComplete(cluster.view());
+    }
+
+    private boolean hasLogged(String text) {
+        return script.logged().stream().anyMatch(line -> line.contains(text));
+    }
+
+    private void transferUntil(BooleanSupplier condition) {
+        double deadline = script.now() + SECONDS_MAX;
+        do {
+            assertThat(script.now()).as("virtual time").isLessThan(deadline);
+            client.received().clear();
+            String from = accounts.get(1 + transfers % (accounts.size() - 1));
+            // The second key is not declared, so only its primary finds that the script spans slots.
+            client.send("EVAL", "redis.call('DECR', KEYS[1]) return redis.call('INCR', ARGV[1])", "1", from, accounts.get(0));
+            script.waitFor("the transfer", () -> !client.received().isEmpty());
+            transfers++;
+            assertThat(client.received()).containsExactly(Integer.toString(transfers));
+        } while (!condition.getAsBoolean());
+    }
+
+    private void staysColocatedUntil(BooleanSupplier condition) {
+        transferUntil(() -> {
+            assertThat(isColocated()).as("colocated in epoch %d", cluster.view().epoch()).isTrue();
+            return condition.getAsBoolean();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void transfers_see_no_error_while_it_colocates_and_spreads(int shards) {
+        for (SimHost node : cluster.nodes()) {
+            cluster.kill(node);
+            cluster.setShards(node, shards);
+            cluster.startNode(node, StoreHealth.INTACT);
+        }
+        script.seconds(10);
+        client = script.redis(others.get(0));
+        assertThat(isColocated()).isFalse();
+
+        cluster.coordinators().colocate("on");
+        transferUntil(() -> hasLogged("is colocated on " + preferred.name() + ", because colocation is on"));
+        assertThat(isColocated()).isTrue();
+        cluster.coordinators().colocate("off");
+        transferUntil(() -> hasLogged("is spread over the ring, because colocation is off"));
+
+        assertThat(script.keys("key", 200).stream().map(script::primaryOf).distinct()).hasSize(3 * shards);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_slots_leave_their_node_together_and_return_together(boolean isGraceful) {
+        script.colocate();
+        if (isGraceful) {
+            cluster.stop(preferred);
+        } else {
+            cluster.kill(preferred);
+        }
+        staysColocatedUntil(() -> !preferred.running() && !manager().equals(preferred) && transfers > 50);
+        cluster.startNode(preferred, StoreHealth.INTACT);
+        staysColocatedUntil(() -> manager().equals(preferred));
+    }
+
+    @Test
+    void it_colocates_while_the_preferred_primary_is_down() {
+        cluster.kill(preferred);
+        cluster.coordinators().colocate("on");
+        transferUntil(this::isColocated);
+    }
+}
