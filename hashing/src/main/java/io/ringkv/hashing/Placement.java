@@ -87,8 +87,13 @@ public final class Placement {
 
     /** Returns the placement in which every slot of database 0 has the replica set of the transaction log. */
     public Placement colocated() {
-        return new Placement(members, settings, IntStream.range(0, Slots.ALL)
-                .mapToObj(slot -> replicasOf(slot < Slots.COUNT ? Slots.TRANSACTION_LOG : slot)).toList());
+        return new Placement(
+                members,
+                settings,
+                IntStream.range(0, Slots.ALL)
+                        .mapToObj(slot ->
+                                replicasOf(slot < Slots.COUNT ? Slots.TRANSACTION_LOG : slot))
+                        .toList());
     }
 
     /** Returns the members that hold a slot, its preferred primary first. */

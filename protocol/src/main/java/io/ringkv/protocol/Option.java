@@ -105,6 +105,12 @@ public enum Option {
     CLUSTER_PORT(OptionKind.NUMBER),
     /** The sender's port for Sentinel clients, if it has one. */
     SENTINEL_PORT(OptionKind.NUMBER),
+    /** The cross-slot transactions per second that the sender's clients begin in database 0. */
+    TRANSACTION_RATE(OptionKind.NUMBER),
+    /** The other requests per second that the sender executes as a primary in database 0. */
+    REQUEST_RATE(OptionKind.NUMBER),
+    /** The share of one core that the sender's event loop uses. */
+    CPU_PERCENT(OptionKind.NUMBER),
     /** How many shards the sender's node is configured with; 1 by default. */
     SHARDS(OptionKind.NUMBER),
     /** Nodes that the sender could reach neither directly nor through other nodes, as comma-separated ids. */

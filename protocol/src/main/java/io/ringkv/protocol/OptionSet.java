@@ -147,12 +147,17 @@ final class OptionSet {
             FORMAT,
             CLUSTER_PORT,
             SENTINEL_PORT,
+            Option.TRANSACTION_RATE,
+            Option.REQUEST_RATE,
+            Option.CPU_PERCENT,
             Option.SHARDS,
             Option.USERS);
+    static final OptionSet HOT_KEYS = of(Option.CROSS_SLOT);
     static final OptionSet CHANGE = of(PLAN, IF_EPOCH);
     static final OptionSet DRAIN = of(CANCEL, PLAN, IF_EPOCH);
     static final OptionSet REMOVE = of(FORCE, PLAN, IF_EPOCH, DATA_ID);
-    static final OptionSet REBALANCE = of(THROTTLE, IF_EPOCH, NODE, WEIGHT, ZONE, PRIMARY_REGION, Option.COLOCATE);
+    static final OptionSet REBALANCE =
+            of(THROTTLE, IF_EPOCH, NODE, WEIGHT, ZONE, PRIMARY_REGION, Option.COLOCATE);
     static final OptionSet MESSAGES = of(ROUND, POS, Option.GAP, Option.RESEND);
     static final OptionSet PROBE = of(NODE, TIMEOUT, EPOCH);
     static final OptionSet PEER = of(

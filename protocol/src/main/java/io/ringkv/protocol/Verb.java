@@ -34,7 +34,7 @@ public enum Verb {
     SLOWLOG(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
     HISTORY(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
     EVENTS(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
-    HOT_KEYS(ANY, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.NONE, NOW),
+    HOT_KEYS(ANY, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.HOT_KEYS, NOW),
     LOG_LEVEL(ANY, EVERYONE, OTHER, Shape.words(1, 2), OptionSet.NONE, NOW),
 
     GET_NODES_FOR_KEY(CLIENT, EVERYONE, OTHER, Shape.KEY, OptionSet.KEY_LOCATION, NOW),

@@ -66,8 +66,8 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "* EVENT number=7 at-ms=1760000000000 : n2 registered from 10.0.0.2:5002\nOK");
             case HOT_KEYS ->
                 help(
-                        "HOT_KEYS",
-                        "Lists the keys that this node's clients have used most in the last seconds.",
+                        "HOT_KEYS [--cross-slot]",
+                        "Lists the keys that this node's clients have used most in the last seconds, or the key prefixes of their cross-slot transactions.",
                         "HOT_KEYS",
                         "* KEY user:alice db=0 per-second=1800\nOK");
             case LOG_LEVEL ->
@@ -164,13 +164,13 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK safe=yes slots=0 epoch=17");
             case REBALANCE ->
                 help(
-                        "REBALANCE [--throttle=bytes-per-second] [--primary-region=name|none] [--colocate=on|off] [--if-epoch=n] [--node=id [--weight=n] [--zone=name]]"
+                        "REBALANCE [--throttle=bytes-per-second] [--primary-region=name|none] [--colocate=auto|on|off] [--if-epoch=n] [--node=id [--weight=n] [--zone=name]]"
                                 + " PLAN|START|PAUSE|RESUME|CANCEL|STATUS",
                         "Plans, starts and controls slot migration. The throttle applies"
                                 + " to each node, 0 for none. Colocation gives database 0 one primary. PLAN can assume that a node restarts with another weight, or in another zone.",
                         "REBALANCE STATUS",
                         "* NODE n1 slots=16384 comes=0 goes=0 needed=16384 then=16384 primaries-then=5461\n"
-                                + "OK slots=0 copies=0 bytes=0 moves=running throttle=0 colocate=off colocated=no epoch=17");
+                                + "OK slots=0 copies=0 bytes=0 moves=running throttle=0 colocate=auto colocated=no epoch=17");
             case LIST_COORDINATORS ->
                 help(
                         "LIST_COORDINATORS",

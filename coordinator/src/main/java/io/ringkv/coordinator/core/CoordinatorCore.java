@@ -158,13 +158,13 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.recoveries.tick(parts.now);
         parts.maintenance.tick(parts.now);
         parts.formatUpgrade.tickAsLeader(parts.now);
-        parts.proposals.propose(
-                () -> parts.formatUpgrade.upgradeRecords(parts.maintenance.waitsForShards()));
+        parts.proposals.propose(() -> parts.formatUpgrade.upgradeRecords(
+                parts.maintenance.waitsForShards(), parts.config.colocation()));
         parts.proposals.propose(parts.group::membershipRecords);
         if (!parts.maintenance.waitsToForm()) {
             parts.proposals.propose(() -> parts.ringMembership.updateRing(parts.now));
         }
-parts.colocator.tick(parts.now);
+        parts.proposals.propose(() -> parts.colocator.next(parts.now));
         if (parts.now - viewChangedAt >= MOVE_DELAY_NANOS) {
             parts.proposals.propose(parts.moves::next);
         }
@@ -219,8 +219,10 @@ parts.colocator.tick(parts.now);
             parts.journal.accept("epoch " + parts.metadata.view().epoch() + ": "
                     + ViewChanges.describe(entry, before, parts.metadata.view()));
         }
-        if (parts.proposals.leading()) { parts.colocator.metadataChanged(); }
-parts.proposals.committed(entry, applied);
+        if (parts.proposals.leading()) {
+            parts.colocator.metadataChanged();
+        }
+        parts.proposals.committed(entry, applied);
     }
 
     /** Returns how often this coordinator has become the leader. */
@@ -238,7 +240,7 @@ parts.proposals.committed(entry, applied);
             parts.maintenance.becameLeader();
             parts.formatUpgrade.becameLeader();
             parts.ringMembership.becameLeader();
-parts.colocator.becameLeader(parts.now);
+            parts.colocator.becameLeader(parts.now);
             if (parts.accessWarnings.isUnrestricted()) {
                 parts.journal.accept(Users.NO_USERS_WARNING);
             }

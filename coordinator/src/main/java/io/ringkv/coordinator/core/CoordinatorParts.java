@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.core;
 
-import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.connection.Forwarding;
 import io.ringkv.coordinator.core.connection.OutboundConnections;
@@ -28,6 +27,7 @@ import io.ringkv.coordinator.core.metadata.EpochJump;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.move.Moves;
 import io.ringkv.coordinator.core.move.Rebalance;
 import io.ringkv.coordinator.core.move.RingMembership;
@@ -71,7 +71,7 @@ final class CoordinatorParts {
     final LeaderMaintenance maintenance;
     final RingMembership ringMembership;
     final Colocator colocator;
-final FormatUpgrade formatUpgrade;
+    final FormatUpgrade formatUpgrade;
     final CoordinatorMembers members;
     final OperatorRequests operatorRequests;
     final NodeRequests nodeRequests;
@@ -108,7 +108,7 @@ final FormatUpgrade formatUpgrade;
                 network, metadata, nodeStates, () -> log.group().self());
         this.userChanges = new UserChanges(
                 metadata, proposals, formatUpgrade, userPropagation, accessWarnings);
-this.colocator = new Colocator(metadata, moves, journal);
+        this.colocator = new Colocator(metadata, nodeStates, moves, journal);
         LossReport lossReport = new LossReport(metadata);
         LostMajorities lostMajorities = new LostMajorities(metadata);
         ClusterStatus status = new ClusterStatus(
@@ -125,7 +125,9 @@ this.colocator = new Colocator(metadata, moves, journal);
                 new SafeToStop(metadata, nodeStates),
                 handshakes,
                 formatUpgrade,
-                waitingCoordinators, accessWarnings, colocator);
+                waitingCoordinators,
+                accessWarnings,
+                colocator);
         this.maintenance = new LeaderMaintenance(
                 config, metadata, nodeStates, membership, proposals::propose, journal);
         this.ringMembership = new RingMembership(config, metadata, nodeStates, moves);
@@ -136,7 +138,7 @@ this.colocator = new Colocator(metadata, moves, journal);
                 metadata,
                 proposals,
                 ringMembership,
-                new Rebalance(metadata, nodeStates, moves, ringMembership, () -> now),
+                new Rebalance(metadata, nodeStates, moves, colocator, ringMembership, () -> now),
                 lossReport,
                 new LossAcceptance(metadata, nodeStates, lostMajorities),
                 new ForcedRemoval(metadata, nodeStates, ringMembership, lostMajorities),
@@ -168,7 +170,9 @@ this.colocator = new Colocator(metadata, moves, journal);
                         nodeStates,
                         membership,
                         proposals,
-                        probing, colocator, clock,
+                        probing,
+                        colocator,
+                        clock,
                         config.nodeTimeoutNanos()),
                 this::rebuilding);
         outbound.add(probing, forwarding, candidateCheck, formatUpgrade, enforcedUsers);

@@ -1,10 +1,10 @@
 package io.ringkv.coordinator.core;
 
-import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.group.WaitingCoordinators;
 import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
 import io.ringkv.coordinator.core.users.AccessWarnings;
@@ -25,7 +25,7 @@ final class Queries {
     private final FormatUpgrade formatUpgrade;
     private final WaitingCoordinators waitingCoordinators;
     private final AccessWarnings accessWarnings;
-private final Colocator colocator;
+    private final Colocator colocator;
 
     Queries(
             Metadata metadata,
@@ -34,8 +34,9 @@ private final Colocator colocator;
             CoordinatorHandshakes handshakes,
             FormatUpgrade formatUpgrade,
             WaitingCoordinators waitingCoordinators,
-            AccessWarnings accessWarnings, Colocator colocator) {
-this.colocator = colocator;
+            AccessWarnings accessWarnings,
+            Colocator colocator) {
+        this.colocator = colocator;
         this.waitingCoordinators = waitingCoordinators;
         this.accessWarnings = accessWarnings;
         this.metadata = metadata;
@@ -57,8 +58,8 @@ this.colocator = colocator;
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(view, request.slot());
             case LIST_NODES -> ViewReplies.nodes(view);
             case STATUS ->
-                accessWarnings.addedTo(
-                        formatUpgrade.addedTo(waitingCoordinators.addedTo(colocator.addedTo(status.status()))));
+                accessWarnings.addedTo(formatUpgrade.addedTo(
+                        waitingCoordinators.addedTo(colocator.addedTo(status.status()))));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();

@@ -67,11 +67,15 @@ final class CoordinatorMetrics implements MetricSource {
                                         status.longField("under-replicated", 0)))
                 .thenCombine(
                         loop.submit(moves()),
-                        (withStatus, plan) -> withStatus.gauge(
-                                "slots_moving",
-                                "Slots that still have to move to other nodes.",
-                                plan.longField("slots", 0))
-.gauge("colocated", "Whether all of database 0 has the primary and the replicas of the transaction log.", "yes".equals(plan.field("colocated")) ? 1 : 0));
+                        (withStatus, plan) -> withStatus
+                                .gauge(
+                                        "slots_moving",
+                                        "Slots that still have to move to other nodes.",
+                                        plan.longField("slots", 0))
+                                .gauge(
+                                        "colocated",
+                                        "Whether all of database 0 has the primary and the replicas of the transaction log.",
+                                        "yes".equals(plan.field("colocated")) ? 1 : 0));
     }
 
     private static Request moves() {

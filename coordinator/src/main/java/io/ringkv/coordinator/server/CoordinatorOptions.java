@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Port;
@@ -191,7 +192,8 @@ public final class CoordinatorOptions {
                 manualMoves,
                 secret,
                 0,
-                SlotSet.ALL);
+                SlotSet.ALL,
+                Colocation.AUTO);
     }
 
     private LogMember singleMember(Problems problems, ProcessIdentity identity) {

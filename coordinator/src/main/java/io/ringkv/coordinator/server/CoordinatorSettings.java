@@ -50,6 +50,7 @@ public record CoordinatorSettings(
                 new SecureRandom()
                         .nextLong(
                                 CoordinatorConfig.EPOCH_JUMP_MIN, CoordinatorConfig.EPOCH_JUMP_MAX),
-                cluster.slots());
+                cluster.slots(),
+                cluster.colocation());
     }
 }

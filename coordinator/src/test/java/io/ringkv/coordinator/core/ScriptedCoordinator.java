@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.protocol.Option;
@@ -77,7 +78,8 @@ public final class ScriptedCoordinator {
                 false,
                 "",
                 0,
-                SlotSet.ALL);
+                SlotSet.ALL,
+                Colocation.AUTO);
         core = new CoordinatorCore(config, network, log, () -> 1_700_000_000_000L, what -> {});
         prepare.accept(core);
         core.start(now);

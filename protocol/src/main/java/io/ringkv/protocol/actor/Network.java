@@ -108,4 +108,9 @@ public interface Network extends ClientNetwork {
     default void enforceUsers(Users users) {
         // A process that accepts no connections does not need the users.
     }
+
+    /** Returns the CPU time that this event loop has used; a constant if that cannot be measured. */
+    default long cpuNanos() {
+        return 0;
+    }
 }

@@ -1,11 +1,14 @@
 package io.ringkv.protocol.view;
 
-import java.util.function.BiPredicate;
-import io.ringkv.protocol.Formats;
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Formats;
+
+import java.util.function.BiPredicate;
+
 /** Tells from a view whether database 0 lies with the transaction log. */
 public final class ColocatedSlots {
-    private static final SlotSet GROUP = SlotSet.HASH_SLOTS.union(SlotSet.parse(Integer.toString(Slots.TRANSACTION_LOG)));
+    private static final SlotSet GROUP =
+            SlotSet.HASH_SLOTS.union(SlotSet.parse(Integer.toString(Slots.TRANSACTION_LOG)));
 
     private ColocatedSlots() {}
 
@@ -14,17 +17,25 @@ public final class ColocatedSlots {
      * in one order of preference, and otherwise none.
      */
     public static SlotSet of(View view) {
-        return allMatch(view, (slot, log) -> slot.voters().equals(log.voters())) ? GROUP : SlotSet.NONE;
+        return allMatch(view, (slot, log) -> slot.voters().equals(log.voters()))
+                ? GROUP
+                : SlotSet.NONE;
     }
 
     /** Whether all of database 0 has both the replica set and the primary of the log. */
     public static boolean isComplete(View view) {
-        return allMatch(view, (slot, log) -> slot.voters().equals(log.voters()) && slot.primary().equals(log.primary()));
+        return allMatch(
+                view,
+                (slot, log) ->
+                        slot.voters().equals(log.voters()) && slot.primary().equals(log.primary()));
     }
 
     private static boolean allMatch(View view, BiPredicate<Assignment, Assignment> isWithLog) {
         Assignment log = view.assignment(Slots.TRANSACTION_LOG);
-        return log != null && view.format() >= Formats.COLOCATION
-                && view.assignedSlots().stream().allMatch(each -> isWithLog.test(each.assignment(), log) || !each.slots().intersects(GROUP));
+        return log != null
+                && view.format() >= Formats.COLOCATION
+                && view.assignedSlots().stream()
+                        .allMatch(each -> isWithLog.test(each.assignment(), log)
+                                || !each.slots().intersects(GROUP));
     }
 }

@@ -36,6 +36,7 @@ import io.ringkv.transport.Turns;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -177,7 +178,7 @@ final class Connections implements Network {
     }
 
     RequestTimes requestTimes(String from) {
-        return new RequestTimes(slowLog, latencies, counts, shards.activity().hotKeys(), from);
+        return new RequestTimes(slowLog, latencies, counts, shards.activity(), from);
     }
 
     LocalReplies localReplies() {
@@ -216,15 +217,19 @@ final class Connections implements Network {
         return inProcess;
     }
 
-    /** @param cpuNanos the CPU time of the event loop thread */
-    LoopStats stats(long cpuNanos) {
+    @Override
+    public long cpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
+
+    LoopStats stats() {
         int clients = clientCounts.clients();
         return new LoopStats(
                 clients,
                 table.all().size() - clients,
                 ConnectionLimit.MAX,
                 1,
-                cpuNanos,
+                cpuNanos(),
                 counts.read(),
                 passwordRequests.failures());
     }

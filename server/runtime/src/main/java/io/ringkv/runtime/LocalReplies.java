@@ -2,6 +2,7 @@ package io.ringkv.runtime;
 
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -70,7 +71,10 @@ final class LocalReplies {
             case SLOWLOG -> slowLog(request);
             case HISTORY -> activity.history().reply(request);
             case EVENTS -> activity.events().reply(request);
-            case HOT_KEYS -> activity.hotKeys().reply(System.nanoTime());
+            case HOT_KEYS ->
+                request.has(Option.CROSS_SLOT)
+                        ? activity.prefixes().reply(System.nanoTime())
+                        : activity.hotKeys().reply(System.nanoTime());
             case LOG_LEVEL -> usesLogback() ? LogLevels.set(request, trusted) : NO_LOG_LEVELS;
             case RUN_AS -> NodesOnly.refusal(Verb.RUN_AS);
             case AUTH ->

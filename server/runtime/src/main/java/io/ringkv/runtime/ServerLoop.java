@@ -18,7 +18,6 @@ import io.ringkv.transport.tls.Outgoing;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -238,8 +237,7 @@ public final class ServerLoop implements AutoCloseable {
 
     private CompletableFuture<LoopStats> ownStats() {
         CompletableFuture<LoopStats> stats = new CompletableFuture<>();
-        execute(actor -> stats.complete(
-                connections.stats(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime())));
+        execute(actor -> stats.complete(connections.stats()));
         return stats;
     }
 

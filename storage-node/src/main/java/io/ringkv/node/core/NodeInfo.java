@@ -187,6 +187,7 @@ final class NodeInfo {
                 requests.writes.committer.count(),
                 suspectSlots.storeState(),
                 requests.writes.admission.full(),
-                laggingText);
+                laggingText,
+                requests.load.lastSecond());
     }
 }

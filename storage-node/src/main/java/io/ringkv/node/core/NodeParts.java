@@ -339,7 +339,10 @@ final class NodeParts {
         coordinator.whenRegistered(this::registered);
         heartbeat.addOption(Option.SUSPECTS, gossip::suspects);
         heartbeat.addOption(Option.UNCONNECTED, peers::unconnected);
-        handoff = new PrimaryHandoff(config, primaryRoles, roleTable,
+        handoff = new PrimaryHandoff(
+                config,
+                primaryRoles,
+                roleTable,
                 views,
                 moveThrottle,
                 () -> requests.writes.admission.full(),

@@ -1,41 +1,55 @@
 package io.ringkv.simulation;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import io.ringkv.node.core.config.Rules;
-import io.ringkv.simulation.cluster.SimCluster;
-import java.util.List;
-import io.ringkv.protocol.view.ColocatedSlots;
-import io.ringkv.node.port.StoreHealth;
-import io.ringkv.simulation.settings.ClusterSettings;
-import io.ringkv.hashing.Slots;
-import org.junit.jupiter.api.Test;
-import io.ringkv.simulation.world.SimHost;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.function.BooleanSupplier;
-import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.view.ColocatedSlots;
+import io.ringkv.simulation.cluster.SimCluster;
+import io.ringkv.simulation.settings.ClusterSettings;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /** A client transfers between accounts in many slots, and checks every reply, while database 0 changes its place. */
 class ColocationScenarioTest {
     private static final int SECONDS_MAX = 30;
 
-    private final Script script = new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
+    private final Script script =
+            new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
     private final SimCluster cluster = script.cluster();
     private final SimHost preferred = manager();
-    private final List<SimHost> others = cluster.nodes().stream().filter(node -> !node.equals(preferred)).toList();
+    private final List<SimHost> others =
+            cluster.nodes().stream().filter(node -> !node.equals(preferred)).toList();
     private final List<String> accounts = script.keys("account", 20);
     private RedisClient client = script.redis(others.get(0));
     private int transfers;
 
     @AfterEach
     void theTotalIsZero() {
-        assertThat(accounts.stream().mapToLong(key -> Long.parseLong(script.redis(others.get(0), "INCRBY " + key + " 0"))).sum()).isZero();
+        assertThat(accounts.stream()
+                        .mapToLong(key ->
+                                Long.parseLong(script.redis(others.get(0), "INCRBY " + key + " 0")))
+                        .sum())
+                .isZero();
         assertThat(script.broken()).isEmpty();
     }
 
     private SimHost manager() {
-        return cluster.member(Objects.requireNonNull(cluster.view().primaryOf(Slots.TRANSACTION_LOG)).id());
+        return cluster.member(
+                Objects.requireNonNull(cluster.view().primaryOf(Slots.TRANSACTION_LOG))
+                        .id());
     }
 
     private boolean isColocated() {
@@ -52,8 +66,13 @@ class ColocationScenarioTest {
             assertThat(script.now()).as("virtual time").isLessThan(deadline);
             client.received().clear();
             String from = accounts.get(1 + transfers % (accounts.size() - 1));
-            // The second key is not declared, so only its primary finds that the script spans slots.
-            client.send("EVAL", "redis.call('DECR', KEYS[1]) return redis.call('INCR', ARGV[1])", "1", from, accounts.get(0));
+            // The second key is not declared, so only a run shows that the script spans slots.
+            client.send(
+                    "EVAL",
+                    "redis.call('DECR', KEYS[1]) return redis.call('INCR', ARGV[1])",
+                    "1",
+                    from,
+                    accounts.get(0));
             script.waitFor("the transfer", () -> !client.received().isEmpty());
             transfers++;
             assertThat(client.received()).containsExactly(Integer.toString(transfers));
@@ -62,7 +81,9 @@ class ColocationScenarioTest {
 
     private void staysColocatedUntil(BooleanSupplier condition) {
         transferUntil(() -> {
-            assertThat(isColocated()).as("colocated in epoch %d", cluster.view().epoch()).isTrue();
+            assertThat(isColocated())
+                    .as("colocated in epoch %d", cluster.view().epoch())
+                    .isTrue();
             return condition.getAsBoolean();
         });
     }
@@ -80,12 +101,14 @@ class ColocationScenarioTest {
         assertThat(isColocated()).isFalse();
 
         cluster.coordinators().colocate("on");
-        transferUntil(() -> hasLogged("is colocated on " + preferred.name() + ", because colocation is on"));
+        transferUntil(() ->
+                hasLogged("is colocated on " + preferred.name() + ", because colocation is on"));
         assertThat(isColocated()).isTrue();
         cluster.coordinators().colocate("off");
         transferUntil(() -> hasLogged("is spread over the ring, because colocation is off"));
 
-        assertThat(script.keys("key", 200).stream().map(script::primaryOf).distinct()).hasSize(3 * shards);
+        assertThat(script.keys("key", 200).stream().map(script::primaryOf).distinct())
+                .hasSize(3 * shards);
     }
 
     @ParameterizedTest
@@ -97,7 +120,8 @@ class ColocationScenarioTest {
         } else {
             cluster.kill(preferred);
         }
-        staysColocatedUntil(() -> !preferred.running() && !manager().equals(preferred) && transfers > 50);
+        staysColocatedUntil(
+                () -> !preferred.running() && !manager().equals(preferred) && transfers > 50);
         cluster.startNode(preferred, StoreHealth.INTACT);
         staysColocatedUntil(() -> manager().equals(preferred));
     }
@@ -107,5 +131,40 @@ class ColocationScenarioTest {
         cluster.kill(preferred);
         cluster.coordinators().colocate("on");
         transferUntil(this::isColocated);
+    }
+
+    private String status() {
+        return script.call(cluster.coordinators().first(), Request.of(Verb.STATUS))
+                .toString();
+    }
+
+    @Test
+    @Tag("slow")
+    void auto_follows_the_transactions_across_a_restart_of_the_coordinator() {
+        cluster.coordinators().colocate("auto");
+        transferUntil(this::isColocated);
+        cluster.coordinators().kill();
+        cluster.coordinators().start();
+
+        script.seconds(590);
+        assertThat(status()).contains("colocated on", "dominated");
+        script.seconds(60);
+        assertThat(status())
+                .contains("is spread over the ring, because cross-slot transactions stopped");
+        assertThat(isColocated()).isFalse();
+    }
+
+    @Test
+    void auto_spreads_for_a_fourth_node_and_says_why_it_cannot_act() {
+        script.colocate();
+        cluster.coordinators().colocate("auto");
+        cluster.startNode(cluster.addNode(), StoreHealth.EMPTY);
+        transferUntil(
+                () -> hasLogged("is spread over the ring, because the cluster got more nodes"));
+        double until = script.now() + 15;
+        transferUntil(() -> script.now() > until);
+
+        assertThat(status())
+                .contains("stays spread, because the cluster has more nodes than replicas");
     }
 }

@@ -1,18 +1,19 @@
 package io.ringkv.simulation;
 
-import java.util.EnumSet;
-import io.ringkv.simulation.settings.Fault;
 import static io.ringkv.simulation.SeedsTest.SECONDS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.simulation.settings.Fault;
 import io.ringkv.simulation.settings.SimSettings;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.EnumSet;
 
 /** The seeds that once failed. */
 class RegressionSeedsTest {
@@ -61,8 +62,9 @@ class RegressionSeedsTest {
         assertThat(new Simulation(drawn).run().problems()).isEmpty();
     }
 
-/** These seeds found their bugs without colocation. */
-private static SimSettings spread(long seed) {
-return SimSettings.draw(seed, SECONDS, Rules.ALL).faults(EnumSet.complementOf(EnumSet.of(Fault.COLOCATE)));
-}
+    /** These seeds found their bugs without colocation. */
+    private static SimSettings spread(long seed) {
+        return SimSettings.draw(seed, SECONDS, Rules.ALL)
+                .faults(EnumSet.complementOf(EnumSet.of(Fault.COLOCATE)));
+    }
 }

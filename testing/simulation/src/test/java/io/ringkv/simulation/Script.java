@@ -1,6 +1,5 @@
 package io.ringkv.simulation;
 
-import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.ErrorClass;
@@ -12,6 +11,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.SlotSet;
@@ -151,10 +151,16 @@ final class Script {
     }
 
     /** Turns colocation on, and waits until database 0 is served by the primary of the transaction log. */
-void colocate() {
-cluster.coordinators().colocate("on");
-waitFor("database 0 to be colocated", () -> ColocatedSlots.isComplete(cluster.view()) && cluster.members().stream().filter(SimHost::running).allMatch(this::serves));
-}
+    void colocate() {
+        cluster.coordinators().colocate("on");
+        waitFor(
+                "database 0 to be colocated",
+                () -> ColocatedSlots.isComplete(cluster.view())
+                        && cluster.members().stream()
+                                .filter(SimHost::running)
+                                .allMatch(this::serves));
+        seconds(1);
+    }
 
     SimHost primaryOf(String key) {
         return replicasOf(key).get(0);

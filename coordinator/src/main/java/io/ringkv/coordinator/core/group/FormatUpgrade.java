@@ -1,9 +1,11 @@
 package io.ringkv.coordinator.core.group;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -35,6 +37,7 @@ public final class FormatUpgrade implements ConnectionOwner {
     private String queriedId = "";
     private long queryConnection = -1;
     private long nextQueryAt;
+    private boolean sawFormation;
 
     /** @param self returns the id of this coordinator */
     public FormatUpgrade(
@@ -51,6 +54,7 @@ public final class FormatUpgrade implements ConnectionOwner {
 
     /** Queries the next coordinator, while the cluster could use a newer format. */
     public void tickAsLeader(long now) {
+        sawFormation |= !metadata.view().formed();
         if (metadata.view().format() >= Formats.NEWEST
                 || now < nextQueryAt
                 || queryConnection >= 0) {
@@ -70,13 +74,23 @@ public final class FormatUpgrade implements ConnectionOwner {
      * Returns the record that raises the format, or none.
      *
      * @param isAboutToForm whether a new cluster waits for no more nodes, which might be older
+     * @param initial the setting of a new cluster, which only the newest format can store
      */
-    public List<MetadataRecord> upgradeRecords(boolean isAboutToForm) {
+    public List<MetadataRecord> upgradeRecords(boolean isAboutToForm, Colocation initial) {
         boolean isUpgradePending = metadata.view().format() < Formats.NEWEST
                 && (metadata.view().formed() || isAboutToForm);
-        return isUpgradePending && outdatedMembers().isEmpty()
-                ? List.of(new MetadataRecord.FormatRaised(Formats.NEWEST))
-                : List.of();
+        if (!isUpgradePending || !outdatedMembers().isEmpty()) {
+            return List.of();
+        }
+        MetadataRecord raised = new MetadataRecord.FormatRaised(Formats.NEWEST);
+        // A new cluster forms in the first format, and may take a write or change its leader before
+        // it gets here.
+        boolean isNew = metadata.view().format() == Formats.FIRST
+                && (sawFormation || !metadata.writesSeen());
+        Target target = metadata.target().withReplicas(metadata.view().replicas());
+        return isNew && !initial.equals(target.colocation())
+                ? List.of(raised, new MetadataRecord.TargetSet(target.withColocation(initial)))
+                : List.of(raised);
     }
 
     /** Returns the members that are not known to support the newest format. */

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
+import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -23,6 +24,7 @@ public final class HeartbeatReader {
         node.clusterPort = (int) heartbeat.longOption(Option.CLUSTER_PORT, 0);
         node.sentinelPort = (int) heartbeat.longOption(Option.SENTINEL_PORT, 0);
         node.usersVersion = heartbeat.longOption(Option.USERS, 0);
+        node.load = ShardLoad.of(heartbeat);
         node.suspects = ids(heartbeat, Option.SUSPECTS);
         node.unconnectedPeers.report(ids(heartbeat, Option.UNCONNECTED));
         byte[] lagging = heartbeat.value();

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
+import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
@@ -48,6 +49,8 @@ public final class NodeStates {
 
         /** The sizes of the slots of which the node is the primary. */
         public SlotSizes sizes = SlotSizes.NONE;
+
+        public ShardLoad load = ShardLoad.NONE;
 
         public SuspectScope storeState = SuspectScope.NONE;
         /** The reason that the node itself reported why it should not be a primary; null for none. */

@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.core.liveness;
 
-import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
@@ -86,7 +86,7 @@ public final class PrimarySelector {
             BiPredicate<Assignment, String> eligible,
             boolean forced) {
         Map<String, BitSet> bySuccessor = new TreeMap<>();
-SlotSet colocated = ColocatedSlots.of(view);
+        SlotSet colocated = ColocatedSlots.of(view);
         for (View.AssignedSlots assigned : view.assignedSlots()) {
             SlotSet affected = affectedSlots.apply(assigned);
             if (!affected.isEmpty()) {
@@ -104,7 +104,11 @@ SlotSet colocated = ColocatedSlots.of(view);
                         .map(Member::id)
                         .toList();
                 List<String> best = best(view, assignment, intact);
-distribute(affected, intact, affected.intersects(colocated) ? leastLagging(best, colocated) : best, bySuccessor);
+                distribute(
+                        affected,
+                        intact,
+                        affected.intersects(colocated) ? leastLagging(best, colocated) : best,
+                        bySuccessor);
                 if (intact.isEmpty()) {
                     distributeInSync(
                             new View.AssignedSlots(assignment, affected), alive, bySuccessor);
@@ -163,7 +167,8 @@ distribute(affected, intact, affected.intersects(colocated) ? leastLagging(best,
     /** Narrows the candidates to one, so that colocated slots stay together even if it has to fetch some of them. */
     private List<String> leastLagging(List<String> candidates, SlotSet slots) {
         return candidates.stream()
-                .sorted(Comparator.comparingInt(node -> nodeStates.of(node).laggingSlots.intersection(slots).size()))
+                .sorted(Comparator.comparingInt(node ->
+                        nodeStates.of(node).laggingSlots.intersection(slots).size()))
                 .limit(1)
                 .toList();
     }

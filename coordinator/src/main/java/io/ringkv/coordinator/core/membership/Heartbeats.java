@@ -1,12 +1,12 @@
 package io.ringkv.coordinator.core.membership;
 
-import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.liveness.HeartbeatReader;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.Probing;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -25,7 +25,7 @@ public final class Heartbeats {
     private final Membership membership;
     private final Proposals proposals;
     private final Probing probing;
-private final Colocator colocator;
+    private final Colocator colocator;
     private final WallClock clock;
     private final long nodeTimeoutNanos;
 
@@ -35,7 +35,8 @@ private final Colocator colocator;
             NodeStates nodeStates,
             Membership membership,
             Proposals proposals,
-            Probing probing, Colocator colocator,
+            Probing probing,
+            Colocator colocator,
             WallClock clock,
             long nodeTimeoutNanos) {
         this.network = network;
@@ -45,7 +46,7 @@ private final Colocator colocator;
         this.proposals = proposals;
         this.probing = probing;
         this.colocator = colocator;
-this.clock = clock;
+        this.clock = clock;
         this.nodeTimeoutNanos = nodeTimeoutNanos;
     }
 
@@ -78,13 +79,17 @@ this.clock = clock;
                     (int) Math.min(Shards.MAX, request.longOption(Option.SHARDS, 1));
         }
         Target target = metadata.target();
-        Reply reply = Reply.ok().with("epoch", metadata.view().epoch())
-                        .with("clock", clock.millis())
-                        .with("format", Formats.NEWEST)
-                        .with("users", metadata.users().version())
-                        .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
-                        .with("throttle", shareOf(member, target.bytesPerSecond()));
-network.sendReply(connection, sequence, colocator.expeditesMoves() ? reply.with("expedite", 1) : reply);
+        Reply reply = Reply.ok()
+                .with("epoch", metadata.view().epoch())
+                .with("clock", clock.millis())
+                .with("format", Formats.NEWEST)
+                .with("users", metadata.users().version())
+                .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
+                .with("throttle", shareOf(member, target.bytesPerSecond()));
+        network.sendReply(
+                connection,
+                sequence,
+                colocator.expeditesMoves() ? reply.with("expedite", 1) : reply);
         proposals.propose(() -> membership.onHeartbeat(member.id()));
         if (membership.awaitsAdmission(member)) {
             admit(now, member, node);

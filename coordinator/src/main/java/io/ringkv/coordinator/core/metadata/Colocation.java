@@ -1,16 +1,30 @@
 package io.ringkv.coordinator.core.metadata;
 
 import org.jspecify.annotations.Nullable;
-import java.util.Locale;
-/** Whether database 0 belongs with the transaction log, and why. */
-public record Colocation(State state) {
-    public static final Colocation OFF = new Colocation(State.OFF);
-    public static final Colocation ON = new Colocation(State.ON);
 
-    /** The last decision. The metadata log stores these names. */
+import java.util.Locale;
+
+/**
+ * Whether database 0 belongs with the transaction log, and why.
+ *
+ * @param reversals how often the policy has spread it again since an operator changed the mode
+ */
+public record Colocation(State state, int reversals) {
+    public static final Colocation OFF = new Colocation(State.OFF, 0);
+    public static final Colocation ON = new Colocation(State.ON, 0);
+    public static final Colocation AUTO = new Colocation(State.UNDECIDED, 0);
+
+    /** The last decision: the first two are an operator's, and the others belong to {@code auto}.
+     * The metadata log stores these names. */
     public enum State {
         OFF(false, "colocation is off"),
-        ON(true, "colocation is on");
+        ON(true, "colocation is on"),
+        UNDECIDED(false, "cross-slot transactions have not dominated yet"),
+        KEPT(true, "colocation was on before it was set to auto"),
+        DOMINATED(true, "cross-slot transactions dominated its requests"),
+        QUIET(false, "cross-slot transactions stopped"),
+        SATURATED(false, "other requests saturated its primary"),
+        OUTGROWN(false, "the cluster got more nodes than replicas");
 
         private final boolean isColocated;
         private final String reason;
@@ -32,12 +46,27 @@ public record Colocation(State state) {
 
     /** Returns the operator's setting. */
     public String mode() {
-        return state.name().toLowerCase(Locale.ROOT);
+        return isAuto() ? "auto" : state.name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean isAuto() {
+        return state != State.OFF && state != State.ON;
+    }
+
+    /** Applies a decision of the policy. */
+    public Colocation withState(State next) {
+        return new Colocation(next, next.isColocated ? reversals : reversals + 1);
     }
 
     /** Applies an operator's setting. Returns null if there is no such mode. */
     public @Nullable Colocation withMode(String mode) {
         return switch (mode.toLowerCase(Locale.ROOT)) {
+            case "auto" ->
+                switch (state) {
+                    case OFF -> AUTO;
+                    case ON -> withState(State.KEPT);
+                    default -> this;
+                };
             case "on" -> ON;
             case "off" -> OFF;
             default -> null;

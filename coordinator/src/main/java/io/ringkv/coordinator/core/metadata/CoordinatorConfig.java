@@ -12,6 +12,7 @@ import io.ringkv.protocol.view.SlotSet;
  * @param secret proves membership; empty if none is configured
  * @param epochJump random number for this run of the process, by which its first change raises the epoch; 0 for no jump
  * @param slots the slots of a new cluster: all of them, except in simulations, where each slot costs time
+ * @param colocation the setting of a new cluster
  */
 public record CoordinatorConfig(
         String clusterId,
@@ -25,7 +26,8 @@ public record CoordinatorConfig(
         boolean manualMoves,
         String secret,
         long epochJump,
-        SlotSet slots) {
+        SlotSet slots,
+        Colocation colocation) {
 
     /** More than the epochs that one run of a coordinator issues, and still a short number. */
     public static final long EPOCH_JUMP_MIN = 1 << 10;

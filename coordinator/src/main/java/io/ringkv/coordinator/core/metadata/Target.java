@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.core.metadata;
 
-import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.Shards;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
@@ -30,7 +30,8 @@ public record Target(
         Map<String, Leaving> leaving,
         Mode mode,
         long bytesPerSecond,
-        String primaryRegion, Colocation colocation) {
+        String primaryRegion,
+        Colocation colocation) {
     /** The next step for a member when all its data has moved away. */
     public enum Leaving {
         /** It stays a member until an operator stops or removes it. */
@@ -77,8 +78,15 @@ public record Target(
                 .filter(member -> member.state() == MemberState.DRAINING)
                 .forEach(member -> leaving.put(member.node(), Target.Leaving.DRAINS));
         return new Target(
-                ringMembers(holders), view.replicas(), leaving, Target.Mode.RUNNING, 0, "",
- holders.size() > 1 && !ColocatedSlots.of(view).isEmpty() ? Colocation.ON : Colocation.OFF);
+                ringMembers(holders),
+                view.replicas(),
+                leaving,
+                Target.Mode.RUNNING,
+                0,
+                "",
+                holders.size() > 1 && !ColocatedSlots.of(view).isEmpty()
+                        ? Colocation.ON
+                        : Colocation.OFF);
     }
 
     public boolean isOnRing(String id) {
@@ -91,15 +99,18 @@ public record Target(
     }
 
     public Target withMembers(List<RingMember> newMembers) {
-        return new Target(newMembers, replicas, leaving, mode, bytesPerSecond, primaryRegion, colocation);
+        return new Target(
+                newMembers, replicas, leaving, mode, bytesPerSecond, primaryRegion, colocation);
     }
 
     public Target withReplicas(int newReplicas) {
-        return new Target(members, newReplicas, leaving, mode, bytesPerSecond, primaryRegion, colocation);
+        return new Target(
+                members, newReplicas, leaving, mode, bytesPerSecond, primaryRegion, colocation);
     }
 
     public Target withMode(Mode newMode) {
-        return new Target(members, replicas, leaving, newMode, bytesPerSecond, primaryRegion, colocation);
+        return new Target(
+                members, replicas, leaving, newMode, bytesPerSecond, primaryRegion, colocation);
     }
 
     public Target withBytesPerSecond(long rate) {
@@ -111,7 +122,8 @@ public record Target(
     }
 
     public Target withColocation(Colocation newColocation) {
-        return new Target(members, replicas, leaving, mode, bytesPerSecond, primaryRegion, newColocation);
+        return new Target(
+                members, replicas, leaving, mode, bytesPerSecond, primaryRegion, newColocation);
     }
 
     /** Removes all shards of the node from the ring. */
@@ -127,7 +139,8 @@ public record Target(
     public Target withoutLeaving(String id) {
         Map<String, Leaving> fewer = new TreeMap<>(leaving);
         fewer.remove(id);
-        return new Target(members, replicas, fewer, mode, bytesPerSecond, primaryRegion, colocation);
+        return new Target(
+                members, replicas, fewer, mode, bytesPerSecond, primaryRegion, colocation);
     }
 
     /** Encodes the target as space-separated words of one log line. */
@@ -145,7 +158,7 @@ public record Target(
         leaving.forEach((id, kind) -> text.append(" -").append(id).append(' ').append(kind));
         // Coordinators before format 4 cannot read this word.
         if (!colocation.equals(Colocation.OFF)) {
-            text.append(" &").append(colocation.state());
+            text.append(" &").append(colocation.state()).append(' ').append(colocation.reversals());
         }
         return (primaryRegion.isEmpty() ? text : text.append(" @").append(primaryRegion))
                 .toString();
@@ -163,7 +176,7 @@ public record Target(
         List<RingMember> members = new ArrayList<>();
         Map<String, Leaving> leaving = new TreeMap<>();
         String primaryRegion = "";
-Colocation colocation = Colocation.OFF;
+        Colocation colocation = Colocation.OFF;
         while (line.hasMore()) {
             String word = line.word();
             if (word.startsWith("+")) {
@@ -172,8 +185,9 @@ Colocation colocation = Colocation.OFF;
                 leaving.put(word.substring(1), Leaving.valueOf(line.word()));
             } else if (word.startsWith("@")) {
                 primaryRegion = word.substring(1);
-} else if (word.startsWith("&")) {
-colocation = new Colocation(Colocation.State.valueOf(word.substring(1)));
+            } else if (word.startsWith("&")) {
+                colocation =
+                        new Colocation(Colocation.State.valueOf(word.substring(1)), line.number());
             } else {
                 throw line.malformed();
             }

@@ -1,64 +1,183 @@
 package io.ringkv.coordinator.core.move;
 
-import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.view.ColocatedSlots;
-import java.util.function.Consumer;
-import io.ringkv.protocol.view.View;
+import java.util.List;
+import io.ringkv.protocol.view.ShardLoad;
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.coordinator.core.placement.PlacedSlots;
+import io.ringkv.coordinator.core.liveness.NodeStates;
+import io.ringkv.hashing.Shards;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.coordinator.core.metadata.Colocation;
+import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.coordinator.core.placement.Plan;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
-import io.ringkv.coordinator.core.metadata.Metadata;
-import io.ringkv.coordinator.core.metadata.Colocation;
-/** Follows the colocation of database 0 on the leading coordinator, and explains it to operators. {@link Moves} does the work. */
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.ColocatedSlots;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.View;
+
+import java.util.function.Consumer;
+
+/**
+ * Runs the {@link ColocationPolicy} on the leading coordinator, and explains the place of database 0 to operators.
+ * {@link Moves} does the work.
+ */
 public final class Colocator {
     private static final long SAMPLE_NANOS = 1_000_000_000L;
+    private static final long COPY_BYTES_MAX = 1L << 30;
+
+    /** The size of a slot is unknown until its new primary has reported it, which it does every ten seconds. */
+    private static final long SIZES_KNOWN_NANOS = 11_000_000_000L;
 
     private final Metadata metadata;
+    private final NodeStates nodeStates;
     private final Moves moves;
     private final Consumer<String> journal;
     private Colocation known = Colocation.OFF;
     private boolean isMoving;
     private long sampledAt;
+    private ColocationPolicy policy = new ColocationPolicy(known);
+    private long epoch;
+    private long epochSince;
+    private @Nullable String obstacle;
 
-    public Colocator(Metadata metadata, Moves moves, Consumer<String> journal) {
+    public Colocator(
+            Metadata metadata, NodeStates nodeStates, Moves moves, Consumer<String> journal) {
         this.metadata = metadata;
+        this.nodeStates = nodeStates;
         this.moves = moves;
         this.journal = journal;
     }
 
     public void becameLeader(long now) {
         known = metadata.target().colocation();
+        policy = new ColocationPolicy(known);
+        obstacle = null;
         isMoving = false;
         sampledAt = now;
+        epochSince = now;
     }
 
     /** Call it on the leader after each committed entry. */
     public void metadataChanged() {
         Colocation before = known;
         known = metadata.target().colocation();
+        if (!known.equals(before)) {
+            policy = new ColocationPolicy(known);
+            obstacle = null;
+        }
         if (known.isColocated() != before.isColocated()) {
             isMoving = true;
             journal.accept(description());
         }
     }
 
-    public void tick(long now) {
-        if (now - sampledAt < SAMPLE_NANOS) {
-            return;
+    /** Returns the record of the policy's next decision, or none. */
+    public List<MetadataRecord> next(long now) {
+        if (epoch != metadata.view().epoch()) {
+            epoch = metadata.view().epoch();
+            epochSince = now;
         }
-        sampledAt = now;
+        boolean isDue = now - sampledAt >= SAMPLE_NANOS;
+        if (isDue) {
+            sampledAt = now;
+            sample();
+        }
+        // A node that joins ends the colocation at once, before any data moves to the wrong place.
+        Colocation next =
+                policy.decide(isFullyReplicated(), () -> isDue && isSettled(now) && copiesLittle());
+        return next.equals(known)
+                ? List.of()
+                : List.of(new MetadataRecord.TargetSet(metadata.target().withColocation(next)));
+    }
+
+    private void sample() {
+        // A single shard has all slots anyway.
+        if (metadata.target().members().size() > 1) {
+            policy.sample(load());
+        }
+        obstacle = !known.isColocated() && policy.transactionsDominate() ? findObstacle() : null;
         if (isMoving && hasArrived()) {
             isMoving = false;
             journal.accept(description());
         }
     }
 
+    private ShardLoad load() {
+        View view = metadata.view();
+        List<ShardLoad> loads = view.members().stream()
+                .filter(Member::isUp)
+                .map(member -> nodeStates.of(member.id()).load)
+                .toList();
+        Member manager = view.primaryOf(Slots.TRANSACTION_LOG);
+        return new ShardLoad(
+                loads.stream().mapToLong(ShardLoad::transactions).sum(),
+                loads.stream().mapToLong(ShardLoad::otherRequests).sum(),
+                manager == null ? 0 : nodeStates.of(manager.id()).load.cpuPercent());
+    }
+
+    private boolean isFullyReplicated() {
+        Target target = metadata.target();
+        return target.members().stream()
+                        .filter(member -> Shards.indexOf(member.id()) == 0)
+                        .count()
+                <= target.replicas();
+    }
+
+    private boolean isSettled(long now) {
+        return now - epochSince >= SIZES_KNOWN_NANOS
+                && canMove()
+                && moves.remaining().isEmpty();
+    }
+
+    private boolean canMove() {
+        Target target = metadata.target();
+        return target.mode() == Target.Mode.RUNNING
+                && metadata.view().members().stream()
+                        .allMatch(member -> member.isUp() || !target.isOnRing(member.id()));
+    }
+
+    private boolean copiesLittle() {
+        View view = metadata.view();
+        Target opposite = metadata.target()
+                .withColocation(known.isColocated() ? Colocation.OFF : Colocation.ON);
+        return new Plan(
+                                view,
+                                PlacedSlots.compute(opposite, view.virtualNodes()),
+                                0,
+                                nodeStates.slotBytes(view))
+                        .bytes()
+                < COPY_BYTES_MAX;
+    }
+
+    private @Nullable String findObstacle() {
+        if (!known.isAuto()) {
+            return known.reason();
+        }
+        if (!isFullyReplicated()) {
+            return "the cluster has more nodes than replicas";
+        }
+        if (policy.isBackingOff()) {
+            return known.reason() + " the last time";
+        }
+        if (!canMove()) {
+            return "moves are paused, or a node is down";
+        }
+        return copiesLittle() ? null : "colocation would copy 1 GiB or more";
+    }
+
     private boolean hasArrived() {
         View view = metadata.view();
         return known.isColocated()
                 ? ColocatedSlots.isComplete(view)
-                : moves.remaining().isEmpty() && view.assignedSlots().stream().map(View.AssignedSlots::assignment)
-                        .allMatch(each -> each.primary().equals(each.voters().get(0).node()) || !view.isUp(each.voters().get(0)));
+                : moves.remaining().isEmpty()
+                        && view.assignedSlots().stream()
+                                .map(View.AssignedSlots::assignment)
+                                .allMatch(each -> each.primary()
+                                                .equals(each.voters().get(0).node())
+                                        || !view.isUp(each.voters().get(0)));
     }
 
     /** Whether nodes should not slow down moves for their clients, who gain nothing until the last slot has arrived. */
@@ -71,13 +190,27 @@ public final class Colocator {
         Member manager = view.primaryOf(Slots.TRANSACTION_LOG);
         String place = isMoving ? "spreading over the ring" : "spread over the ring";
         if (known.isColocated()) {
-            place = manager != null && ColocatedSlots.isComplete(view) ? "colocated on " + manager.node() : "moving to one primary";
+            place = manager != null && ColocatedSlots.isComplete(view)
+                    ? "colocated on " + manager.node()
+                    : "moving to one primary";
         }
         return "database 0 is " + place + ", because " + known.reason();
     }
 
-    /** Adds a note to the status, unless database 0 is simply spread. */
+    /** Returns what happened and why; null if there is nothing to say. */
+    @Nullable
+    String note() {
+        if (obstacle != null) {
+            return "cross-slot transactions dominate database 0, but it stays spread, because "
+                    + obstacle;
+        }
+        return isMoving || known.isColocated() || known.reversals() > 0 ? description() : null;
+    }
+
     public Reply addedTo(Reply status) {
-        return expeditesMoves() ? status.withItem(Item.of("NOTE").withText(description())) : status;
+        String note = note();
+        Item item =
+                obstacle == null ? Item.of("NOTE") : Item.of("NOTE").with("colocation", "blocked");
+        return note == null ? status : status.withItem(item.withText(note));
     }
 }

@@ -170,7 +170,7 @@ public final class Moves {
                 || target.replicas() != placedFor.replicas()
                 || !target.primaryRegion().equals(placedFor.primaryRegion())
                 || target.colocation().isColocated() != placedFor.colocation().isColocated()
-|| virtualNodes != placedVirtualNodes) {
+                || virtualNodes != placedVirtualNodes) {
             known = PlacedSlots.compute(target, virtualNodes);
             placed = known;
             placedFor = target;

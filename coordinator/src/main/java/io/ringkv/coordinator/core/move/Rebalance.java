@@ -1,8 +1,7 @@
 package io.ringkv.coordinator.core.move;
 
-import io.ringkv.coordinator.core.metadata.Colocation;
-import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.coordinator.core.liveness.NodeStates;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -17,6 +16,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 
@@ -36,6 +36,7 @@ public final class Rebalance {
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final Moves moves;
+    private final Colocator colocator;
     private final RingMembership ringMembership;
     private final LongSupplier now;
 
@@ -43,12 +44,14 @@ public final class Rebalance {
             Metadata metadata,
             NodeStates nodeStates,
             Moves moves,
+            Colocator colocator,
             RingMembership ringMembership,
             LongSupplier now) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.moves = moves;
         this.ringMembership = ringMembership;
+        this.colocator = colocator;
         this.now = now;
     }
 
@@ -72,10 +75,11 @@ public final class Rebalance {
         if (mode != null) {
             Colocation colocation = target.colocation().withMode(mode);
             if (colocation == null) {
-                return Decision.refused("--colocate accepts on and off, not " + mode);
+                return Decision.refused("--colocate accepts auto, on and off, not " + mode);
             }
             if (metadata.view().format() < Formats.COLOCATION) {
-                return Decision.refused("colocation needs all members to be upgraded; kv doctor lists their versions");
+                return Decision.refused(
+                        "colocation needs all members to be upgraded; kv doctor lists their versions");
             }
             target = target.withColocation(colocation);
         }
@@ -169,8 +173,12 @@ public final class Rebalance {
                 .addedTo(Reply.ok(), this::slotsNeeding)
                 .with("moves", target.mode().name().toLowerCase(Locale.ROOT))
                 .with("throttle", target.bytesPerSecond())
-.with("colocate", target.colocation().mode())
-.with("colocated", ColocatedSlots.isComplete(metadata.view()) ? "yes" : "no");
+                .with("colocate", target.colocation().mode())
+                .with("colocated", ColocatedSlots.isComplete(metadata.view()) ? "yes" : "no");
+        String note = colocator.note();
+        if (note != null) {
+            status = status.with("colocation", note);
+        }
         return target.primaryRegion().isEmpty()
                 ? status
                 : status.with("primary-region", target.primaryRegion());

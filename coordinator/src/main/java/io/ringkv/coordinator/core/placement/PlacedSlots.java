@@ -18,7 +18,11 @@ import java.util.Map;
 /** The placement of all slots on the ring of some members. Slots with the same replica set are grouped. */
 public final class PlacedSlots {
     private record Inputs(
-            List<RingMember> members, int replicas, int virtualNodes, String primaryRegion, boolean colocated) {}
+            List<RingMember> members,
+            int replicas,
+            int virtualNodes,
+            String primaryRegion,
+            boolean colocated) {}
 
     /**
      * The last result. Forming a cluster and planning its moves need the same placement several times, and computing it
@@ -43,7 +47,7 @@ public final class PlacedSlots {
                                 inputs.virtualNodes(),
                                 InitialPlacement.LOAD_BOUND))
                 .preferring(inputs.primaryRegion());
-Placement placement = inputs.colocated() ? spread.colocated() : spread;
+        Placement placement = inputs.colocated() ? spread.colocated() : spread;
         Map<List<String>, Integer> indexes = new LinkedHashMap<>();
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             int next = indexes.size();
@@ -60,7 +64,11 @@ Placement placement = inputs.colocated() ? spread.colocated() : spread;
 
     public static PlacedSlots compute(Target target, int virtualNodes) {
         return compute(new Inputs(
-                target.members(), target.replicas(), virtualNodes, target.primaryRegion(), target.colocation().isColocated()));
+                target.members(),
+                target.replicas(),
+                virtualNodes,
+                target.primaryRegion(),
+                target.colocation().isColocated()));
     }
 
     private static PlacedSlots compute(Inputs inputs) {

@@ -46,6 +46,11 @@ public final class Plan {
         }
     }
 
+    /** Returns the bytes to copy, for all new replicas together. */
+    public long bytes() {
+        return bytes;
+    }
+
     private NodeCounts countsOf(String id) {
         return countsByNode.computeIfAbsent(Shards.nodeOf(id), node -> new NodeCounts());
     }

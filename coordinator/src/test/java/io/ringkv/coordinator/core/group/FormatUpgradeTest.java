@@ -1,7 +1,12 @@
 package io.ringkv.coordinator.core.group;
 
+import io.ringkv.protocol.scripted.ScriptedNetwork;
+import io.ringkv.coordinator.core.metadata.Colocation;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.ScriptedCoordinator;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -146,5 +151,23 @@ class FormatUpgradeTest {
         coordinator.seconds(4);
         assertThat(coordinator.register(4, "n1", 8).isOk()).isTrue();
         assertThat(coordinator.member("n1").clusterPort()).isEqualTo(15_001);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, auto", "1, true, off", "3, false, off", "3, true, off"})
+    void only_a_new_cluster_colocates_by_default(int format, boolean hasData, String mode) {
+        Cluster cluster = Cluster.formed(1, 1);
+        cluster.apply(List.of(new MetadataRecord.FormatRaised(format)));
+        if (hasData) {
+            cluster.apply(List.of(new MetadataRecord.WritesSeen()));
+        }
+        cluster.nodeStates.of("n1").format = Formats.NEWEST;
+        FormatUpgrade upgrade = new FormatUpgrade(
+                new ScriptedNetwork(), cluster.metadata, cluster.nodeStates, () -> "c1");
+        upgrade.tickAsLeader(0);
+
+        cluster.apply(upgrade.upgradeRecords(false, Colocation.AUTO));
+
+        assertThat(cluster.metadata.target().colocation().mode()).isEqualTo(mode);
     }
 }

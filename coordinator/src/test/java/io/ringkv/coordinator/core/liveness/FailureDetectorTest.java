@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
@@ -39,7 +40,8 @@ class FailureDetectorTest {
                     false,
                     "",
                     0,
-                    SlotSet.ALL),
+                    SlotSet.ALL,
+                    Colocation.OFF),
             cluster.nodeStates,
             probing,
             cluster::view,

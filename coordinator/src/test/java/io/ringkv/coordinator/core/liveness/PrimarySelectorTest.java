@@ -1,11 +1,11 @@
 package io.ringkv.coordinator.core.liveness;
 
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.view.ColocatedSlots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 
@@ -54,18 +54,21 @@ class PrimarySelectorTest {
     }
 
     @Test
-void colocated_slots_all_go_to_the_voter_that_lags_least() {
-cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.COLOCATION), new MetadataRecord.SlotsAssigned(List.of(
-new MetadataRecord.SlotsAssigned.ReplicaSetSlots(cluster.assignment(slot).voters(), "n1", SlotSet.ALL)))));
-cluster.nodeStates.of("n2").laggingSlots = SlotSet.parse("0-9");
-cluster.nodeStates.of("n3").laggingSlots = SlotSet.parse("10");
+    void colocated_slots_all_go_to_the_voter_that_lags_least() {
+        cluster.apply(List.of(
+                new MetadataRecord.FormatRaised(Formats.COLOCATION),
+                new MetadataRecord.SlotsAssigned(
+                        List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
+                                cluster.assignment(slot).voters(), "n1", SlotSet.ALL)))));
+        cluster.nodeStates.of("n2").laggingSlots = SlotSet.parse("0-9");
+        cluster.nodeStates.of("n3").laggingSlots = SlotSet.parse("10");
 
-assertThat(successorOf("n1")).isEqualTo("n3");
-assertThat(ColocatedSlots.isComplete(cluster.view())).isTrue();
-}
+        assertThat(successorOf("n1")).isEqualTo("n3");
+        assertThat(ColocatedSlots.isComplete(cluster.view())).isTrue();
+    }
 
-@Test
-void when_all_voters_lag_the_first_becomes_primary() {
+    @Test
+    void when_all_voters_lag_the_first_becomes_primary() {
         cluster.nodeStates.of("n2").laggingSlots = SlotSet.parse("0-16383");
         cluster.nodeStates.of("n3").laggingSlots = SlotSet.parse("0-16383");
         assertThat(successorOf("n1")).isEqualTo("n2");

@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.core.membership;
 
-import io.ringkv.coordinator.core.move.Colocator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
@@ -12,6 +11,7 @@ import io.ringkv.coordinator.core.liveness.UnconnectedPeers;
 import io.ringkv.coordinator.core.metadata.EpochJump;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -39,7 +39,8 @@ class HeartbeatsTest {
             cluster.membership,
             proposals,
             probing,
-            new Colocator(cluster.metadata, cluster.moves, event -> {}), () -> 1_700_000_000_000L,
+            new Colocator(cluster.metadata, cluster.nodeStates, cluster.moves, event -> {}),
+            () -> 1_700_000_000_000L,
             3_000_000_000L);
 
     @BeforeEach

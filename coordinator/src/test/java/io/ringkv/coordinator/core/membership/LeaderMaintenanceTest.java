@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.membership;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
@@ -36,7 +37,8 @@ class LeaderMaintenanceTest {
                     false,
                     "",
                     0,
-                    SlotSet.ALL),
+                    SlotSet.ALL,
+                    Colocation.OFF),
             cluster.metadata,
             cluster.nodeStates,
             cluster.membership,

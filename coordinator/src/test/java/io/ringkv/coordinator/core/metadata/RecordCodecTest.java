@@ -61,7 +61,9 @@ class RecordCodecTest {
                         3,
                         new TreeMap<>(Map.of("n3", Target.Leaving.GOES)),
                         Target.Mode.PAUSED,
-                        50_000_000, "eu", Colocation.ON)),
+                        50_000_000,
+                        "eu",
+                        new Colocation(Colocation.State.SATURATED, 2))),
                 new MetadataRecord.TermsActive(List.of(
                         new SlotTerms.Entry(4, some),
                         new SlotTerms.Entry(9, SlotSet.parse("16383")))),

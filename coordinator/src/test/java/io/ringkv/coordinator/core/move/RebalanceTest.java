@@ -1,5 +1,8 @@
 package io.ringkv.coordinator.core.move;
 
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.protocol.Formats;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
@@ -27,7 +30,12 @@ class RebalanceTest {
     private final RingMembership ringMembership = new RingMembership(
             RingMembershipTest.config(false), cluster.metadata, cluster.nodeStates, cluster.moves);
     private final Rebalance rebalance = new Rebalance(
-            cluster.metadata, cluster.nodeStates, cluster.moves, ringMembership, () -> 0);
+            cluster.metadata,
+            cluster.nodeStates,
+            cluster.moves,
+            new Colocator(cluster.metadata, cluster.nodeStates, cluster.moves, event -> {}),
+            ringMembership,
+            () -> 0);
 
     private Reply planned(Decision decision) {
         long version = cluster.metadata.version();
@@ -148,5 +156,25 @@ class RebalanceTest {
                 .mapToLong(entry -> entry.getValue().size())
                 .sum();
         assertThat(two.longField("same-zone", -1)).isEqualTo(shared);
+    }
+
+    private Decision colocate(String mode, String action) {
+        return rebalance.decide(Request.builder(Verb.REBALANCE)
+                .option(Option.COLOCATE, mode)
+                .argument(action)
+                .build());
+    }
+
+    @Test
+    void colocation_needs_its_format_a_known_mode_and_plan_or_start() {
+        assertThat(colocate("on", "START").reply().toString()).contains("upgraded");
+        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.COLOCATION)));
+        assertThat(colocate("yes", "START").reply().toString()).contains("auto, on and off");
+        assertThat(colocate("on", "PAUSE").reply().toString()).contains("PLAN and START");
+        assertThat(colocate("on", "PLAN").reply().longField("copies", 0)).isPositive();
+
+        cluster.apply(colocate("ON", "START").records());
+        cluster.apply(colocate("auto", "START").records());
+        assertThat(cluster.metadata.target().colocation().state()).isEqualTo(Colocation.State.KEPT);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.move;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
@@ -41,7 +42,8 @@ public class RingMembershipTest {
                 manualMoves,
                 "",
                 0,
-                SlotSet.ALL);
+                SlotSet.ALL,
+                Colocation.OFF);
     }
 
     private List<String> idsOnRing() {

@@ -49,6 +49,9 @@ export function showHealth() {
   if (isMoving) showBanner('good', `◐ Moving slots, ${Math.floor(100 * byId('moves-done').value)} % done: every key is served.`);
   else showBanner(...HEALTH[health] ?? ['warn', health]);
   document.title = `${name || 'RingKV'}: ${isMoving ? 'moving' : health.toLowerCase()}`;
-  byId('reasons').replaceChildren(...reasons.map(one =>
+  // A node's own status lacks this note of the coordinator.
+  const text = cluster.members.find(member => member.moves)?.moves.colocation;
+  const notes = text && !reasons.some(one => one.text === text) ? [{ text }] : [];
+  byId('reasons').replaceChildren(...[...reasons, ...notes].map(one =>
     element('li', [one.node, one.slots && `${count(one.slots)} slots`, one.text].filter(Boolean).join(': '))));
 }

@@ -65,13 +65,19 @@ public final class HotKeys {
     private Window current = new Window();
     private Window last = new Window();
     private long windowBegan;
+    private final int sampleOneIn;
 
     public HotKeys(long now) {
+        this(now, SAMPLE_ONE_IN);
+    }
+
+    HotKeys(long now, int sampleOneIn) {
+        this.sampleOneIn = sampleOneIn;
         windowBegan = now;
     }
 
     void sample(long now, Request request) {
-        if (ThreadLocalRandom.current().nextInt(SAMPLE_ONE_IN) == 0 && request.hasKey()) {
+        if (ThreadLocalRandom.current().nextInt(sampleOneIn) == 0 && request.hasKey()) {
             count(now, request.database(), request.key());
         }
     }
@@ -111,7 +117,7 @@ public final class HotKeys {
                                 .with("db", entry.getKey().database)
                                 .with(
                                         "per-second",
-                                        Math.round(entry.getValue() * SAMPLE_ONE_IN / seconds)))
+                                        Math.round(entry.getValue() * sampleOneIn / seconds)))
                         .toList());
     }
 }

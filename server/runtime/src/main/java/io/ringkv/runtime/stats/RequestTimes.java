@@ -20,7 +20,7 @@ public final class RequestTimes {
     private final SlowLog log;
     private final Latencies latencies;
     private final RequestCounts counts;
-    private final HotKeys hotKeys;
+    private final Activity activity;
     private final String from;
     private @Nullable Request[] requests = new @Nullable Request[INITIAL_CAPACITY];
     private long[] started = new long[INITIAL_CAPACITY];
@@ -31,8 +31,12 @@ public final class RequestTimes {
 
     /** @param from the client's address */
     public RequestTimes(
-            SlowLog log, Latencies latencies, RequestCounts counts, HotKeys hotKeys, String from) {
-        this.hotKeys = hotKeys;
+            SlowLog log,
+            Latencies latencies,
+            RequestCounts counts,
+            Activity activity,
+            String from) {
+        this.activity = activity;
         this.log = log;
         this.latencies = latencies;
         this.counts = counts;
@@ -76,7 +80,8 @@ public final class RequestTimes {
             latencies.add(now, took);
             if (!fromServer) {
                 counts.record(request, reply, took);
-                hotKeys.sample(now, request);
+                activity.hotKeys().sample(now, request);
+                activity.prefixes().sample(now, request, reply);
             }
         }
         if (log.isSlow(took)) {

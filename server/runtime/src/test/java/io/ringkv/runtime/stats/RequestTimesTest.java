@@ -23,7 +23,7 @@ class RequestTimesTest {
 
     private final SlowLog log = new SlowLog(Duration.ofMinutes(1));
     private final RequestTimes times = new RequestTimes(
-            log, new Latencies(), new RequestCounts(), new HotKeys(0), "10.0.0.7:4711");
+            log, new Latencies(), new RequestCounts(), new Activity(), "10.0.0.7:4711");
 
     private static Request get(String key) {
         return Request.builder(Verb.GET).argument(key).build();

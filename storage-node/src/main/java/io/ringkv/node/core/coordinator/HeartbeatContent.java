@@ -1,5 +1,6 @@
 package io.ringkv.node.core.coordinator;
 
+import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.Formats;
@@ -18,7 +19,11 @@ import java.util.function.Supplier;
 public final class HeartbeatContent {
     /** The state of this node in a heartbeat. */
     public record Health(
-            long writes, SuspectScope suspectScope, boolean diskFull, byte[] laggingSlots) {}
+            long writes,
+            SuspectScope suspectScope,
+            boolean diskFull,
+            byte[] laggingSlots,
+            ShardLoad load) {}
 
     private final NodeConfig config;
     private final DurableView views;
@@ -91,6 +96,9 @@ public final class HeartbeatContent {
         }
         if (config.sentinelPort() != 0 && coordinatorFormat >= Formats.SENTINELS) {
             heartbeat.option(Option.SENTINEL_PORT, config.sentinelPort());
+        }
+        if (coordinatorFormat >= Formats.COLOCATION) {
+            state.load.addTo(heartbeat);
         }
         if (leaving || state.diskFull) {
             heartbeat.option(Option.SICK, leaving ? "leaving" : "disk-full");

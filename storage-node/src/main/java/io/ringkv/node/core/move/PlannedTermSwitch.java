@@ -37,8 +37,10 @@ public final class PlannedTermSwitch {
         /** Whether the change is not urgent. Idle slots then go first and do not wait for busy ones. */
         boolean canWait();
 
-/** Whether the idle slots among the last candidates should wait for the busy ones anyway. */
-default boolean switchesTogether() { return false; }
+        /** Whether the idle slots among the last candidates should wait for the busy ones anyway. */
+        default boolean switchesTogether() {
+            return false;
+        }
 
         /** Requests the next terms. This node must be registered. The reply goes to {@link #onReply}. */
         void requestTerms(List<PrimaryRole> roles);
@@ -146,7 +148,9 @@ default boolean switchesTogether() { return false; }
 
     private void begin(long now) {
         batch.addAll(policy.candidates());
-        boolean idleFirst = policy.canWait() && !policy.switchesTogether() && (!someNotSwitched || includesBusySlots);
+        boolean idleFirst = policy.canWait()
+                && !policy.switchesTogether()
+                && (!someNotSwitched || includesBusySlots);
         includesBusySlots = !idleFirst;
         if (idleFirst && batch.stream().anyMatch(this::canSwitchNow)) {
             batch.removeIf(role -> !canSwitchNow(role));
@@ -178,8 +182,13 @@ default boolean switchesTogether() { return false; }
         while (drainedCount < batch.size() && isDrained(batch.get(drainedCount))) {
             drainedCount++;
         }
-        boolean all = drainedCount == batch.size();
-        if (all || now - stepStartedAt > drainTimeoutNanos) {
+        // A transaction in flight may write to a slot that has been found drained.
+        boolean isTogether = policy.switchesTogether();
+        boolean all = drainedCount == batch.size()
+                && (!isTogether || batch.stream().allMatch(this::isDrained));
+        if (all
+                || now - stepStartedAt
+                        > (isTogether ? DRAIN_TIMEOUT_MAX_NANOS : drainTimeoutNanos)) {
             drainTimeoutNanos = all
                     ? DRAIN_TIMEOUT_MIN_NANOS
                     : Math.min(2 * drainTimeoutNanos, DRAIN_TIMEOUT_MAX_NANOS);

@@ -1,17 +1,17 @@
 package io.ringkv.node.core.move;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.primary.RoleTable;
-import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.transfer.MoveThrottle;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
@@ -38,21 +38,22 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
 
     private final NodeConfig config;
     private final PrimaryRoles primaryRoles;
-private final RoleTable roleTable;
+    private final RoleTable roleTable;
     private final DurableView views;
     private final MoveThrottle throttle;
     private final BooleanSupplier diskFull;
     private final CoordinatorLink coordinator;
     private final PlannedTermSwitch termSwitch;
     private boolean leaving;
-private SlotSet colocated = SlotSet.NONE;
+    private SlotSet colocated = SlotSet.NONE;
 
-/** The next primary of the colocated slots, which is chosen once for each batch; null for none. */
-private @Nullable String commonSuccessor;
+    /** The next primary of the colocated slots, which is chosen once for each batch; null for none. */
+    private @Nullable String commonSuccessor;
 
     public PrimaryHandoff(
             NodeConfig config,
-            PrimaryRoles primaryRoles, RoleTable roleTable,
+            PrimaryRoles primaryRoles,
+            RoleTable roleTable,
             DurableView views,
             MoveThrottle throttle,
             BooleanSupplier diskFull,
@@ -60,7 +61,7 @@ private @Nullable String commonSuccessor;
         this.config = config;
         this.primaryRoles = primaryRoles;
         this.roleTable = roleTable;
-this.views = views;
+        this.views = views;
         this.throttle = throttle;
         this.diskFull = diskFull;
         this.coordinator = coordinator;
@@ -81,8 +82,8 @@ this.views = views;
     public List<PrimaryRole> candidates() {
         List<PrimaryRole> candidates = new ArrayList<>();
         colocated = ColocatedSlots.of(views.view());
-commonSuccessor = colocated.isEmpty() ? null : chooseCommonSuccessor();
-if (!isUrgent() && commonSuccessor == null && !hasHealthyPreferredPrimary()) {
+        commonSuccessor = colocated.isEmpty() ? null : chooseCommonSuccessor();
+        if (!isUrgent() && commonSuccessor == null && !hasHealthyPreferredPrimary()) {
             return candidates;
         }
         int batchMax = batchSize();
@@ -124,7 +125,9 @@ if (!isUrgent() && commonSuccessor == null && !hasHealthyPreferredPrimary()) {
         if (log == null) {
             Member manager = views.view().primaryOf(Slots.TRANSACTION_LOG);
             boolean mustTryOthers = isUrgent() && termSwitch.failedTries() > 0;
-            return manager == null || mustTryOthers || ColocatedSlots.isComplete(views.view()) ? null : manager.id();
+            return manager == null || mustTryOthers || ColocatedSlots.isComplete(views.view())
+                    ? null
+                    : manager.id();
         }
         Follower successor = ownSuccessor(log);
         if (successor == null) {
@@ -136,7 +139,8 @@ if (!isUrgent() && commonSuccessor == null && !hasHealthyPreferredPrimary()) {
 
     private boolean canTakeAllColocated(String node) {
         for (PrimaryRole role : primaryRoles.all()) {
-            if (colocated.contains(role.slot().number()) && (!role.active() || eligibleFollower(role, node) == null)) {
+            if (colocated.contains(role.slot().number())
+                    && (!role.active() || eligibleFollower(role, node) == null)) {
                 return false;
             }
         }
@@ -239,7 +243,7 @@ if (!isUrgent() && commonSuccessor == null && !hasHealthyPreferredPrimary()) {
     private @Nullable Follower ownSuccessor(PrimaryRole role) {
         boolean urgent = isUrgent();
         if (staysHere(role)) {
-return null;
+            return null;
         }
         List<Follower> eligible = new ArrayList<>(2);
         for (Follower follower : role.followers()) {

@@ -39,6 +39,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final ReplicaReads replicaReads;
     private final Redirects redirects;
     private final WaitTimeouts waitTimeouts;
+    private final LoadMeter load;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
     private Consumer<Operation> crossSlot = operation -> {};
 
@@ -55,7 +56,8 @@ public final class DataRequests implements LongOperations.Listener {
             PrimaryExecutor executor,
             ReplicaReads replicaReads,
             Redirects redirects,
-            WaitTimeouts waitTimeouts) {
+            WaitTimeouts waitTimeouts,
+            LoadMeter load) {
         this.self = self;
         this.roles = storage.roles();
         this.views = cluster.views();
@@ -68,6 +70,7 @@ public final class DataRequests implements LongOperations.Listener {
         this.replicaReads = replicaReads;
         this.redirects = redirects;
         this.waitTimeouts = waitTimeouts;
+        this.load = load;
     }
 
     void onCrossSlot(Consumer<Operation> receiver) {
@@ -135,7 +138,9 @@ public final class DataRequests implements LongOperations.Listener {
         }
         group.replaceAll(write ->
                 write.isForwarded() ? write : forwarder.sendLocally(now, write, assignment));
-        return executor.executeGroup(now, group, role);
+        int executed = executor.executeGroup(now, group, role);
+        load.countRequests(slot, executed);
+        return executed;
     }
 
     private void route(long now, Operation operation) {
@@ -204,6 +209,7 @@ public final class DataRequests implements LongOperations.Listener {
                 || executor.mustWait(now, operation, role)) {
             held.addBlocking(now, operation);
         } else {
+            load.countRequests(operation.slot(), 1);
             executor.execute(now, operation, role);
         }
     }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -31,12 +32,14 @@ public final class RequestPath implements StatsSource {
     public final WritePath writes;
     public final ScriptTable scripts;
     public final OwnRequestIds ownIds;
+    public final LoadMeter load;
     public final PendingIntents intents = new PendingIntents();
 
     private final HeldSlots held = new HeldSlots();
     private final ReplyCache cache;
     private final RequestNumbers numbers;
     private final AttemptGate gate;
+    private final Handshakes handshakes;
     private final Forwarder forwarder;
     private final LocalReads localReads;
     private final Redirects redirects;
@@ -51,6 +54,8 @@ public final class RequestPath implements StatsSource {
         DurableView views = cluster.views();
         Peers peers = cluster.peers();
         cache = storage.cache();
+        handshakes = cluster.handshakes();
+        load = new LoadMeter(ports.network()::cpuNanos);
         ownIds = new OwnRequestIds(cluster.clock(), ports.random(), config.timing());
         numbers = new RequestNumbers(ports.random(), peers, cache);
         forwarder = new Forwarder(views, replies, cluster.frames(), numbers, ownIds);
@@ -97,7 +102,8 @@ public final class RequestPath implements StatsSource {
                 new ReplicaReads(
                         config, storage.slots(), localReads, views, peers, replies, held::restart),
                 redirects,
-                new WaitTimeouts(views, storage.roles(), writes.longOperations, reads, replies));
+                new WaitTimeouts(views, storage.roles(), writes.longOperations, reads, replies),
+                load);
         writes.longOperations.setListener(data);
         peers.listen(numbers);
     }
@@ -109,10 +115,18 @@ public final class RequestPath implements StatsSource {
      */
     public void onTransaction(
             Consumer<Operation> crossSlot, BiConsumer<Operation, PrimaryRole> leftSlot) {
-        data.onCrossSlot(crossSlot);
+        data.onCrossSlot(operation -> {
+            if (handshakes.inboundPeer(operation.connection()) == null) {
+                load.countTransaction(operation.slot());
+            }
+            crossSlot.accept(operation);
+        });
         writes.multiKey.onLeftSlot((operation, role) -> {
+            // It counts as a transaction instead.
+            load.countRequests(operation.slot(), -1);
             Attempt attempt = operation.attempt();
             if (attempt == null) {
+                load.countTransaction(operation.slot());
                 leftSlot.accept(operation, role);
             } else {
                 gate.returnAsTransaction(operation, attempt);
@@ -159,6 +173,7 @@ public final class RequestPath implements StatsSource {
         reads.expire(now);
         writes.tick(now);
         gate.tick();
+        load.tick(now);
         cache.tick(now);
         data.retryWaiting(now);
     }

@@ -35,8 +35,8 @@ public final class MoveThrottle {
     private long configuredRate;
     private boolean busy;
 
-/** While database 0 colocates or spreads, clients wait for the result. Their load then limits only the bytes. */
-private boolean expedited;
+    /** While database 0 colocates or spreads, clients wait for the result. Their load then limits only the bytes. */
+    private boolean expedited;
 
     private double tokens;
     private long filledAt;
@@ -89,7 +89,8 @@ private boolean expedited;
      * @param idleValue the batch size without client load, which is also the maximum
      */
     public int batchSize(int idleValue) {
-        if (!limitsSlots()) { return idleValue;
+        if (!limitsSlots()) {
+            return idleValue;
         }
         long sustainable = BUSY_PAUSE_SECONDS * rateEstimator.bytesPerSecond() / SLOT_BYTES_MIN;
         return (int) Math.min(sustainable, idleValue);
@@ -106,7 +107,9 @@ private boolean expedited;
         return limitsSlots() ? pause / 2 + random.nextLong(pause) : idleValue;
     }
 
-private boolean limitsSlots() { return busy && !expedited; }
+    private boolean limitsSlots() {
+        return busy && !expedited;
+    }
 
     /** Returns 0 for no limit. */
     private long bytesPerSecond() {

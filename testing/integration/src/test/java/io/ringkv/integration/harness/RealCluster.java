@@ -408,6 +408,16 @@ public final class RealCluster implements AutoCloseable {
                 && everyNodeServes();
     }
 
+    /** Keeps database 0 spread, however many cross-slot transactions the test runs. */
+    public void keepSpread() throws IOException {
+        try (Wire wire = coordinator().wire()) {
+            Reply reply = wire.call("REBALANCE --colocate=off START");
+            if (!reply.isOk()) {
+                Assertions.fail("colocation was not turned off: " + reply);
+            }
+        }
+    }
+
     /** Whether no slot moves are pending. */
     public boolean isBalanced() throws IOException {
         try (Wire wire = coordinator().wire()) {

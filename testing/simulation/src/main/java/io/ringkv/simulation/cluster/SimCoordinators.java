@@ -1,8 +1,9 @@
 package io.ringkv.simulation.cluster;
 
-import io.ringkv.protocol.Option;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
@@ -147,7 +148,8 @@ public final class SimCoordinators {
                 false,
                 "",
                 epochSkips.getAsLong(),
-                slots);
+                slots,
+                Colocation.OFF);
         CoordinatorCore core = new CoordinatorCore(
                 config,
                 network.of(coordinator),
@@ -226,8 +228,11 @@ public final class SimCoordinators {
         return core == null ? SlotSet.SLOTS : core.slotsToMove();
     }
 
-/** Does what {@code kv rebalance start --colocate=mode} does. */
-public void colocate(String mode) {
-sendAsOperator(Request.builder(Verb.REBALANCE).option(Option.COLOCATE, mode).argument("START").build());
-}
+    /** Does what {@code kv rebalance start --colocate=mode} does. */
+    public void colocate(String mode) {
+        sendAsOperator(Request.builder(Verb.REBALANCE)
+                .option(Option.COLOCATE, mode)
+                .argument("START")
+                .build());
+    }
 }

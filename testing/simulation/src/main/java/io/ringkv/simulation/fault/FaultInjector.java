@@ -52,7 +52,9 @@ public final class FaultInjector {
     }
 
     public void start() {
-if (settings.faults().meanNanos().containsKey(Fault.COLOCATE)) { membership.colocate("on"); }
+        if (settings.faults().meanNanos().containsKey(Fault.COLOCATE)) {
+            membership.colocate("on");
+        }
         settings.faults().meanNanos().forEach((fault, mean) -> {
             if (mean > 0) {
                 scheduleNext(fault, mean, world.stream(fault.toString()));
@@ -105,7 +107,7 @@ if (settings.faults().meanNanos().containsKey(Fault.COLOCATE)) { membership.colo
             case RELOCATE -> membership.relocate(random);
             case RESHARD -> membership.reshard(random);
             case COLOCATE -> membership.changeColocation(random);
-case REMOVE -> membership.remove(random);
+            case REMOVE -> membership.remove(random);
             case APPEND ->
                 throw new IllegalStateException(
                         "this fault is injected by the log, not by a timer");

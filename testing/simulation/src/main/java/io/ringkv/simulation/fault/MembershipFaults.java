@@ -25,7 +25,7 @@ final class MembershipFaults {
     private static final long UNDO_DELAY_NANOS_MAX = 15_000_000_000L;
     private static final long RETRY_NANOS = 1_000_000_000L;
     private static final List<String> ZONES = List.of("", "a", "b", "c");
-private static final List<String> COLOCATION_MODES = List.of("on", "off");
+    private static final List<String> COLOCATION_MODES = List.of("on", "off", "auto");
 
     private final World world;
     private final SimCluster cluster;
@@ -93,15 +93,15 @@ private static final List<String> COLOCATION_MODES = List.of("on", "off");
         return happens;
     }
 
-boolean changeColocation(SplittableRandom random) {
-colocate(COLOCATION_MODES.get(random.nextInt(COLOCATION_MODES.size())));
-return true;
-}
+    boolean changeColocation(SplittableRandom random) {
+        colocate(COLOCATION_MODES.get(random.nextInt(COLOCATION_MODES.size())));
+        return true;
+    }
 
-void colocate(String mode) {
-faultState.trace("colocation is set to " + mode);
-cluster.coordinators().colocate(mode);
-}
+    void colocate(String mode) {
+        faultState.trace("colocation is set to " + mode);
+        cluster.coordinators().colocate(mode);
+    }
 
     /** Sets the replica count to the configured number, or one more. */
     boolean changeReplicas(SplittableRandom random) {

@@ -1,5 +1,6 @@
 package io.ringkv.simulation.scale;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.coordinator.core.CoordinatorCore;
@@ -54,7 +55,8 @@ final class ScriptedNodes implements Network {
                 false,
                 "",
                 0,
-                SlotSet.ALL);
+                SlotSet.ALL,
+                Colocation.OFF);
         core = new CoordinatorCore(config, this, log, () -> now / 1_000_000, what -> {});
         core.leading(now, true);
         tick();

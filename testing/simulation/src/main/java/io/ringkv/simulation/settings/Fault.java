@@ -65,8 +65,8 @@ public enum Fault {
     REMOVE(20, 80),
     /** A node is killed, and returns with another number of shards. In such a run, nodes also begin with several. */
     RESHARD(8, 40),
-/** Database 0 is colocated at the start, and an operator changes that setting now and then. */
-COLOCATE(8, 80);
+    /** Database 0 is colocated at the start, and an operator changes that setting now and then. */
+    COLOCATE(8, 80);
 
     final int fromSeconds;
     final int toSeconds;
@@ -94,7 +94,8 @@ COLOCATE(8, 80);
                 || this == SPLIT
                 || this == RELOCATE
                 || this == REMOVE
-                || this == RESHARD || this == COLOCATE;
+                || this == RESHARD
+                || this == COLOCATE;
     }
 
     /** Whether the fault needs several coordinators. */

@@ -53,10 +53,12 @@ final class MovesReport {
             report.field("moves", mode).field("throttle", rate);
         }
         for (String name : List.of("primary-region", "colocate", "colocated")) {
-String value = moves.reply().field(name);
-if (value != null) { report.field(name, value); }
-}
-for (Item item : moves.reply().items()) {
+            String value = moves.reply().field(name);
+            if (value != null) {
+                report.field(name, value);
+            }
+        }
+        for (Item item : moves.reply().items()) {
             Object[] cells = new Object[1 + FIELDS.size()];
             cells[0] = item.word(1);
             for (int i = 0; i < FIELDS.size(); i++) {
@@ -65,14 +67,15 @@ for (Item item : moves.reply().items()) {
             report.row(cells);
         }
         report.footer(summary(moves, rate, seconds));
+        String colocation = moves.reply().field("colocation");
+        if (colocation != null) {
+            report.footer(colocation);
+        }
         addPrediction(moves, report);
         return report;
     }
 
     private static String summary(PendingMoves moves, long rate, long seconds) {
-        if (moves.isEmpty() && "on".equals(moves.reply().field("colocate")) && "no".equals(moves.reply().field("colocated"))) {
-return "no data has to move, but primaries still change" + moves.pausedNote();
-}
         if (moves.isEmpty()) {
             return "nothing is left to move" + moves.pausedNote();
         }

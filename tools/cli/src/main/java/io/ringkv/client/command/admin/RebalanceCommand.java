@@ -50,7 +50,11 @@ public final class RebalanceCommand extends InspectCommand {
     }
 
     /** The modes of colocation, named as in the text protocol. */
-    private enum Colocate { on, off }
+    private enum Colocate {
+        auto,
+        on,
+        off
+    }
 
     @Parameters(
             paramLabel = "plan|start|pause|resume|cancel|status",
@@ -72,8 +76,12 @@ public final class RebalanceCommand extends InspectCommand {
             description = "With plan or start: the region whose replicas become the primaries.")
     private @Nullable String primaryRegion;
 
-@Option(names = "--colocate", paramLabel = "on|off", description = "With plan or start: whether database 0 gets one primary, which speeds up cross-slot transactions.")
-private @Nullable Colocate colocate;
+    @Option(
+            names = "--colocate",
+            paramLabel = "auto|on|off",
+            description =
+                    "With plan or start: whether database 0 gets one primary, which speeds up cross-slot transactions. With auto, the load decides.")
+    private @Nullable Colocate colocate;
 
     @Mixin
     private final WhatIfOptions whatIf = new WhatIfOptions();
@@ -88,7 +96,9 @@ private @Nullable Colocate colocate;
                 ifEpoch.addedTo(PendingMoves.request(action.name().toUpperCase(Locale.ROOT)));
         addWhatIf(request);
         addPrimaryRegion(request);
-if (colocate != null) { addPlacement(request, io.ringkv.protocol.Option.COLOCATE, colocate.name()); }
+        if (colocate != null) {
+            addPlacement(request, io.ringkv.protocol.Option.COLOCATE, colocate.name());
+        }
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
         if (throttleRate >= 0) {
             request.option(io.ringkv.protocol.Option.THROTTLE, Long.toString(throttleRate));
@@ -111,16 +121,20 @@ if (colocate != null) { addPlacement(request, io.ringkv.protocol.Option.COLOCATE
                 "[A-Za-z0-9._-]{1,64}",
                 "a name of letters, digits and . _ -");
         addPlacement(request, io.ringkv.protocol.Option.PRIMARY_REGION, region);
-}
+    }
 
-private void addPlacement(Request.Builder request, io.ringkv.protocol.Option option, String value) {
-if (action != Action.plan && action != Action.start) {
-throw new CommandException(ExitCode.USAGE, option + " goes with plan and start; write kv rebalance start " + option + "=" + value);
-}
-request.option(option, value);
-}
+    private void addPlacement(
+            Request.Builder request, io.ringkv.protocol.Option option, String value) {
+        if (action != Action.plan && action != Action.start) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    option + " goes with plan and start; write kv rebalance start " + option + "="
+                            + value);
+        }
+        request.option(option, value);
+    }
 
-private void addWhatIf(Request.Builder request) {
+    private void addWhatIf(Request.Builder request) {
         if (whatIf.isGiven() && action != Action.plan) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -295,6 +295,10 @@ final class DoctorChecks {
         }
         for (Item reason : status.items()) {
             @Nullable String node = reason.field("node");
+            if ("blocked".equals(reason.field("colocation"))) {
+                findings.add(ColocationCheck.of(cluster, reason.line().text()));
+                continue;
+            }
             if (reason.word(0).equals("NOTE")) {
                 String subject = reason.field("epoch") == null ? "cluster" : "loss";
                 findings.add(Finding.note(subject, reason.line().text()));

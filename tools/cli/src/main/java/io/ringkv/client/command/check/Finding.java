@@ -9,7 +9,7 @@ package io.ringkv.client.command.check;
 record Finding(Level level, String subject, String text, String fix) {
     enum Level {
         FINE,
-        /** Informational; nothing to fix. */
+        /** Informational, or advice. */
         NOTE,
         WRONG
     }

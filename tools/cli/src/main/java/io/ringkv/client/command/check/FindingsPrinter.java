@@ -22,8 +22,10 @@ final class FindingsPrinter {
             boolean note = finding.level() == Finding.Level.NOTE;
             out.print((wrong ? "WRONG  " : note ? "NOTE   " : "fine   ") + finding.subject() + ": "
                     + finding.text());
-            out.print(
-                    "\n" + (wrong && !sameFixFollows ? "       fix: " + finding.fix() + "\n" : ""));
+            out.print("\n"
+                    + (!finding.fix().isEmpty() && !sameFixFollows
+                            ? "       fix: " + finding.fix() + "\n"
+                            : ""));
         }
         int wrong = checks.problemCount();
         out.print(wrong == 0 ? "nothing is wrong\n" : wrong + " wrong\n");

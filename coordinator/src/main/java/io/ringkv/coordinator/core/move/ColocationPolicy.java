@@ -1,0 +1,93 @@
+package io.ringkv.coordinator.core.move;
+
+import java.util.function.BooleanSupplier;
+import io.ringkv.protocol.view.ShardLoad;
+import io.ringkv.coordinator.core.metadata.Colocation;
+import io.ringkv.coordinator.core.metadata.Colocation.State;
+
+/**
+ * Decides from one sample of the load per second where database 0 should be. Only {@link Colocation} survives a change of
+ * leader. A new leader counts from zero, which can delay a decision but never hasten one.
+ */
+final class ColocationPolicy {
+    private static final int DOMINANT_SECONDS = 10;
+    private static final int SATURATED_SECONDS = 30;
+    private static final int PATIENCE_SECONDS = 600;
+
+    private static final int DOUBLINGS_MAX = 5;
+    private static final int DOMINANT_RATE = 20;
+    private static final int DOMINANT_PERCENT = 20;
+    private static final int QUIET_RATE = 5;
+    private static final int MINOR_PERCENT = 5;
+    private static final int SATURATED_CPU_PERCENT = 85;
+
+    private final Colocation current;
+    private long seconds;
+    private long quietSeconds;
+    private int dominantSeconds;
+    private int saturatedSeconds;
+
+    ColocationPolicy(Colocation current) {
+        this.current = current;
+    }
+
+    /** @param load the requests of all shards, and the CPU of the transaction manager's */
+    void sample(ShardLoad load) {
+        long percent =
+                100 * load.transactions() / Math.max(1, load.transactions() + load.otherRequests());
+        boolean isDominant = load.transactions() >= DOMINANT_RATE && percent >= DOMINANT_PERCENT;
+        boolean isSaturated = load.cpuPercent() >= SATURATED_CPU_PERCENT
+                && load.otherRequests() > 0
+                && percent < MINOR_PERCENT;
+        seconds++;
+        quietSeconds = load.transactions() < QUIET_RATE ? quietSeconds + 1 : 0;
+        dominantSeconds = count(dominantSeconds, isDominant, DOMINANT_SECONDS);
+        saturatedSeconds = count(saturatedSeconds, isSaturated, SATURATED_SECONDS);
+    }
+
+    /** A second without the condition cancels only one with it, so that a short pause does not restart the count. */
+    private static int count(int before, boolean holds, int threshold) {
+        return holds ? Math.min(before + 1, 2 * threshold) : Math.max(before - 1, 0);
+    }
+
+    boolean transactionsDominate() {
+        return dominantSeconds >= DOMINANT_SECONDS;
+    }
+
+    /** Whether it is too soon to colocate again. */
+    boolean isBackingOff() {
+        return current.state() == State.SATURATED && seconds < patience(current.reversals() - 1);
+    }
+
+    private static long patience(int reversals) {
+        return (long) PATIENCE_SECONDS << Math.min(reversals, DOUBLINGS_MAX);
+    }
+
+    /**
+     * Returns the next setting, which is usually the current one.
+     *
+     * @param isFullyReplicated whether every node holds every slot
+     * @param isCheap whether a change could start now, and would copy little
+     */
+    Colocation decide(boolean isFullyReplicated, BooleanSupplier isCheap) {
+        if (!current.isAuto()) {
+            return current;
+        }
+        if (!current.isColocated()) {
+            boolean colocates = isFullyReplicated
+                    && transactionsDominate()
+                    && !isBackingOff()
+                    && isCheap.getAsBoolean();
+            return colocates ? current.withState(State.DOMINATED) : current;
+        }
+        if (!isFullyReplicated) {
+            return current.withState(State.OUTGROWN);
+        }
+        if (saturatedSeconds >= SATURATED_SECONDS) {
+            return current.withState(State.SATURATED);
+        }
+        return quietSeconds >= patience(current.reversals()) && isCheap.getAsBoolean()
+                ? current.withState(State.QUIET)
+                : current;
+    }
+}

@@ -1,0 +1,78 @@
+package io.ringkv.coordinator.core.move;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.view.SlotSizes;
+import io.ringkv.coordinator.core.metadata.Colocation;
+import io.ringkv.protocol.Formats;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.ringkv.protocol.view.ShardLoad;
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.hashing.Shards;
+import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.coordinator.core.Cluster;
+import io.ringkv.coordinator.core.metadata.Target;
+
+/** One node with two shards, whose clients run only cross-slot transactions. */
+class ColocatorTest {
+    private final Cluster cluster = Cluster.created(1);
+    private final Colocator colocator =
+            new Colocator(cluster.metadata, cluster.nodeStates, cluster.moves, event -> {});
+    private final String manager = Shards.id("n1", 1);
+    private long now;
+
+    @BeforeEach
+    void form() {
+        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.COLOCATION)));
+        cluster.join("n1");
+        cluster.register(Cluster.registration(manager, 1, "d2").build(), false);
+        cluster.apply(cluster.membership.up(manager));
+        cluster.apply(cluster.membership.form(SlotSet.ALL));
+        set(cluster.metadata.target().withColocation(Colocation.AUTO));
+        colocator.becameLeader(now);
+        cluster.nodeStates.of("n1").load = new ShardLoad(100, 0, 0);
+    }
+
+    private void set(Target target) {
+        cluster.apply(List.of(new MetadataRecord.TargetSet(target)));
+    }
+
+    private @Nullable String noteAfterAMinute() {
+        for (int i = 0; i < 60; i++) {
+            now += 1_000_000_000L;
+            List<MetadataRecord> records = colocator.next(now);
+            if (!records.isEmpty()) {
+                cluster.apply(records);
+                colocator.metadataChanged();
+            }
+        }
+        return colocator.note();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1073741823, moving to one primary", "1073741824, would copy 1 GiB"})
+    void it_copies_less_than_a_gibibyte(long bytes, String note) {
+        cluster.nodeStates.of("n1").sizes = SlotSizes.decode(SlotSizes.encode(new long[] {bytes}));
+        assertThat(noteAfterAMinute()).contains(note);
+    }
+
+    @Test
+    void it_waits_while_moves_are_paused() {
+        set(cluster.metadata.target().withMode(Target.Mode.PAUSED));
+        assertThat(noteAfterAMinute()).contains("moves are paused");
+    }
+
+    @Test
+    void only_the_shard_of_the_manager_counts_as_saturated() {
+        assertThat(noteAfterAMinute()).contains("dominated");
+        cluster.nodeStates.of("n1").load = new ShardLoad(100, 50_000, 100);
+        assertThat(noteAfterAMinute()).contains("dominated");
+        cluster.nodeStates.of(manager).load = new ShardLoad(0, 0, 100);
+        assertThat(noteAfterAMinute()).contains("spread", "saturated");
+    }
+}

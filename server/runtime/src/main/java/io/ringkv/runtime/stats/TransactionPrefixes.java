@@ -1,0 +1,52 @@
+package io.ringkv.runtime.stats;
+
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.Arrays;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import java.nio.ByteBuffer;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Option;
+
+/** The key prefixes that this process's clients name most often in cross-slot transactions. Thread-safe. */
+public final class TransactionPrefixes {
+    private static final int SAMPLE_ONE_IN = 8;
+    private static final int KEYS_MAX = 16;
+    private static final int PREFIX_BYTES_MAX = 32;
+
+    private final HotKeys prefixes;
+
+    TransactionPrefixes(long now) {
+        prefixes = new HotKeys(now, SAMPLE_ONE_IN);
+    }
+
+    /** Only the reply tells whether a script has left its slot. */
+    void sample(long now, Request request, Reply reply) {
+        if (request.verb() != Verb.GET
+                && request.verb() != Verb.PUT
+                && ThreadLocalRandom.current().nextInt(SAMPLE_ONE_IN) == 0
+                && reply.field(Option.CROSS_SLOT.wireName()) != null) {
+            request.keys().stream()
+                    .limit(KEYS_MAX)
+                    .map(key -> ByteBuffer.wrap(prefixOf(key)))
+                    .distinct()
+                    .forEach(prefix -> prefixes.count(now, request.database(), prefix.array()));
+        }
+    }
+
+    /** A prefix ends after the first colon, or before a digit, which probably begins an id. */
+    private static byte[] prefixOf(byte[] key) {
+        int limit = Math.min(key.length, PREFIX_BYTES_MAX);
+        int length = Math.min(1, limit);
+        while (length < limit
+                && key[length - 1] != ':'
+                && (key[length] < '0' || key[length] > '9')) {
+            length++;
+        }
+        return Arrays.copyOf(key, length);
+    }
+
+    public Reply reply(long now) {
+        return prefixes.reply(now);
+    }
+}
