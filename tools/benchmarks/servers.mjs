@@ -62,13 +62,16 @@ export class Server {
 }
 
 function kv(role, name, port, ...more) {
-  return new Server(name, port, ["bin/kv", role, "--port", port, "--data-dir", `${WORK}/${name}`, ...more]);
+  return new Server(name, port, [`${process.env.RINGKV_HOME ?? "."}/bin/kv`, role, "--port", port, "--data-dir", `${WORK}/${name}`, ...more]);
 }
+
+/** Sends a line of the text protocol to the coordinator, or to the standalone server. */
+export const ask = (line) => text(connect(RINGKV_PORT, HOST).end(`${line}\n`));
 
 const serves = (server) => cli(server.port, "-n", 1, "SET", "ready", "yes").then((reply) => reply === "OK");
 
-export async function ringkvStandalone() {
-  const server = kv("server", "s1", RINGKV_PORT);
+export async function ringkvStandalone(...options) {
+  const server = kv("server", "s1", RINGKV_PORT, ...options);
   await until("RingKV serves", () => serves(server));
   return server;
 }
@@ -80,7 +83,6 @@ export async function ringkvCluster(optionsOf = () => []) {
   const nodes = [1, 2, 3].map((i) =>
     kv("node", `n${i}`, RINGKV_PORT + i, "--id", `n${i}`, "--coordinator", address, ...optionsOf(RINGKV_PORT + i)),
   );
-  const ask = (line) => text(connect(RINGKV_PORT, HOST).end(`${line}\n`));
   const cluster = {
     servers: [coordinator, ...nodes],
     nodes,
