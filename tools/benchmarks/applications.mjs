@@ -52,7 +52,9 @@ try {
 
 /** A build without colocation has neither field. */
 async function colocation() {
-  const status = await ask("REBALANCE STATUS");
+  // A standalone server names the port of its coordinator.
+  const port = (await ask("STATUS")).match(/ coordinator=\S+:(\d+)/)?.[1];
+  const status = await ask("REBALANCE STATUS", port);
   if (!/^OK /m.test(status)) throw new Error(`REBALANCE STATUS failed: ${status}`);
   return status.includes("colocate=auto") ? status.match(/colocated=(\w+)/)[1] : "off";
 }

@@ -65,8 +65,8 @@ function kv(role, name, port, ...more) {
   return new Server(name, port, [`${process.env.RINGKV_HOME ?? "."}/bin/kv`, role, "--port", port, "--data-dir", `${WORK}/${name}`, ...more]);
 }
 
-/** Sends a line of the text protocol to the coordinator, or to the standalone server. */
-export const ask = (line) => text(connect(RINGKV_PORT, HOST).end(`${line}\n`));
+/** Sends a line of the text protocol, by default to the coordinator of the cluster. */
+export const ask = (line, port = RINGKV_PORT) => text(connect(port, HOST).end(`${line}\n`));
 
 const serves = (server) => cli(server.port, "-n", 1, "SET", "ready", "yes").then((reply) => reply === "OK");
 
