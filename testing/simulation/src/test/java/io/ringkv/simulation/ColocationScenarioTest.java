@@ -1,12 +1,12 @@
 package io.ringkv.simulation;
 
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.settings.ClusterSettings;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -25,6 +26,7 @@ import java.util.function.BooleanSupplier;
 /** A client transfers between accounts in many slots, and checks every reply, while database 0 changes its place. */
 class ColocationScenarioTest {
     private static final int SECONDS_MAX = 30;
+    private static final int PIPELINE = 4;
 
     private final Script script =
             new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
@@ -64,7 +66,16 @@ class ColocationScenarioTest {
         double deadline = script.now() + SECONDS_MAX;
         do {
             assertThat(script.now()).as("virtual time").isLessThan(deadline);
-            client.received().clear();
+            transferSome();
+        } while (!condition.getAsBoolean());
+    }
+
+    private void transferSome() {
+        client.received().clear();
+        List<String> expected = new ArrayList<>();
+        while (expected.size() < PIPELINE) {
+            transfers++;
+            expected.add(Integer.toString(transfers));
             String from = accounts.get(1 + transfers % (accounts.size() - 1));
             // The second key is not declared, so only a run shows that the script spans slots.
             client.send(
@@ -73,10 +84,9 @@ class ColocationScenarioTest {
                     "1",
                     from,
                     accounts.get(0));
-            script.waitFor("the transfer", () -> !client.received().isEmpty());
-            transfers++;
-            assertThat(client.received()).containsExactly(Integer.toString(transfers));
-        } while (!condition.getAsBoolean());
+        }
+        script.waitFor("the transfers", () -> client.received().size() >= PIPELINE);
+        assertThat(client.received()).isEqualTo(expected);
     }
 
     private void staysColocatedUntil(BooleanSupplier condition) {
@@ -161,6 +171,7 @@ class ColocationScenarioTest {
         cluster.startNode(cluster.addNode(), StoreHealth.EMPTY);
         transferUntil(
                 () -> hasLogged("is spread over the ring, because the cluster got more nodes"));
+
         double until = script.now() + 15;
         transferUntil(() -> script.now() > until);
 

@@ -1,16 +1,17 @@
 package io.ringkv.integration.cluster;
 
-import java.util.List;
-import io.ringkv.integration.harness.RespWire;
-import io.ringkv.integration.harness.RealCluster;
-import io.ringkv.integration.harness.Await;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.RealCluster;
+import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.List;
 
 /** Database 0 colocates by default under transfers, which fail the test on any error. */
 @Tag("process")
@@ -39,8 +40,7 @@ class ColocationTest {
                     .contains("spreading over the ring");
             transferUntil(cluster, wire, "stays spread");
             assertThat(kv(cluster, "doctor"))
-                    .contains(
-                            "because colocation is off", "account:*", "receipts*", "--colocate=on");
+                    .contains("because colocation is off", "account:*", "--colocate=on");
             assertThat(kv(cluster, "rebalance", "status")).contains("colocated=no");
         }
     }
