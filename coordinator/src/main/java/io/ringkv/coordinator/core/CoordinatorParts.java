@@ -27,6 +27,7 @@ import io.ringkv.coordinator.core.metadata.EpochJump;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.move.Moves;
 import io.ringkv.coordinator.core.move.Rebalance;
 import io.ringkv.coordinator.core.move.RingMembership;
@@ -69,6 +70,7 @@ final class CoordinatorParts {
     final Queries queries;
     final LeaderMaintenance maintenance;
     final RingMembership ringMembership;
+    final Colocator colocator;
     final FormatUpgrade formatUpgrade;
     final CoordinatorMembers members;
     final OperatorRequests operatorRequests;
@@ -106,6 +108,7 @@ final class CoordinatorParts {
                 network, metadata, nodeStates, () -> log.group().self());
         this.userChanges = new UserChanges(
                 metadata, proposals, formatUpgrade, userPropagation, accessWarnings);
+        this.colocator = new Colocator(metadata, nodeStates, moves, journal);
         LossReport lossReport = new LossReport(metadata);
         LostMajorities lostMajorities = new LostMajorities(metadata);
         ClusterStatus status = new ClusterStatus(
@@ -123,7 +126,8 @@ final class CoordinatorParts {
                 handshakes,
                 formatUpgrade,
                 waitingCoordinators,
-                accessWarnings);
+                accessWarnings,
+                colocator);
         this.maintenance = new LeaderMaintenance(
                 config, metadata, nodeStates, membership, proposals::propose, journal);
         this.ringMembership = new RingMembership(config, metadata, nodeStates, moves);
@@ -134,7 +138,7 @@ final class CoordinatorParts {
                 metadata,
                 proposals,
                 ringMembership,
-                new Rebalance(metadata, nodeStates, moves, ringMembership, () -> now),
+                new Rebalance(metadata, nodeStates, moves, colocator, ringMembership, () -> now),
                 lossReport,
                 new LossAcceptance(metadata, nodeStates, lostMajorities),
                 new ForcedRemoval(metadata, nodeStates, ringMembership, lostMajorities),
@@ -167,6 +171,7 @@ final class CoordinatorParts {
                         membership,
                         proposals,
                         probing,
+                        colocator,
                         clock,
                         config.nodeTimeoutNanos()),
                 this::rebuilding);

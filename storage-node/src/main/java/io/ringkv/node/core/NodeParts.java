@@ -342,6 +342,7 @@ final class NodeParts {
         handoff = new PrimaryHandoff(
                 config,
                 primaryRoles,
+                roleTable,
                 views,
                 moveThrottle,
                 () -> requests.writes.admission.full(),

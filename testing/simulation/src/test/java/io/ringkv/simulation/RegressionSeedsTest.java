@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.simulation.settings.Fault;
 import io.ringkv.simulation.settings.SimSettings;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.EnumSet;
 
 /** The seeds that once failed. */
 class RegressionSeedsTest {
@@ -38,7 +41,7 @@ class RegressionSeedsTest {
             })
     @Tag("long")
     void a_seed_that_once_failed_passes(long seed) {
-        SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
+        SimSettings drawn = spread(seed);
         Simulation.Outcome outcome =
                 new Simulation(drawn.cluster(drawn.cluster().withSlots(Slots.COUNT))).run();
         assertThat(outcome.problems()).isEmpty();
@@ -55,7 +58,13 @@ class RegressionSeedsTest {
     @ValueSource(longs = {97112383, 145970521, 29, 146862316})
     @Tag("slow")
     void a_seed_that_once_failed_with_few_slots_passes(long seed) {
-        SimSettings drawn = SimSettings.draw(seed, SECONDS, Rules.ALL);
+        SimSettings drawn = spread(seed);
         assertThat(new Simulation(drawn).run().problems()).isEmpty();
+    }
+
+    /** These seeds found their bugs without colocation. */
+    private static SimSettings spread(long seed) {
+        return SimSettings.draw(seed, SECONDS, Rules.ALL)
+                .faults(EnumSet.complementOf(EnumSet.of(Fault.COLOCATE)));
     }
 }

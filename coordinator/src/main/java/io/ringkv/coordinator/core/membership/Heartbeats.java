@@ -6,6 +6,7 @@ import io.ringkv.coordinator.core.liveness.Probing;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -24,6 +25,7 @@ public final class Heartbeats {
     private final Membership membership;
     private final Proposals proposals;
     private final Probing probing;
+    private final Colocator colocator;
     private final WallClock clock;
     private final long nodeTimeoutNanos;
 
@@ -34,6 +36,7 @@ public final class Heartbeats {
             Membership membership,
             Proposals proposals,
             Probing probing,
+            Colocator colocator,
             WallClock clock,
             long nodeTimeoutNanos) {
         this.network = network;
@@ -42,6 +45,7 @@ public final class Heartbeats {
         this.membership = membership;
         this.proposals = proposals;
         this.probing = probing;
+        this.colocator = colocator;
         this.clock = clock;
         this.nodeTimeoutNanos = nodeTimeoutNanos;
     }
@@ -75,16 +79,17 @@ public final class Heartbeats {
                     (int) Math.min(Shards.MAX, request.longOption(Option.SHARDS, 1));
         }
         Target target = metadata.target();
+        Reply reply = Reply.ok()
+                .with("epoch", metadata.view().epoch())
+                .with("clock", clock.millis())
+                .with("format", Formats.NEWEST)
+                .with("users", metadata.users().version())
+                .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
+                .with("throttle", shareOf(member, target.bytesPerSecond()));
         network.sendReply(
                 connection,
                 sequence,
-                Reply.ok()
-                        .with("epoch", metadata.view().epoch())
-                        .with("clock", clock.millis())
-                        .with("format", Formats.NEWEST)
-                        .with("users", metadata.users().version())
-                        .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
-                        .with("throttle", shareOf(member, target.bytesPerSecond())));
+                colocator.expeditesMoves() ? reply.with("expedite", 1) : reply);
         proposals.propose(() -> membership.onHeartbeat(member.id()));
         if (membership.awaitsAdmission(member)) {
             admit(now, member, node);

@@ -169,6 +169,7 @@ public final class Moves {
                 || !target.members().equals(placedFor.members())
                 || target.replicas() != placedFor.replicas()
                 || !target.primaryRegion().equals(placedFor.primaryRegion())
+                || target.colocation().isColocated() != placedFor.colocation().isColocated()
                 || virtualNodes != placedVirtualNodes) {
             known = PlacedSlots.compute(target, virtualNodes);
             placed = known;

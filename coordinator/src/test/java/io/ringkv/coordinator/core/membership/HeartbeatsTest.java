@@ -11,6 +11,7 @@ import io.ringkv.coordinator.core.liveness.UnconnectedPeers;
 import io.ringkv.coordinator.core.metadata.EpochJump;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
+import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -38,6 +39,7 @@ class HeartbeatsTest {
             cluster.membership,
             proposals,
             probing,
+            new Colocator(cluster.metadata, cluster.nodeStates, cluster.moves, event -> {}),
             () -> 1_700_000_000_000L,
             3_000_000_000L);
 

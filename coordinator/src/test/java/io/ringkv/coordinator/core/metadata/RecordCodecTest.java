@@ -62,7 +62,8 @@ class RecordCodecTest {
                         new TreeMap<>(Map.of("n3", Target.Leaving.GOES)),
                         Target.Mode.PAUSED,
                         50_000_000,
-                        "eu")),
+                        "eu",
+                        new Colocation(Colocation.State.SATURATED, 2))),
                 new MetadataRecord.TermsActive(List.of(
                         new SlotTerms.Entry(4, some),
                         new SlotTerms.Entry(9, SlotSet.parse("16383")))),

@@ -1,7 +1,9 @@
 package io.ringkv.simulation.cluster;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
@@ -146,7 +148,8 @@ public final class SimCoordinators {
                 false,
                 "",
                 epochSkips.getAsLong(),
-                slots);
+                slots,
+                Colocation.OFF);
         CoordinatorCore core = new CoordinatorCore(
                 config,
                 network.of(coordinator),
@@ -223,5 +226,13 @@ public final class SimCoordinators {
     public int slotsToMove() {
         CoordinatorCore core = leadingCore();
         return core == null ? SlotSet.SLOTS : core.slotsToMove();
+    }
+
+    /** Does what {@code kv rebalance start --colocate=mode} does. */
+    public void colocate(String mode) {
+        sendAsOperator(Request.builder(Verb.REBALANCE)
+                .option(Option.COLOCATE, mode)
+                .argument("START")
+                .build());
     }
 }

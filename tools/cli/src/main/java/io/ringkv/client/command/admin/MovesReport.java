@@ -52,9 +52,11 @@ final class MovesReport {
         if (mode != null) {
             report.field("moves", mode).field("throttle", rate);
         }
-        String region = moves.reply().field("primary-region");
-        if (region != null) {
-            report.field("primary-region", region);
+        for (String name : List.of("primary-region", "colocate", "colocated")) {
+            String value = moves.reply().field(name);
+            if (value != null) {
+                report.field(name, value);
+            }
         }
         for (Item item : moves.reply().items()) {
             Object[] cells = new Object[1 + FIELDS.size()];
@@ -65,6 +67,10 @@ final class MovesReport {
             report.row(cells);
         }
         report.footer(summary(moves, rate, seconds));
+        String colocation = moves.reply().field("colocation");
+        if (colocation != null) {
+            report.footer(colocation);
+        }
         addPrediction(moves, report);
         return report;
     }
