@@ -41,7 +41,10 @@ public final class Formats {
     /** The first format whose nodes cache replies, so that they can retry every request of their clients. */
     public static final int REPLY_CACHE = 4;
 
-    /** The first format whose transaction manager publishes messages itself, and lets transactions wait for their turn. */
+    /** The first format whose nodes forward the digests of scripts. */
+    public static final int PINNED_SCRIPTS = 4;
+
+    /** The first format in which transactions wait for their turn, and messages, pops, keyless commands and tracking follow their order. */
     public static final int ORDERED_TRANSACTIONS = 4;
 
     /** The first format whose incremental slot transfers may delete keys, and span several terms. */

@@ -193,4 +193,9 @@ final class MapKeyStore implements KeyStore {
     public void requireMemory(long bytes) {
         memoryMax = Math.max(memoryMax, bytes);
     }
+
+    @Override
+    public long keyCount() {
+        return rows.size();
+    }
 }

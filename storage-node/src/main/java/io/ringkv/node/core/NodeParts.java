@@ -257,6 +257,8 @@ final class NodeParts {
                 clock,
                 broker,
                 expiries);
+        scans = new Scans(
+                config, ports, views, peers, primaryRoles, roleTable, rows, requests, clock);
         transactions = new Transactions(
                 config,
                 ports,
@@ -268,12 +270,12 @@ final class NodeParts {
                 durableEffects,
                 accessTimes,
                 requests,
+                scans,
                 replies,
                 clock);
         scriptKill = new ScriptKill(
                 network, peers, requests.writes.longOperations, transactions::killScript);
-        scans = new Scans(
-                config, ports, views, peers, primaryRoles, roleTable, rows, requests, clock);
+
         pageCollector = new PageCollector(primaryRoles, rows, requests.writes, config);
         evictions = new Evictions(
                 config,

@@ -57,7 +57,7 @@ public final class Args implements Invocation {
     /** Returns a command without keys as a part of a batch, which needs a newer format; null if it cannot be one. */
     public @Nullable Args asKeylessPart() {
         return KeylessCommands.includes(command)
-                ? new Args(command, words, Formats.REPLY_CACHE)
+                ? new Args(command, words, Formats.ORDERED_TRANSACTIONS)
                 : null;
     }
 

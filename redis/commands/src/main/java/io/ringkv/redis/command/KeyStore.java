@@ -9,7 +9,6 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -54,29 +53,16 @@ public interface KeyStore extends PageStore {
      *
      * @param from the lowest key to pass on; not below the prefix
      */
-    default void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action)
-            throws RespException {
-        throw cannotList();
-    }
+    void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action)
+            throws RespException;
 
-    /** Passes on all possible keys with the prefix. */
-    default void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) throws RespException {
-        forEachPossibleKey(prefix, prefix, key -> {
-            action.accept(key);
-            return true;
-        });
+    /** Whether a key that {@link #forEachPossibleKey} has just passed on exists. */
+    default boolean listedKeyExists(byte[] key) {
+        return find(key) != null;
     }
 
     /** Returns the number of keys in the database, after the operation's own writes. An expired key counts until it is deleted. */
-    default long keyCount() throws RespException {
-        throw cannotList();
-    }
-
-    /** Returns the error of a store that cannot see all keys of its database. */
-    static RespException cannotList() {
-        return new RespException(
-                "ERR a script that lists or counts the keys of several slots needs the main port, and a cluster whose members are all upgraded");
-    }
+    long keyCount() throws RespException;
 
     /** Returns the cursor with which {@code SCAN} continues after this key: a positive, odd hash. */
     long cursorOf(byte[] key);

@@ -56,11 +56,12 @@ final class KeylessCommands {
     private static void keys(Args args, Keyspace keys, RespWriter out) throws RespException {
         Glob glob = glob(args.bytes(1));
         List<byte[]> found = new ArrayList<>();
-        keys.store().forEachPossibleKey(glob.prefix(), key -> {
+        keys.store().forEachPossibleKey(glob.prefix(), glob.prefix(), key -> {
             if (matches(glob, key, keys)) {
                 keys.reserve(key.length + BYTES_PER_KEY);
                 found.add(key);
             }
+            return true;
         });
         writeExisting(found, null, keys, out);
     }
@@ -146,8 +147,10 @@ final class KeylessCommands {
         List<byte[]> existing = new ArrayList<>();
         for (byte[] key : candidates) {
             keys.spend(1);
-            ValueType type = keys.type(key);
-            if (type != null && (typeName == null || type.typeName().equals(typeName))) {
+            ValueType type = typeName == null ? null : keys.type(key);
+            if (typeName == null
+                    ? keys.store().listedKeyExists(key)
+                    : type != null && type.typeName().equals(typeName)) {
                 existing.add(key);
             }
         }

@@ -110,7 +110,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
                     sequence,
                     request,
                     memory,
-                    views.view().format() >= Formats.REPLY_CACHE ? commits : null);
+                    views.view().format() >= Formats.ORDERED_TRANSACTIONS ? commits : null);
         } catch (RespException e) {
             network.sendReply(
                     connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));

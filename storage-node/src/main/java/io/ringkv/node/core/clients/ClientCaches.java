@@ -144,7 +144,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
             Operation operation, Request script, List<ReadKeys.Read> reads, boolean isCrossSlot) {
         long connection = operation.connection();
         int database = operation.request().database();
-        if (!isTracking(connection) || views.view().format() < Formats.REPLY_CACHE) {
+        if (!isTracking(connection) || views.view().format() < Formats.ORDERED_TRANSACTIONS) {
             return;
         }
         if (reads.isEmpty()) {

@@ -72,7 +72,7 @@ public final class PeerScripts {
     }
 
     private Request prepareScript(Request eval, int format) {
-        if (format < Formats.REPLY_CACHE) {
+        if (format < Formats.PINNED_SCRIPTS) {
             return eval.toBuilder().without(Option.READ_KEYS).build();
         }
         ScriptCall call = ScriptCall.of(eval);

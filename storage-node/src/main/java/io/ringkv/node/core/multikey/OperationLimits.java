@@ -37,4 +37,9 @@ public record OperationLimits(
         return new OperationLimits(
                 bounds.limits(), bounds.pageBytes(), bounds.commandBytes(), memory, true);
     }
+
+    /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */
+    public int pagesPerTurn() {
+        return pageBytes / 4;
+    }
 }

@@ -136,6 +136,18 @@ public final class OperationRows {
         return growth;
     }
 
+    /** Whether the operation has too many pages for one entry of the log, so that they are appended before it. */
+    public boolean needsStaging() {
+        return limits.inBackground()
+                && pages.count() > 0
+                && pages.bytes() > (long) limits.pageBytes() * limits.pagesPerTurn();
+    }
+
+    WriteSize size() {
+        long pageBytes = needsStaging() ? pages.garbageBytes() : pages.bytes();
+        return new WriteSize(count(), pages.garbageLists(), bytes + pageBytes, bytesProduced);
+    }
+
     /** Returns the number of written keys. */
     public int count() {
         return written.size();

@@ -16,6 +16,9 @@ public interface OperationStore extends KeyStore {
     /** Returns its rows in each slot that it has used so far. */
     Collection<OperationRows> allRows();
 
+    /** Call this method only between commands. */
+    WriteSize size();
+
     @Override
     default long cursorOf(byte[] key) {
         int slot = Slots.of(Slots.databaseOf(slot()), key);

@@ -94,6 +94,11 @@ public final class RowKeyStore implements OperationStore {
         return List.of(rows);
     }
 
+    @Override
+    public WriteSize size() {
+        return rows.size();
+    }
+
     public OperationRows rows() {
         return rows;
     }
@@ -152,7 +157,8 @@ public final class RowKeyStore implements OperationStore {
     private void requireWholeDatabase() throws RespException {
         if (Slots.databaseOf(slot()) == 0) {
             leaveSlot();
-            throw KeyStore.cannotList();
+            throw new RespException(
+                    "ERR a script that lists or counts the keys of several slots needs the main port, and a cluster whose members are all upgraded");
         }
     }
 

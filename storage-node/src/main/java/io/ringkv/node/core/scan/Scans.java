@@ -7,6 +7,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
@@ -21,6 +22,7 @@ import io.ringkv.protocol.memory.Reservation;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -31,7 +33,8 @@ import java.util.stream.IntStream;
 public final class Scans {
     private static final int PENDING_MAX = 256;
 
-    private record PendingScan(long connection, long sequence, ScatterGatherRequest request) {}
+    private record PendingScan(
+            long connection, ScatterGatherRequest request, Consumer<Reply> respond) {}
 
     private final NodeConfig config;
     private final Reservation memory;
@@ -85,12 +88,20 @@ public final class Scans {
                                         "too many scans are open on this node; try again later")
                                 .with("retry-after", "50ms"));
             } else {
-                pending.add(new PendingScan(connection, sequence, newRequest(now, request)));
+                pending.add(new PendingScan(
+                        connection,
+                        newRequest(now, request),
+                        reply -> network.sendReply(connection, sequence, reply)));
             }
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
             network.sendReply(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, reason));
         }
+    }
+
+    /** Starts a valid request of this node itself. */
+    public void start(long now, Request request, Consumer<Reply> respond) {
+        pending.add(new PendingScan(OperationReplies.LOCAL, newRequest(now, request), respond));
     }
 
     private ScatterGatherRequest newRequest(long now, Request request) {
@@ -154,7 +165,7 @@ public final class Scans {
             Reply result = scan.request.result();
             if (result != null) {
                 all.remove();
-                network.sendReply(scan.connection, scan.sequence, result);
+                scan.respond.accept(result);
             }
         }
         memory.resize(heldBytes());

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
@@ -102,7 +102,8 @@ public final class RequestPath implements StatsSource {
                 new ReplicaReads(
                         config, storage.slots(), localReads, views, peers, replies, held::restart),
                 redirects,
-                new WaitTimeouts(views, storage.roles(), writes.longOperations, reads, replies),
+                new WaitTimeouts(
+                        views, storage.roles(), writes.longOperations, intents, reads, replies),
                 load);
         writes.longOperations.setListener(data);
         peers.listen(numbers);

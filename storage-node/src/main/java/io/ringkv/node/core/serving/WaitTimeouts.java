@@ -14,6 +14,7 @@ final class WaitTimeouts {
     private final DurableView views;
     private final RoleTable roles;
     private final LongOperations longOperations;
+    private final PendingIntents intents;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
 
@@ -21,11 +22,13 @@ final class WaitTimeouts {
             DurableView views,
             RoleTable roles,
             LongOperations longOperations,
+            PendingIntents intents,
             ReadConfirmation reads,
             OperationReplies replies) {
         this.views = views;
         this.roles = roles;
         this.longOperations = longOperations;
+        this.intents = intents;
         this.reads = reads;
         this.replies = replies;
     }
@@ -42,7 +45,7 @@ final class WaitTimeouts {
                     "a script is running in this key's slot; nothing was applied."
                             + " Wait for it to finish, or stop it with SCRIPT KILL",
                     "1s");
-        } else if (role != null && role.isInTransaction()) {
+        } else if (role != null && role.isInTransaction() && intents.count() > 0) {
             replies.unavailable(
                     operation,
                     "this key's slot waits for the outcome of a cross-slot transaction; nothing was applied."

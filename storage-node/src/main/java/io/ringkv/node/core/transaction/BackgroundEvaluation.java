@@ -8,8 +8,10 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.write.BackgroundAudience;
 import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.port.Background;
+import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.script.StoppedException;
 
@@ -38,6 +40,8 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private Background.@Nullable WorkHandle handle;
     private @Nullable Runnable resume;
     private Evaluator.Outcome outcome = Evaluator.Outcome.STOPPED;
+    private @Nullable Reply scanError;
+    private long advancedAt;
     private long nowMs;
     private boolean isFetching = true;
     private boolean isKilled;
@@ -70,12 +74,13 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
 
     /** Stops the script. Returns false if there is none. */
     boolean kill() {
-        isKilled |= !isFinished && transaction.hasScript();
+        isKilled |= !isFinished && transaction.request.hasScript();
         return isKilled;
     }
 
     @Override
     public boolean advance(long now) {
+        advancedAt = now;
         if (isFinished) {
             finish(now);
             return true;
@@ -117,6 +122,10 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         if (isKilled) {
             transaction.reply = KILLED;
         } else if (outcome == Evaluator.Outcome.BLOCKED) {
+            transaction.retryLater(now);
+        } else if (scanError != null) {
+            transaction.reply = scanError.errorClass() == ErrorClass.FATAL ? scanError : null;
+            transaction.stall();
             transaction.retryLater(now);
         } else if (transaction.wantedBytes > 0) {
             services.memory().budget().countWait();
@@ -171,6 +180,20 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
                 }
                 core.suspend(continuation -> resume = continuation);
             } while (!slot.isUnavailable && !slot.wanted.isEmpty());
+        }
+
+        @Override
+        Reply scan(Request request) {
+            Reply[] reply = new Reply[1];
+            core.suspend(continuation -> services.scans().start(advancedAt, request, result -> {
+                reply[0] = result;
+                continuation.run();
+            }));
+            if (reply[0].isError()) {
+                scanError = reply[0];
+                throw new StoppedException();
+            }
+            return reply[0];
         }
 
         /** This run guesses only if a slot is unavailable, and then has no reason to go on. */

@@ -5,6 +5,8 @@ import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.OperationStore;
 import io.ringkv.node.core.multikey.RowKeyStore;
+import io.ringkv.node.core.multikey.WriteSize;
+import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -15,13 +17,14 @@ import io.ringkv.redis.wire.RespException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Collection;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** The keys of all slots of one database, as one run of a transaction sees them. */
 final class CrossSlotStore implements OperationStore {
     private final Run run;
     private final int database;
+    private final KeyListing listing;
 
     /** Takes the messages, and whatever belongs to no key. */
     private final RowKeyStore first;
@@ -29,6 +32,7 @@ final class CrossSlotStore implements OperationStore {
     CrossSlotStore(Run run, int database) {
         this.run = run;
         this.database = database;
+        this.listing = new KeyListing(run, database);
         this.first = run.storeOf(run.transaction.firstSlot, run.transaction.firstKey.bytes());
     }
 
@@ -88,9 +92,24 @@ final class CrossSlotStore implements OperationStore {
     }
 
     @Override
-    public void forEachPossibleKey(byte[] prefix, Consumer<byte[]> action) throws RespException {
-        throw new RespException(
-                "ERR KEYS and SCAN cannot be used in a script that reaches another database");
+    public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
+        listing.forEach(new KeyRange(from, KeyRange.ofPrefix(prefix).to()), action);
+    }
+
+    /** Reading each listed key would take a round trip, and lock its slot. */
+    @Override
+    public boolean listedKeyExists(byte[] key) {
+        return true;
+    }
+
+    @Override
+    public long keyCount() {
+        return listing.count();
+    }
+
+    @Override
+    public WriteSize size() {
+        return run.size();
     }
 
     @Override

@@ -111,7 +111,7 @@ final class Evaluator {
             if (earlier != null || run.slots.get(transaction.firstSlot).isUnavailable) {
                 return earlier;
             }
-            if (transaction.hasScript()) {
+            if (transaction.request.hasScript()) {
                 // A script that chooses its keys at random would otherwise miss new ones in every
                 // pass.
                 services.scripts().seedRandom(transaction.seed);

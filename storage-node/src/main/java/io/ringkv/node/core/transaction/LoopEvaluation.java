@@ -3,6 +3,7 @@ package io.ringkv.node.core.transaction;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -164,6 +165,11 @@ final class LoopEvaluation implements Evaluation {
                     throw new StoppedException();
                 }
             }
+        }
+
+        @Override
+        Reply scan(Request request) {
+            throw new StoppedException();
         }
 
         /** The limits are higher in the background. */

@@ -3,6 +3,7 @@ package io.ringkv.node.core.transaction;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.write.UncommittedMessages;
 import io.ringkv.node.port.Background;
@@ -15,6 +16,7 @@ record ManagerServices(
         Participants participants,
         RowFetcher fetcher,
         OnePhaseCommit onePhase,
+        Scans scans,
         Background background,
         MemoryAccount memory,
         Scripts scripts,

@@ -6,15 +6,18 @@ import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.RowKeyStore;
+import io.ringkv.node.core.multikey.WriteSize;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.script.ScriptBudget;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,10 @@ abstract class Run implements ScriptBudget {
     /** Whether the run has taken a row that it lacks as absent. Its result is then worthless (rule X7). */
     boolean hasGuessed;
 
+    /** The stores that the current command has used, with their sizes before it. */
+    private final Map<RowKeyStore, WriteSize> touched = new LinkedHashMap<>();
+
+    private WriteSize size = WriteSize.NONE;
     private final Rules rules;
     private final Audience audience;
     private final long nowMs;
@@ -53,6 +60,9 @@ abstract class Run implements ScriptBudget {
     /** Locks the slot and fetches its wanted rows, if this run can. It may throw {@link StoppedException}. */
     abstract void fetch(LockedSlot slot);
 
+    /** Returns the reply of all primaries to {@code SCAN} or {@code COUNT}, or throws {@link StoppedException}. */
+    abstract Reply scan(Request request);
+
     /** Accounts for a row that was read. It may throw {@link StoppedException}. */
     abstract void onRead(int bytes);
 
@@ -71,7 +81,20 @@ abstract class Run implements ScriptBudget {
             stores.put(slot, store);
             allRows.add(store.rows());
         }
+        touched.computeIfAbsent(store, RowKeyStore::size);
         return store;
+    }
+
+    /** A script may use thousands of slots, so each of its commands only updates the sum. */
+    WriteSize size() {
+        for (Iterator<Map.Entry<RowKeyStore, WriteSize>> all =
+                        touched.entrySet().iterator();
+                all.hasNext();
+                all.remove()) {
+            Map.Entry<RowKeyStore, WriteSize> before = all.next();
+            size = size.replace(before.getValue(), before.getKey().size());
+        }
+        return size;
     }
 
     private RowKeyStore newStore(LockedSlot slot, NewestRows source) {

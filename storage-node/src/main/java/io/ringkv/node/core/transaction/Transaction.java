@@ -67,14 +67,19 @@ final class Transaction {
     List<LockedSlot> slots = List.of();
 
     /** @param connection that of the sending node */
-    Transaction(long connection, Operation operation, Consumer<Reply> respond) {
+    Transaction(
+            long connection,
+            Operation operation,
+            long arrivedAt,
+            long deadline,
+            Consumer<Reply> respond) {
         this.request = operation.request();
         this.firstSlot = operation.slot();
         this.firstKey = operation.key();
         this.id = RequestIds.of(request);
         this.stream = new Stream(connection, request.option(Option.CROSS_SLOT));
-        this.arrivedAt = operation.arrivedAt();
-        this.deadline = operation.deadline();
+        this.arrivedAt = arrivedAt;
+        this.deadline = deadline;
         this.timeoutNanos = deadline - arrivedAt;
         this.seed = operation.seed();
         this.respond = respond;
@@ -114,17 +119,12 @@ final class Transaction {
         return request.longOption(Option.EPOCH, 0);
     }
 
-    boolean hasScript() {
-        return request.verb() == Verb.EVAL
-                || request.parts().stream().anyMatch(part -> part.verb() == Verb.EVAL);
-    }
-
     /** Returns the keys that the request names. It may use others. */
     List<byte[]> declaredKeys() {
         List<byte[]> keys = new ArrayList<>(request.keys());
         for (Request part : request.parts().isEmpty() ? List.of(request) : request.parts()) {
             if (part.verb() == Verb.EVAL) {
-                keys.addAll(ScriptCall.decode(part.requiredValue()).keys());
+                keys.addAll(ScriptCall.of(part).keys());
             }
         }
         return keys;

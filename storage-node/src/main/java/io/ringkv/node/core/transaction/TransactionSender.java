@@ -48,6 +48,9 @@ final class TransactionSender implements Peers.Listener {
             ErrorCode.UNAVAILABLE,
             "the transaction manager cannot be reached; nothing was applied. See the nodes with: kv status");
 
+    /** How long a transaction may wait behind others, unless its client has set a timeout. */
+    private static final long QUEUE_NANOS_MAX = 60_000_000_000L;
+
     private static final class Pending {
         final Operation operation;
         final Request request;
@@ -112,6 +115,11 @@ final class TransactionSender implements Peers.Listener {
 
     private long term;
     private boolean hasReleasedSlots;
+
+    private long lastTickAt;
+
+    /** When the manager last completed a transaction of this node. */
+    private long progressAt = Long.MIN_VALUE;
 
     TransactionSender(
             NodeConfig config,
@@ -238,11 +246,14 @@ final class TransactionSender implements Peers.Listener {
     }
 
     private void send(long now, Pending transaction) {
-        Request.Builder request = new Forwarded(
-                        views.epoch(), transaction.operation.deadline() - now, null)
+        Request.Builder request = new Forwarded(views.epoch(), deadlineOf(transaction) - now, null)
                 .addTo(transaction.request).toBuilder();
         if (transaction.storesId) {
             request.option(Option.STORE_ID);
+        }
+        if (mayQueue(transaction)) {
+            long leftNanos = transaction.operation.arrivedAt() + QUEUE_NANOS_MAX - now;
+            request.option(Option.QUEUE_TIMEOUT, Math.max(1, leftNanos / 1_000_000) + "ms");
         }
         int attempt = transaction.attempt;
         Consumer<Reply> onReply = reply -> {
@@ -253,7 +264,11 @@ final class TransactionSender implements Peers.Listener {
         transaction.isInFlight = true;
         if (manager.equals(config.id())) {
             localManager.add(new Transaction(
-                    OperationReplies.LOCAL, transaction.operation.with(request.build()), onReply));
+                    OperationReplies.LOCAL,
+                    transaction.operation.with(request.build()),
+                    now,
+                    deadlineOf(transaction),
+                    onReply));
         } else {
             Peer peer = peers.of(manager);
             peer.sendRequest(
@@ -262,8 +277,26 @@ final class TransactionSender implements Peers.Listener {
         }
     }
 
+    private boolean mayQueue(Pending transaction) {
+        return !transaction.request.has(Option.TIMEOUT)
+                && !transaction.operation.isForwarded()
+                && views.view().format() >= Formats.ORDERED_TRANSACTIONS;
+    }
+
+    /** A transaction that has waited for its turn still has its whole timeout for a failover. */
+    private long deadlineOf(Pending transaction) {
+        Operation operation = transaction.operation;
+        long extended = Math.min(
+                progressAt + config.timing().requestTimeoutNanos(),
+                operation.arrivedAt() + QUEUE_NANOS_MAX);
+        return mayQueue(transaction)
+                ? Math.max(operation.deadline(), extended)
+                : operation.deadline();
+    }
+
     /** A transaction that has no result waits for the next manager or connection, as all later ones will. */
     private void received(Pending transaction, Reply reply) {
+        progressAt = reply.isError() ? progressAt : lastTickAt;
         transaction.isInFlight = false;
         if (reply.errorClass() == ErrorClass.UNKNOWN) {
             transaction.markUncertain();
@@ -297,10 +330,11 @@ final class TransactionSender implements Peers.Listener {
                         reply.isError() ? reply : reply.with(Option.CROSS_SLOT.wireName(), 1)));
     }
 
-    /** The manager replies to those in flight by their deadline. */
+    /** The manager times out those in flight. */
     void tick(long now) {
+        lastTickAt = now;
         if (!pipelines.isEmpty()) {
-            failUnlessInFlight(pending().filter(each -> each.operation.deadline() <= now));
+            failUnlessInFlight(pending().filter(each -> deadlineOf(each) <= now));
         }
     }
 

@@ -14,6 +14,7 @@ import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.Reply;
@@ -48,6 +49,7 @@ public final class Transactions implements StatsSource {
             DurableEffects durableEffects,
             AccessTimes accessTimes,
             RequestPath requests,
+            Scans scans,
             OperationReplies replies,
             ClusterClock clock) {
         this.network = ports.network();
@@ -73,6 +75,7 @@ public final class Transactions implements StatsSource {
                                 requests.writes.internal,
                                 durableEffects,
                                 participant),
+                        scans,
                         ports.background(),
                         ports.memory(),
                         new Scripts(config.bounds(), ports.memory()),
@@ -91,6 +94,8 @@ public final class Transactions implements StatsSource {
             manager.add(new Transaction(
                     operation.connection(),
                     operation,
+                    operation.arrivedAt(),
+                    operation.deadline(),
                     reply -> replies.complete(operation, reply)));
         } else {
             sender.add(operation, null);

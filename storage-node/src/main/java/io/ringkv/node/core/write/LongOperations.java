@@ -213,7 +213,7 @@ public final class LongOperations {
                 waitForMemory(now);
             } else if (decision != null
                     && !decision.isRefused()
-                    && PageStaging.isNeeded(decision.rows())) {
+                    && decision.rows().needsStaging()) {
                 slotLock.staging = new PageStaging(decision);
             } else {
                 finish(now, slotLock, decision);

@@ -6,6 +6,7 @@ import io.ringkv.node.core.multikey.OperationStore;
 import io.ringkv.node.core.multikey.RowKeyStore;
 import io.ringkv.node.core.multikey.VerbExecutor;
 import io.ringkv.node.core.multikey.WatchPosition;
+import io.ringkv.node.core.multikey.WriteSize;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.script.ScriptBudget;
 import io.ringkv.node.core.script.Scripts;
@@ -103,7 +104,7 @@ public final class MultiKeyEvaluator {
                 return joinedIfShort(store, scripts.callInChunks(request, store));
             }
             Reply reply = evaluate(request, store, scripts, budget);
-            boolean versionsShift = PageStaging.isNeeded(operationRows) && reportsVersions(request);
+            boolean versionsShift = operationRows.needsStaging() && reportsVersions(request);
             return new Decision(
                     operationRows, versionsShift && reply.isOk() ? TOO_LARGE_FOR_VERBS : reply);
         } catch (StoppedException e) {
@@ -281,20 +282,11 @@ public final class MultiKeyEvaluator {
     }
 
     static boolean isTooLarge(OperationStore store) {
-        long keys = 0;
-        long garbageLists = 0;
-        long bytes = 0;
-        long bytesProduced = 0;
-        for (OperationRows rows : store.allRows()) {
-            keys += rows.count();
-            garbageLists = Math.max(garbageLists, rows.pages().garbageLists());
-            bytes += rows.bytes() + PageStaging.unstagedBytes(rows);
-            bytesProduced += rows.bytesProduced();
-        }
+        WriteSize size = store.size();
         long bytesMax = store.limits().protocol().operationBytesMax();
-        return keys > Limits.OPERATION_KEYS_MAX
-                || garbageLists > GARBAGE_LISTS_MAX
-                || bytes > bytesMax
-                || bytesProduced > REWRITE_FACTOR_MAX * bytesMax;
+        return size.keys() > Limits.OPERATION_KEYS_MAX
+                || size.garbageLists() > GARBAGE_LISTS_MAX
+                || size.bytes() > bytesMax
+                || size.bytesProduced() > REWRITE_FACTOR_MAX * bytesMax;
     }
 }

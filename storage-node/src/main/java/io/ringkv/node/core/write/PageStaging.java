@@ -3,7 +3,6 @@ package io.ringkv.node.core.write;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.GarbageList;
 import io.ringkv.node.core.multikey.OperationPages;
-import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.protocol.record.Row;
@@ -30,29 +29,13 @@ final class PageStaging {
         this.pages = decision.rows().pages();
     }
 
-    /** Whether the operation has too many pages for one entry of the log. */
-    static boolean isNeeded(OperationRows rows) {
-        return rows.limits().inBackground()
-                && rows.pages().count() > 0
-                && rows.pages().bytes() > (long) rows.limits().pageBytes() * pagesPerTurn(rows);
-    }
-
-    /** Returns the size of the pages and garbage lists that are written together with the heads. */
-    static long unstagedBytes(OperationRows rows) {
-        return isNeeded(rows) ? rows.pages().garbageBytes() : rows.pages().bytes();
-    }
-
-    /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */
-    private static int pagesPerTurn(OperationRows rows) {
-        return rows.limits().pageBytes() / 4;
-    }
-
     boolean isDone() {
         return pages.count() == 0;
     }
 
     void appendNext(SlotLog log, PrimaryRole role) {
-        List<PageWrite> writes = pages.take(pagesPerTurn(decision.rows()), BYTES_PER_TURN);
+        List<PageWrite> writes =
+                pages.take(decision.rows().limits().pagesPerTurn(), BYTES_PER_TURN);
         if (completion == null && role.rules().isEnabled(Rule.C2)) {
             GarbageList.Item all = pages.allPages();
             PageWrite garbage =

@@ -33,7 +33,6 @@ public final class Vocabulary {
             Option.CROSS_SLOT,
             Option.STORE_ID,
             Option.QUEUE_TIMEOUT,
-
             Option.PINNED,
             Option.READ_KEYS,
             Option.LAST_COMMIT);

@@ -1,0 +1,92 @@
+package io.ringkv.node.core.transaction;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.multikey.KeyMerge;
+import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.KeyRange;
+import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.keys.ListedKeys;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Lists and counts the keys of a database for a transaction, with its own writes so far. That locks no slot, so the plain
+ * writes of other clients go on meanwhile.
+ */
+final class KeyListing {
+    private static final int PAGE_KEYS = 1_000;
+
+    /** All other transactions wait meanwhile, so this one rather starts again after a failover. */
+    private static final String TIMEOUT = "1s";
+
+    private final Run run;
+    private final int database;
+    private long storedCount = -1;
+
+    KeyListing(Run run, int database) {
+        this.run = run;
+        this.database = database;
+    }
+
+    private Stream<OperationRows> ownRows() {
+        return run.allRows.stream()
+                .filter(rows -> Slots.databaseOf(rows.position().slot()) == database);
+    }
+
+    private Reply ask(Request.Builder request) {
+        return run.scan(request.option(Option.TIMEOUT, TIMEOUT).build().in(database));
+    }
+
+    long count() {
+        if (storedCount < 0) {
+            storedCount = ask(Request.builder(Verb.COUNT)).longField("keys", 0);
+        }
+        return Math.max(
+                0,
+                storedCount + ownRows().mapToLong(OperationRows::keyCountChange).sum());
+    }
+
+    /** Passes on the keys that exist, in order, until the action returns false. */
+    void forEach(KeyRange range, Predicate<byte[]> action) {
+        Map<byte[], Boolean> exists = new TreeMap<>(Arrays::compareUnsigned);
+        ownRows()
+                .flatMap(rows -> rows.written().stream())
+                .forEach(write -> exists.put(write.key().bytes(), write.row().holdsKey()));
+        KeyMerge.forEach(
+                range,
+                exists.keySet(),
+                from -> page(range, from),
+                key -> !exists.getOrDefault(key, true) || action.test(key));
+    }
+
+    private List<byte[]> page(KeyRange range, byte[] from) {
+        // The successor of the longest key is no valid argument.
+        boolean isSuccessor = from.length > 1 && from[from.length - 1] == 0;
+        byte[] first = isSuccessor ? Arrays.copyOf(from, from.length - 1) : from;
+        Request.Builder request = Request.builder(Verb.SCAN)
+                .option(Option.RANGE)
+                .option(Option.PACKED)
+                .option(Option.LIMIT, PAGE_KEYS)
+                .argument(first)
+                .argument(Objects.requireNonNullElse(range.to(), new byte[0]));
+        List<ListedKey> keys = List.of();
+        for (String cursor = isSuccessor ? KeyText.of(first) : "";
+                cursor != null && keys.isEmpty(); ) {
+            Reply page = ask(request.option(Option.CURSOR, cursor));
+            keys = ListedKeys.decode(Objects.requireNonNull(page.block()));
+            cursor = page.field("cursor");
+        }
+        return keys.stream().map(ListedKey::key).toList();
+    }
+}

@@ -1,0 +1,121 @@
+package io.ringkv.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.simulation.settings.ClusterSettings;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** On a healthy cluster, cross-slot transactions wait for their turn, and take time in proportion to their work. */
+class BusyTransactionScenarioTest {
+    /** Too long for the event loop. */
+    private static final String LOOP = "for i = 1, 100000 do end ";
+
+    private final Script script =
+            new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
+    private final TransactionSchedules cluster = new TransactionSchedules(script);
+    private final SimHost manager = cluster.manager;
+    private final String a = cluster.a;
+    private final String b = cluster.b;
+
+    @AfterEach
+    void noInvariantIsBroken() {
+        assertThat(script.broken()).isEmpty();
+    }
+
+    private static List<String> numbers(int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(Integer::toString).toList();
+    }
+
+    private RedisClient keepBusy(RedisClient client, String key) {
+        for (int i = 0; i < 200; i++) {
+            client.send("EVAL", LOOP + "return 1", "1", key);
+        }
+        return client;
+    }
+
+    @Test
+    void a_transaction_gets_its_turn_in_slots_that_long_scripts_keep_busy() {
+        List<RedisClient> readers = List.of(
+                keepBusy(script.redis(manager), a),
+                keepBusy(script.redis(manager), b),
+                keepBusy(script.redis(manager).send("SELECT 15"), "beside the log"));
+        script.seconds(0.1);
+
+        assertThat(cluster.replyOf(cluster.transfer(script.redis(manager)))).isEqualTo("1");
+        assertThat(readers).allSatisfy(reader -> assertThat(reader.received()).hasSizeLessThan(50));
+    }
+
+    @Test
+    void other_transactions_pass_one_that_waits_for_a_busy_slot() {
+        script.redis(manager).send("EVAL", LOOP.repeat(6), "1", b);
+        script.seconds(0.01);
+        RedisClient waiting = cluster.transfer(script.redis(manager));
+
+        assertThat(script.redis(manager, "MSETNX " + a + " 1 " + script.keyOf(manager) + " 1"))
+                .isEqualTo("1");
+        assertThat(waiting.received()).isEmpty();
+        assertThat(cluster.replyOf(waiting)).isEqualTo("1");
+    }
+
+    @Test
+    void a_script_that_discovers_its_keys_one_by_one_is_suspended_for_each() {
+        String prefix = "{" + b + "}";
+        script.redis(
+                manager,
+                "EVAL",
+                "for i = 1, 1000 do redis.call('SET', KEYS[1] .. i, i + 1) end",
+                "1",
+                prefix);
+        String follow =
+                "local n = 1 for i = 1, 1000 do n = redis.call('GET', KEYS[2] .. n) + 0 end return n";
+
+        assertThat(script.redis(manager, "EVAL", follow, "2", a, prefix)).isEqualTo("1001");
+    }
+
+    @Test
+    void a_suspended_script_starts_again_when_a_primary_dies() {
+        String count =
+                "for i = 1, 300 do redis.call('INCR', KEYS[2] .. i) end return redis.call('INCR', KEYS[2] .. 1)";
+        RedisClient client =
+                script.redis(manager).send("EVAL", LOOP + count, "2", a, "{" + b + "}");
+        script.seconds(0.1);
+        script.cluster().kill(cluster.nodeOfB);
+
+        assertThat(cluster.replyOf(client)).isEqualTo("2");
+    }
+
+    @Test
+    void a_transaction_reads_thousands_of_pages() {
+        for (int i = 0; i < 20; i++) {
+            script.redis(manager, "RPUSH " + b, numbers(1_000).toArray(String[]::new));
+        }
+
+        assertThat(script.redis(
+                        manager, "EVAL", "return #redis.call('LRANGE', KEYS[2], 0, -1)", "2", a, b))
+                .isEqualTo("20000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2", "1"})
+    void a_burst_waits_for_longer_than_the_timeout(String declaredKeys) {
+        String increment = "local n = redis.call('INCR', KEYS[2] or ARGV[1]) " + LOOP + "return n";
+        RedisClient client = script.redis(cluster.nodeOfB);
+        for (int i = 0; i < 50; i++) {
+            client.send("EVAL", increment, declaredKeys, a, b);
+        }
+        script.seconds(6);
+        assertThat(client.received()).hasSizeLessThan(50);
+        script.waitFor("the replies", () -> client.received().size() == 50);
+
+        assertThat(client.received()).isEqualTo(numbers(50));
+    }
+}
