@@ -102,6 +102,21 @@ class BlockingScenarioTest extends Scenario {
     }
 
     @Test
+    void a_pop_with_a_short_timeout_outlasts_an_outage_as_other_requests_do() {
+        script.redis(replicas.get(1), "RPUSH " + KEY + " job");
+        script.cut(replicas.get(0), replicas.get(1));
+        script.cut(replicas.get(0), replicas.get(2));
+        script.cluster().coordinators().kill();
+        script.seconds(3);
+        RedisClient waiter = block(1, "BLPOP " + KEY + " 1");
+        script.seconds(2);
+        script.heal();
+        script.seconds(3);
+
+        assertThat(waiter.received()).containsExactly("[" + KEY + ", job]");
+    }
+
+    @Test
     void a_wait_ends_with_an_error_when_its_slot_has_no_majority() {
         RedisClient waiter = block(0, "BLPOP " + KEY + " 0");
         script.cluster().kill(replicas.get(1));

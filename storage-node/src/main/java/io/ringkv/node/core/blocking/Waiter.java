@@ -85,6 +85,10 @@ final class Waiter {
     private final List<byte[]> found = new ArrayList<>(1);
     private final Reservation memory;
     private final @Nullable RoundCheck check;
+
+    /** Until then, a failed attempt is retried even if the wait is shorter, so that it outlasts a failover. */
+    private long requestDeadline = Long.MAX_VALUE;
+
     private long foundBytes;
     private int current;
     private boolean hasSlept;
@@ -165,6 +169,7 @@ final class Waiter {
     /** Returns the next attempt; null if the wait is over, and {@link #result} is ready. */
     @Nullable
     Request attempt(long now, OwnRequestIds ids, long timeoutNanos) {
+        requestDeadline = Math.min(requestDeadline, now + timeoutNanos);
         if (isOver()) {
             dropPartialRead();
             finish(endOfWait());
@@ -382,7 +387,9 @@ final class Waiter {
         boolean mustResolve = isUncertain() || undo != null;
         boolean keepsTrying = mustResolve
                 ? !(isUncertain() && isExpired)
-                : isTemporary && found.isEmpty() && (hasSlept || !isTimedOut);
+                : isTemporary
+                        && found.isEmpty()
+                        && (hasSlept || !isTimedOut || now < requestDeadline);
         if (keepsTrying && now - failingSince < FAILING_NANOS_MAX) {
             return Next.RETRY;
         }
