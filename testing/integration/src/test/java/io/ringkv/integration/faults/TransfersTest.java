@@ -20,7 +20,7 @@ class TransfersTest extends FaultTestBase {
     @Test
     void transfersAndBackupsKeepTheTotal(@TempDir Path dir) throws Exception {
         start(Map.of());
-        cluster.keepSpread();
+        cluster.setColocation("off");
         List<String> backups = new ArrayList<>();
         Bank bank = new Bank(List.copyOf(cluster.nodes()));
         try (bank) {

@@ -65,12 +65,16 @@ public final class Bank implements AutoCloseable {
         for (String backup : backups) {
             call(node, Jedis::flushAll);
             backup(dir, node, "restore", backup);
-            call(node, jedis -> {
-                List<String> balances = jedis.mget(ACCOUNTS);
-                assertThat(balances).anyMatch(Objects::nonNull);
-                assertThat(totalOf(balances)).isZero();
-            });
+            checkTotal(node);
         }
+    }
+
+    public static void checkTotal(RealServer node) {
+        call(node, jedis -> {
+            List<String> balances = jedis.mget(ACCOUNTS);
+            assertThat(balances).anyMatch(Objects::nonNull);
+            assertThat(totalOf(balances)).isZero();
+        });
     }
 
     private static void call(RealServer node, Consumer<Jedis> commands) {

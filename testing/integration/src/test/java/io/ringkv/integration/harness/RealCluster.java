@@ -408,12 +408,11 @@ public final class RealCluster implements AutoCloseable {
                 && everyNodeServes();
     }
 
-    /** Keeps database 0 spread, however many cross-slot transactions the test runs. */
-    public void keepSpread() throws IOException {
+    public void setColocation(String mode) throws IOException {
         try (Wire wire = coordinator().wire()) {
-            Reply reply = wire.call("REBALANCE --colocate=off START");
+            Reply reply = wire.call("REBALANCE --colocate=" + mode + " START");
             if (!reply.isOk()) {
-                Assertions.fail("colocation was not turned off: " + reply);
+                Assertions.fail("colocation was not set: " + reply);
             }
         }
     }

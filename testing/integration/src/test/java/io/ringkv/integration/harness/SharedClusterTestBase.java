@@ -34,7 +34,7 @@ public abstract class SharedClusterTestBase {
             cluster = RealCluster.start(3);
             node = cluster.nodes().get(0);
             Runtime.getRuntime().addShutdownHook(new Thread(SharedClusterTestBase::closeCluster));
-            cluster.keepSpread();
+            cluster.setColocation("off");
         }
         cluster.restore();
         try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
