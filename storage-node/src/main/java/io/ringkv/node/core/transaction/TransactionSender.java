@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 final class TransactionSender implements Peers.Listener {
     private static final Reply LEVEL_ALL = Reply.error(
             ErrorCode.BAD_ARGUMENT,
-            "a cross-slot transaction is stored on the disks of a majority, and cannot wait for all replicas; nothing"
+            "a cross-slot transaction is stored by a majority, and cannot wait for all replicas; nothing"
                     + " was applied. Leave out --level=all, or give its keys a common {tag}");
 
     private static final Reply UNREACHABLE = Reply.error(
