@@ -1,7 +1,7 @@
 package io.ringkv.protocol.view;
 
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
 
 /**
  * A shard's load in the last second, as its heartbeats report it.

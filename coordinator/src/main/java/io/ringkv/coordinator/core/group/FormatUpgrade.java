@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.liveness.NodeStates;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;

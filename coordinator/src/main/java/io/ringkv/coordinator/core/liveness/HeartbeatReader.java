@@ -1,9 +1,9 @@
 package io.ringkv.coordinator.core.liveness;
 
-import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SuspectScope;
 

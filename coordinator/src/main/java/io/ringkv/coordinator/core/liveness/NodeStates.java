@@ -1,11 +1,11 @@
 package io.ringkv.coordinator.core.liveness;
 
-import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;
 import io.ringkv.protocol.view.SuspectScope;

@@ -1,9 +1,10 @@
 package io.ringkv.coordinator.core.move;
 
-import java.util.function.BooleanSupplier;
-import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Colocation.State;
+import io.ringkv.protocol.view.ShardLoad;
+
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides from one sample of the load per second where database 0 should be. Only {@link Colocation} survives a change of

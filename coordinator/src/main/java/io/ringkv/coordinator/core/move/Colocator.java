@@ -1,23 +1,24 @@
 package io.ringkv.coordinator.core.move;
 
-import java.util.List;
-import io.ringkv.protocol.view.ShardLoad;
-import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.hashing.Shards;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.coordinator.core.placement.Plan;
+import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.View;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 import java.util.function.Consumer;
 
 /**

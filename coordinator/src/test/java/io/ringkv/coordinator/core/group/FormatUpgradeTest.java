@@ -1,13 +1,10 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.protocol.scripted.ScriptedNetwork;
-import io.ringkv.coordinator.core.metadata.Colocation;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.ScriptedCoordinator;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.port.LogGroup;
@@ -16,10 +13,13 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,14 @@
 package io.ringkv.coordinator.core.move;
 
-import io.ringkv.protocol.view.ShardLoad;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import io.ringkv.coordinator.core.metadata.Colocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Colocation.State;
+import io.ringkv.protocol.view.ShardLoad;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ColocationPolicyTest {
     private static final int DAY = 86_400;

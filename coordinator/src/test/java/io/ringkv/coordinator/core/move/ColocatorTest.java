@@ -1,22 +1,24 @@
 package io.ringkv.coordinator.core.move;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.protocol.view.SlotSizes;
-import io.ringkv.coordinator.core.metadata.Colocation;
-import io.ringkv.protocol.Formats;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.ringkv.protocol.view.ShardLoad;
-import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.hashing.Shards;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
+import io.ringkv.coordinator.core.metadata.Colocation;
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.hashing.Shards;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.view.ShardLoad;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.protocol.view.SlotSizes;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
 
 /** One node with two shards, whose clients run only cross-slot transactions. */
 class ColocatorTest {

@@ -1,15 +1,15 @@
 package io.ringkv.coordinator.core.move;
 
-import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.protocol.Formats;
-import io.ringkv.coordinator.core.metadata.Colocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Decision;
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.coordinator.core.placement.PlacementSummary;
 import io.ringkv.hashing.RingMember;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

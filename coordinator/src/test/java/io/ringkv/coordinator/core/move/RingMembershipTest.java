@@ -1,9 +1,9 @@
 package io.ringkv.coordinator.core.move;
 
-import io.ringkv.coordinator.core.metadata.Colocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;

@@ -1,12 +1,13 @@
 package io.ringkv.runtime.stats;
 
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.Arrays;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+
 import java.nio.ByteBuffer;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Option;
+import java.util.Arrays;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** The key prefixes that this process's clients name most often in cross-slot transactions. Thread-safe. */
 public final class TransactionPrefixes {

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.coordinator;
 
-import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.Formats;
@@ -8,6 +7,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SuspectScope;
 
 import java.util.EnumMap;

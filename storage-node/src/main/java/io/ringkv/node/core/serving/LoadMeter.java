@@ -1,8 +1,10 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.protocol.view.ShardLoad;
-import java.util.function.LongSupplier;
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.view.ShardLoad;
+
+import java.util.function.LongSupplier;
+
 /** Measures the load from which the coordinator decides whether to colocate database 0. */
 public final class LoadMeter {
     private static final long SECOND_NANOS = 1_000_000_000L;

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;

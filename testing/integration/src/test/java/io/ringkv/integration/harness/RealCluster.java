@@ -410,6 +410,10 @@ public final class RealCluster implements AutoCloseable {
 
     /** Keeps database 0 spread, however many cross-slot transactions the test runs. */
     public void keepSpread() throws IOException {
+        Await.until(
+                "the newest format is enabled",
+                HEALTHY_WITHIN,
+                () -> !status().toString().contains(UPGRADE_PENDING));
         try (Wire wire = coordinator().wire()) {
             Reply reply = wire.call("REBALANCE --colocate=off START");
             if (!reply.isOk()) {

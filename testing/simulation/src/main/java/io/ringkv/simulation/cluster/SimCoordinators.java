@@ -1,7 +1,7 @@
 package io.ringkv.simulation.cluster;
 
-import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.CoordinatorCore;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;

@@ -1,9 +1,9 @@
 package io.ringkv.simulation.scale;
 
-import io.ringkv.coordinator.core.metadata.Colocation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.coordinator.core.CoordinatorCore;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;

@@ -1,15 +1,16 @@
 package io.ringkv.client.command.check;
 
-import java.util.stream.Collectors;
 import io.ringkv.client.KvException;
+import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.Servers;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import java.util.TreeMap;
+import io.ringkv.protocol.Verb;
+
 import java.time.Duration;
 import java.util.Map;
-import io.ringkv.protocol.Verb;
-import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.protocol.Option;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Names the keys and the remedy when cross-slot transactions dominate a database 0 that stays spread. */
 final class ColocationCheck {
