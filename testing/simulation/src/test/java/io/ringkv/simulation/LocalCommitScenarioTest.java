@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,7 +38,8 @@ class LocalCommitScenarioTest {
             script = new Script(quiet.cluster(quiet.cluster().sized(replicas, replicas)));
             cluster = script.cluster();
             manager = cluster.member(
-                    cluster.view().assignment(Slots.TRANSACTION_LOG).primary());
+                    Objects.requireNonNull(cluster.view().assignment(Slots.TRANSACTION_LOG))
+                            .primary());
             keys = script.keys("account")
                     .filter(key -> script.primaryOf(key) == manager)
                     .limit(100)

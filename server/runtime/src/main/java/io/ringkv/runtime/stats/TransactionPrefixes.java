@@ -5,7 +5,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -29,9 +29,10 @@ public final class TransactionPrefixes {
                 && reply.field(Option.CROSS_SLOT.wireName()) != null) {
             request.keys().stream()
                     .limit(KEYS_MAX)
-                    .map(key -> ByteBuffer.wrap(prefixOf(key)))
+                    .map(key -> new String(prefixOf(key), StandardCharsets.ISO_8859_1))
                     .distinct()
-                    .forEach(prefix -> prefixes.count(now, request.database(), prefix.array()));
+                    .forEach(prefix -> prefixes.count(
+                            now, request.database(), prefix.getBytes(StandardCharsets.ISO_8859_1)));
         }
     }
 

@@ -78,7 +78,7 @@ final class LockedSlots {
 
     void addFetched(LockedSlot slot, Key key, byte[] stored) {
         slot.addFetched(key, stored.length == 0 ? null : Row.of(stored));
-        long size = stored.length + (PageKeys.isReserved(key.bytes()) ? PAGE_OVERHEAD_BYTES : 0);
+        int size = stored.length + (PageKeys.isReserved(key.bytes()) ? PAGE_OVERHEAD_BYTES : 0);
         bytes += size;
         readAhead.fetched(key, size);
     }

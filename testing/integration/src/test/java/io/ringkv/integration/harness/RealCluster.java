@@ -409,6 +409,10 @@ public final class RealCluster implements AutoCloseable {
     }
 
     public void setColocation(String mode) throws IOException {
+        Await.until(
+                "the newest format is enabled",
+                HEALTHY_WITHIN,
+                () -> !status().toString().contains(UPGRADE_PENDING));
         try (Wire wire = coordinator().wire()) {
             Reply reply = wire.call("REBALANCE --colocate=" + mode + " START");
             if (!reply.isOk()) {
