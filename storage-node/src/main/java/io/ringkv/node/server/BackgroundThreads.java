@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Runs long work on separate threads, for five seconds at most. The work's calls into the core and its completion run
+ * Runs long work on separate threads, for five seconds at most, not counting suspensions. The work's calls into the core and its completion run
  * on the node's event loop. An exception in the work stops the node, as it would on the loop.
  */
 final class BackgroundThreads implements Background, AutoCloseable {
@@ -49,7 +49,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
     private final class RunningWork implements CoreAccess, WorkHandle, Runnable {
         private final Work work;
-        private final long deadline = System.nanoTime() + TIMEOUT_NANOS;
+        private long deadline = System.nanoTime() + TIMEOUT_NANOS;
         private volatile boolean cancelled;
 
         RunningWork(Work work) {
@@ -81,7 +81,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
         @Override
         public void runOnLoop(Runnable action) {
-            suspend(continuation -> {
+            await(continuation -> {
                 action.run();
                 continuation.run();
             });
@@ -89,6 +89,12 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
         @Override
         public void suspend(Consumer<Runnable> takeContinuation) {
+            long suspendedAt = System.nanoTime();
+            await(takeContinuation);
+            deadline += System.nanoTime() - suspendedAt;
+        }
+
+        private void await(Consumer<Runnable> takeContinuation) {
             if (isCancelled()) {
                 throw new WorkCancelledException();
             }

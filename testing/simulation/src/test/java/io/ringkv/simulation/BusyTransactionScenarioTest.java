@@ -67,18 +67,21 @@ class BusyTransactionScenarioTest {
     }
 
     @Test
-    void a_script_that_discovers_its_keys_one_by_one_is_suspended_for_each() {
+    void a_script_that_discovers_8000_keys_one_by_one_is_suspended_for_each() {
         String prefix = "{" + b + "}";
-        script.redis(
-                manager,
-                "EVAL",
-                "for i = 1, 1000 do redis.call('SET', KEYS[1] .. i, i + 1) end",
-                "1",
-                prefix);
+        for (int from = 1; from <= 8_000; from += 1_000) {
+            script.redis(
+                    manager,
+                    "EVAL",
+                    "for i = ARGV[1], ARGV[1] + 999 do redis.call('SET', KEYS[1] .. i, i + 1) end",
+                    "1",
+                    prefix,
+                    "" + from);
+        }
         String follow =
-                "local n = 1 for i = 1, 1000 do n = redis.call('GET', KEYS[2] .. n) + 0 end return n";
+                "local n = 1 for i = 1, 8000 do n = redis.call('GET', KEYS[2] .. n) + 0 end return n";
 
-        assertThat(script.redis(manager, "EVAL", follow, "2", a, prefix)).isEqualTo("1001");
+        assertThat(script.redis(manager, "EVAL", follow, "2", a, prefix)).isEqualTo("8001");
     }
 
     @Test

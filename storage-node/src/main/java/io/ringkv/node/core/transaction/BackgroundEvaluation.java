@@ -91,6 +91,8 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         if (resume != null && !isFetching) {
             isFetching = true;
             if (slots.tryReserveFetch()) {
+                // The limits bound the number of fetches, but their time depends on the network.
+                transaction.keepWaiting(now);
                 services.fetcher().fetch(now, slots, List.of());
             } else {
                 transaction.wantedBytes = slots.bytes() + slots.nextFetchBytes();

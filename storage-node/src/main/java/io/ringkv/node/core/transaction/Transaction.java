@@ -85,7 +85,7 @@ final class Transaction {
         this.respond = respond;
     }
 
-    /** Restarts the timeout of a transaction that only waits for its turn, for as long as its sender allows. */
+    /** Restarts the timeout of a transaction that only waits for its turn or its rows, for as long as its sender allows. */
     void keepWaiting(long now) {
         long latest = arrivedAt + request.nanosOption(Option.QUEUE_TIMEOUT, 0);
         deadline = Math.max(deadline, Math.min(latest, now + timeoutNanos));
