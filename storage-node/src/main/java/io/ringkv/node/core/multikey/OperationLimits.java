@@ -2,6 +2,9 @@ package io.ringkv.node.core.multikey;
 
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.memory.Reservation;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The limits for one evaluation of an operation.
@@ -23,13 +26,19 @@ public record OperationLimits(
     private static final int EVENT_LOOP_VALUES = 2;
 
     public static OperationLimits onEventLoop(NodeBounds bounds) {
+        return onEventLoop(bounds, null);
+    }
+
+    /** @param reservation for an operation whose result outlasts the turn */
+    public static OperationLimits onEventLoop(
+            NodeBounds bounds, @Nullable Reservation reservation) {
         long allBytes = EVENT_LOOP_MEMORY_BYTES
                 + (long) EVENT_LOOP_VALUES * bounds.limits().valueBytesMax();
         return new OperationLimits(
                 bounds.limits(),
                 bounds.pageBytes(),
                 EVENT_LOOP_MEMORY_BYTES,
-                WorkingMemory.onEventLoop(allBytes),
+                WorkingMemory.onEventLoop(allBytes, reservation),
                 false);
     }
 

@@ -26,9 +26,9 @@ public final class WorkingMemory {
         this.bytesMax = bytesMax;
     }
 
-    /** An event loop evaluates one operation at a time, so its small allowance needs no reservation. */
-    static WorkingMemory onEventLoop(long bytesMax) {
-        return new WorkingMemory(null, bytesMax);
+    /** An event loop evaluates one operation at a time, so its small allowance needs a reservation only if the result is kept. */
+    static WorkingMemory onEventLoop(long bytesMax, @Nullable Reservation reservation) {
+        return new WorkingMemory(reservation, bytesMax);
     }
 
     /** The caller must {@link #release} the result. */

@@ -152,7 +152,6 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         if (outcome == Evaluator.Outcome.STOPPED) {
             transaction.wantedBytes = Math.max(transaction.wantedBytes, memory.wantedBytes());
         }
-        memory.release();
     }
 
     @Override

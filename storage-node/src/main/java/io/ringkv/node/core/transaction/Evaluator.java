@@ -56,9 +56,15 @@ final class Evaluator {
     }
 
     Outcome evaluate(Run run) {
-        Transaction transaction = run.transaction;
         Reply earlier = earlierReply(run);
         Reply reply = replyOf(run, earlier);
+        Outcome outcome = keepResult(run, earlier, reply);
+        run.limits.memory().release();
+        return outcome;
+    }
+
+    private Outcome keepResult(Run run, @Nullable Reply earlier, @Nullable Reply reply) {
+        Transaction transaction = run.transaction;
         if (isBlocked(run)) {
             return Outcome.BLOCKED;
         }
@@ -73,7 +79,7 @@ final class Evaluator {
         TransactionResult result = new TransactionResult(run);
         transaction.reply = earlier != null ? earlier : result.keep(reply);
         bytes += result.bytes() + reply.blockBytes();
-        run.limits.memory().release();
+
         resultMemory.add(2 * result.bytes() + reply.blockBytes());
         return Outcome.DONE;
     }

@@ -4,6 +4,7 @@ import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -142,7 +143,9 @@ final class LoopEvaluation implements Evaluation {
             super(
                     transaction,
                     LoopEvaluation.this.slots,
-                    OperationLimits.onEventLoop(services.config().bounds()),
+                    OperationLimits.onEventLoop(
+                            services.config().bounds(),
+                            services.memory().reservation(Purpose.COMMANDS)),
                     services.config().rules(),
                     services.messages(),
                     nowMs);
