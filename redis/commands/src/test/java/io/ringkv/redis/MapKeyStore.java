@@ -6,6 +6,7 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.PageId;
 
@@ -111,7 +112,7 @@ final class MapKeyStore implements KeyStore {
     }
 
     @Override
-    public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
+    public void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action) {
         for (byte[] key : rows.keySet().stream()
                 .map(ByteBuffer::array)
                 .sorted(Arrays::compareUnsigned)

@@ -16,8 +16,19 @@ import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
 /** Dispatches each request to the component of the node that handles it. */
 final class RequestRouter {
+    private static final List<Option> NODE_OPTIONS = List.of(
+            Option.WAITER,
+            Option.ATTEMPT,
+            Option.ID_OF_NODE,
+            Option.STORE_ID,
+            Option.QUEUE_TIMEOUT);
+
     private final NodeParts parts;
 
     RequestRouter(NodeParts parts) {
@@ -108,20 +119,29 @@ final class RequestRouter {
         return isServer(connection) ? parts.views.view() : parts.views.view().byNode();
     }
 
+    /** Returns an option of the request, or of its parts, that no client may set; null if there is none. */
+    private static @Nullable Option nodeOptionOf(Request request) {
+        for (int i = 0; request.optionCount() > 0 && i < NODE_OPTIONS.size(); i++) {
+            if (request.has(NODE_OPTIONS.get(i))) {
+                return NODE_OPTIONS.get(i);
+            }
+        }
+        Option found = null;
+        for (int i = 0; found == null && i < request.parts().size(); i++) {
+            found = nodeOptionOf(request.parts().get(i));
+        }
+        return found;
+    }
+
     private void data(long now, long connection, long sequence, Request request) {
-        boolean isForNodes = request.optionCount() > 0
-                && (request.has(Option.WAITER)
-                        || request.has(Option.ATTEMPT)
-                        || request.has(Option.ID_OF_NODE)
-                        || request.has(Option.STORE_ID));
-        if (isForNodes && parts.handshakes.inboundPeer(connection) == null) {
+        Option forNodes = nodeOptionOf(request);
+        if (forNodes != null && parts.handshakes.inboundPeer(connection) == null) {
             parts.network.sendReply(
                     connection,
                     sequence,
                     Reply.error(
                             ErrorCode.NOT_AUTHORIZED,
-                            Option.ATTEMPT + ", " + Option.WAITER + ", " + Option.STORE_ID + " and "
-                                    + Option.ID_OF_NODE + " are for nodes; nothing was applied"));
+                            "options such as " + forNodes + " are for nodes; nothing was applied"));
         } else if (ClientServices.serves(request)) {
             parts.data.routeArrivals(now);
             parts.clients.call(now, connection, sequence, request);

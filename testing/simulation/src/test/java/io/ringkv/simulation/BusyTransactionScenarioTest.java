@@ -3,6 +3,9 @@ package io.ringkv.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.world.SimHost;
 
@@ -120,5 +123,31 @@ class BusyTransactionScenarioTest {
         script.waitFor("the replies", () -> client.received().size() == 50);
 
         assertThat(client.received()).isEqualTo(numbers(50));
+    }
+
+    @Test
+    void an_endless_script_is_stopped_although_it_keeps_fetching() {
+        String endless =
+                "for i = 1, 1e9 do redis.call('GET', KEYS[2] .. i) for j = 1, 20 do redis.call('KEYS', 'z*') end end";
+        RedisClient client = script.redis(manager).send("EVAL", endless, "2", a, "{" + b + "}");
+        script.seconds(8);
+
+        assertThat(client.received()).singleElement().asString().contains("did not finish in time");
+    }
+
+    @Test
+    void a_client_cannot_set_the_options_of_nodes_on_a_batch_or_its_parts() {
+        Request.Builder part = Request.builder(Verb.CALL)
+                .option(Option.CROSS_SLOT)
+                .argument("GET")
+                .argument(a);
+        Request.Builder batch = Request.builder(Verb.BATCH);
+        for (Request request : List.of(
+                batch.parts(List.of(part.option(Option.WAITER, 1).build())).build(),
+                batch.parts(List.of(part.without(Option.WAITER).build()))
+                        .option(Option.QUEUE_TIMEOUT, "1h")
+                        .build())) {
+            assertThat(script.call(manager, request).text()).contains("are for nodes");
+        }
     }
 }

@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Messages, blocking commands, keyless commands and invalidations agree with the order of the commits. */
 class EventOrderScenarioTest extends Scenario {
@@ -198,9 +197,26 @@ class EventOrderScenarioTest extends Scenario {
     }
 
     @Test
-    void a_scan_continues_inside_and_outside_of_transactions() {
-        RedisClient client = script.redis(third).send("SELECT 1");
-        List<String> keys = IntStream.range(1_000, 1_450).mapToObj(i -> "k" + i).toList();
+    void a_script_scans_more_keys_by_type_than_it_could_read() {
+        for (int i = 0; i < 9; i++) {
+            script.redis(
+                    first,
+                    "EVAL",
+                    "for i = 1, 1000 do redis.call('set', KEYS[1] .. i, 1) end",
+                    "1",
+                    "{" + low + "}" + i + ":");
+        }
+        String count =
+                "local c, n = '0', 0 repeat local page = redis.call('scan', c, 'match', '*:*', 'type', 'string') c, n = page[1], n + #page[2] until c == '0' return n";
+
+        assertThat(script.redis(third, "EVAL", count, "1", high)).isEqualTo("9000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_scan_continues_inside_and_outside_of_transactions(int database) {
+        RedisClient client = script.redis(third).send("SELECT " + database);
+        List<String> keys = script.keys("k", 450).stream().sorted().toList();
         keys.forEach(key -> client.send("SET " + key + " v"));
         List<String> found = new ArrayList<>();
         String cursor = "0";
@@ -208,7 +224,7 @@ class EventOrderScenarioTest extends Scenario {
             String reply = lastReply(
                     page == 2
                             ? client.send("SCAN " + cursor)
-                            : multi(client, "SCAN " + cursor, "SET k1200 w"));
+                            : multi(client, "SCAN " + cursor, "SET " + keys.get(200) + " w"));
             List<String> words = List.of(reply.split("\\W+", -1));
             cursor = words.get(1);
             words.stream().filter(word -> word.startsWith("k")).forEach(found::add);
@@ -233,6 +249,14 @@ class EventOrderScenarioTest extends Scenario {
                 .send("FCALL f 1 " + KEY)
                 .send("EXEC");
         assertThat(lastReply(client)).isEqualTo("[l, 8]");
+
+        script.cluster().diskFull(first, true);
+        script.cluster().diskFull(second, true);
+        script.cluster().diskFull(third, true);
+        assertThat(lastReply(multi(
+                        client, "FUNCTION DELETE l", "SET " + KEY + " 1", "FCALL f 1 " + KEY)))
+                .startsWith("OOM");
+        assertThat(script.redis(third, "FUNCTION LIST")).contains("library_name, l");
     }
 
     @ParameterizedTest

@@ -53,12 +53,18 @@ public interface KeyStore extends PageStore {
      *
      * @param from the lowest key to pass on; not below the prefix
      */
-    void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action)
+    void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action)
             throws RespException;
 
-    /** Whether a key that {@link #forEachPossibleKey} has just passed on exists. */
-    default boolean listedKeyExists(byte[] key) {
-        return find(key) != null;
+    /** Whether a key that {@link #forEachPossibleKey} has just passed on exists, and has the filter's type. */
+    default boolean listedKeyExists(KeyFilter filter, byte[] key) {
+        Row row = find(key);
+        return row != null && (filter.type() == null || row.type() == filter.type());
+    }
+
+    /** Returns where the page of a {@link #cursorOf cursor} starts; null if the caller must search for its key. */
+    default byte @Nullable [] startOfPage(long cursor) {
+        return null;
     }
 
     /** Returns the number of keys in the database, after the operation's own writes. An expired key counts until it is deleted. */

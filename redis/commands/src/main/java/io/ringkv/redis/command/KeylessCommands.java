@@ -56,14 +56,15 @@ final class KeylessCommands {
     private static void keys(Args args, Keyspace keys, RespWriter out) throws RespException {
         Glob glob = glob(args.bytes(1));
         List<byte[]> found = new ArrayList<>();
-        keys.store().forEachPossibleKey(glob.prefix(), glob.prefix(), key -> {
+        KeyFilter filter = new KeyFilter(glob.prefix(), args.bytes(1), null);
+        keys.store().forEachPossibleKey(filter, glob.prefix(), key -> {
             if (matches(glob, key, keys)) {
                 keys.reserve(key.length + BYTES_PER_KEY);
                 found.add(key);
             }
             return true;
         });
-        writeExisting(found, null, keys, out);
+        writeExisting(found, filter, keys, out);
     }
 
     private static void scan(
@@ -72,9 +73,18 @@ final class KeylessCommands {
         Glob glob = glob(Objects.requireNonNullElse(scan.pattern(), new byte[] {'*'}));
         int count = (int) Math.min(
                 Math.max(scan.count(), inScript ? SCRIPT_COUNT_MIN : COUNT_MIN), COUNT_MAX);
-        byte[] from =
-                cursors.startOf(Long.parseUnsignedLong(scan.cursor()), glob.prefix(), keys.store());
-        List<byte[]> page = list(glob.prefix(), from, count + 1, keys);
+        ValueType type = Arrays.stream(ValueType.values())
+                .filter(each -> each.typeName().equals(scan.type()))
+                .findAny()
+                .orElse(null);
+        // A page for a client must be quick even if few keys match, but a script usually wants them
+        // all.
+        KeyFilter filter = new KeyFilter(glob.prefix(), inScript ? scan.pattern() : null, type);
+        byte[] from = cursors.startOf(
+                Long.parseUnsignedLong(scan.cursor()), filter, keys.store(), inScript);
+        List<byte[]> page = type == null && scan.type() != null
+                ? List.of()
+                : list(filter, from, count + 1, keys);
         out.array(2);
         out.bulk(Long.toString(
                 page.size() > count
@@ -85,19 +95,19 @@ final class KeylessCommands {
                         .limit(count)
                         .filter(key -> matches(glob, key, keys))
                         .toList(),
-                scan.type(),
+                filter,
                 keys,
                 out);
     }
 
     /** Chooses among the keys that follow a random change of one of the first. That is cheap, but not uniform. */
     private static byte @Nullable [] randomKey(Keyspace keys) throws RespException {
-        List<byte[]> sample = list(FIRST, FIRST, SAMPLE_KEYS, keys);
+        List<byte[]> sample = list(KeyFilter.ALL, FIRST, SAMPLE_KEYS, keys);
         if (sample.size() == SAMPLE_KEYS) {
             byte[] key = sample.get(keys.random().nextInt(SAMPLE_KEYS));
             byte[] from = Arrays.copyOf(key, 1 + keys.random().nextInt(key.length));
             from[from.length - 1] = key[keys.random().nextInt(key.length)];
-            sample.addAll(list(FIRST, from, SAMPLE_KEYS, keys));
+            sample.addAll(list(KeyFilter.ALL, from, SAMPLE_KEYS, keys));
         }
         while (!sample.isEmpty()) {
             byte[] key = sample.remove(keys.random().nextInt(sample.size()));
@@ -106,7 +116,7 @@ final class KeylessCommands {
             }
         }
         // All of them have expired or were deleted.
-        keys.store().forEachPossibleKey(FIRST, FIRST, key -> {
+        keys.store().forEachPossibleKey(KeyFilter.ALL, FIRST, key -> {
             keys.spend(1);
             if (keys.type(key) != null) {
                 sample.add(key);
@@ -116,10 +126,10 @@ final class KeylessCommands {
         return sample.isEmpty() ? null : sample.get(0);
     }
 
-    private static List<byte[]> list(byte[] prefix, byte[] from, int count, Keyspace keys)
+    private static List<byte[]> list(KeyFilter filter, byte[] from, int count, Keyspace keys)
             throws RespException {
         List<byte[]> found = new ArrayList<>();
-        keys.store().forEachPossibleKey(prefix, from, key -> {
+        keys.store().forEachPossibleKey(filter, from, key -> {
             keys.spend(1);
             keys.reserve(key.length + BYTES_PER_KEY);
             found.add(key);
@@ -143,14 +153,11 @@ final class KeylessCommands {
     }
 
     private static void writeExisting(
-            List<byte[]> candidates, @Nullable String typeName, Keyspace keys, RespWriter out) {
+            List<byte[]> candidates, KeyFilter filter, Keyspace keys, RespWriter out) {
         List<byte[]> existing = new ArrayList<>();
         for (byte[] key : candidates) {
             keys.spend(1);
-            ValueType type = typeName == null ? null : keys.type(key);
-            if (typeName == null
-                    ? keys.store().listedKeyExists(key)
-                    : type != null && type.typeName().equals(typeName)) {
+            if (keys.store().listedKeyExists(filter, key)) {
                 existing.add(key);
             }
         }

@@ -33,10 +33,16 @@ final class ScanCursors {
      * Returns where the page of a cursor starts. The key of an unknown cursor is searched for. If it is gone, the scan starts
      * again, because it may repeat keys but not skip any.
      */
-    byte[] startOf(long cursor, byte[] prefix, KeyStore store) throws RespException {
+    byte[] startOf(long cursor, KeyFilter filter, KeyStore store, boolean inScript)
+            throws RespException {
+        byte[] prefix = filter.prefix();
         long hash = cursor & SCRIPT_BITS;
         if (cursor != 0 && !keys.containsKey(hash)) {
-            store.forEachPossibleKey(prefix, prefix, key -> {
+            byte[] start = inScript ? null : store.startOfPage(cursor);
+            if (start != null) {
+                return Arrays.compareUnsigned(start, prefix) < 0 ? prefix : start;
+            }
+            store.forEachPossibleKey(filter, prefix, key -> {
                 store.spend(1);
                 boolean isFound = (store.cursorOf(key) & SCRIPT_BITS) == hash;
                 if (isFound) {

@@ -112,10 +112,14 @@ final class Exec implements ReplyHandler {
         }
     }
 
-    /** A watched key may abort the transaction, and only a cached script is harmless then. */
+    /** The batch may still be refused, so nothing that deletes or replaces a library goes first. */
     private boolean goesFirst(Request request, boolean precedesAllScripts) {
-        boolean managesScripts = request.verb() == Verb.SCRIPT || request.verb() == Verb.LIBRARIES;
-        return managesScripts && precedesAllScripts && watches.isEmpty()
+        boolean addsLibrary = request.verb() == Verb.LIBRARIES
+                && request.argument(0).equals("LOAD")
+                && !request.argument(1).equals("REPLACE");
+        return (request.verb() == Verb.SCRIPT || addsLibrary)
+                        && precedesAllScripts
+                        && watches.isEmpty()
                 || request.verb() == Verb.SCRIPT && request.argument(0).equals("LOAD");
     }
 

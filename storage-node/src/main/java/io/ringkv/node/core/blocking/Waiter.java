@@ -84,7 +84,7 @@ final class Waiter {
     private final Blocking blocking;
     private final List<byte[]> found = new ArrayList<>(1);
     private final Reservation memory;
-    private final @Nullable RoundCheck check;
+    private @Nullable RoundCheck check;
 
     /** Until then, a failed attempt is retried even if the wait is shorter, so that it outlasts a failover. */
     private long requestDeadline = Long.MAX_VALUE;
@@ -239,6 +239,13 @@ final class Waiter {
 
     /** @param repeatsPops false only to show what rule K3 prevents */
     Next onReply(long now, Reply reply, boolean repeatsPops) {
+        if (whole != null && undo == null && reply.isError(ErrorCode.TOO_LARGE) && !isUncertain()) {
+            // A consumer whose backlog exceeds one transaction would otherwise be stuck.
+            finishPop();
+            whole = null;
+            check = null;
+            return Next.ATTEMPT;
+        }
         if (reply.isError()) {
             return onError(now, reply, repeatsPops);
         }

@@ -4,6 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.wire.RespException;
@@ -140,11 +141,11 @@ public final class RowKeyStore implements OperationStore {
     }
 
     @Override
-    public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action)
+    public void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action)
             throws RespException {
         requireWholeDatabase();
         spend(rows.count());
-        rows.forEachPossibleKey(prefix, from, action);
+        rows.forEachPossibleKey(filter.prefix(), from, action);
     }
 
     @Override

@@ -71,37 +71,34 @@ public final class Scans {
     }
 
     public void request(long now, long connection, long sequence, Request request) {
+        start(now, connection, request, reply -> network.sendReply(connection, sequence, reply));
+    }
+
+    private void start(long now, long connection, Request request, Consumer<Reply> respond) {
         Reply formatError = requests.formatError(request);
         if (formatError != null) {
-            network.sendReply(connection, sequence, formatError);
+            respond.accept(formatError);
             return;
         }
         try {
             if (request.has(Option.FORWARDED)) {
-                local.request(now, request, part -> network.sendReply(connection, sequence, part));
+                local.request(now, request, respond);
             } else if (pending.size() >= PENDING_MAX) {
-                network.sendReply(
-                        connection,
-                        sequence,
-                        Reply.error(
-                                        ErrorCode.OVERLOADED,
-                                        "too many scans are open on this node; try again later")
-                                .with("retry-after", "50ms"));
+                respond.accept(Reply.error(
+                                ErrorCode.OVERLOADED,
+                                "too many scans are open on this node; try again later")
+                        .with("retry-after", "50ms"));
             } else {
-                pending.add(new PendingScan(
-                        connection,
-                        newRequest(now, request),
-                        reply -> network.sendReply(connection, sequence, reply)));
+                pending.add(new PendingScan(connection, newRequest(now, request), respond));
             }
         } catch (IllegalArgumentException e) {
-            String reason = String.valueOf(e.getMessage());
-            network.sendReply(connection, sequence, Reply.error(ErrorCode.BAD_ARGUMENT, reason));
+            respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, String.valueOf(e.getMessage())));
         }
     }
 
-    /** Starts a valid request of this node itself. */
+    /** Starts a request of this node itself. */
     public void start(long now, Request request, Consumer<Reply> respond) {
-        pending.add(new PendingScan(OperationReplies.LOCAL, newRequest(now, request), respond));
+        start(now, OperationReplies.LOCAL, request, respond);
     }
 
     private ScatterGatherRequest newRequest(long now, Request request) {

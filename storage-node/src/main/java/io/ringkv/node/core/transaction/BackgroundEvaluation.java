@@ -80,6 +80,10 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
 
     @Override
     public boolean advance(long now) {
+        if (isFetching && handle != null) {
+            // The limits bound the number of fetches, but their time depends on the network.
+            transaction.extendDeadline(now - advancedAt);
+        }
         advancedAt = now;
         if (isFinished) {
             finish(now);
@@ -91,8 +95,6 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         if (resume != null && !isFetching) {
             isFetching = true;
             if (slots.tryReserveFetch()) {
-                // The limits bound the number of fetches, but their time depends on the network.
-                transaction.keepWaiting(now);
                 services.fetcher().fetch(now, slots, List.of());
             } else {
                 transaction.wantedBytes = slots.bytes() + slots.nextFetchBytes();

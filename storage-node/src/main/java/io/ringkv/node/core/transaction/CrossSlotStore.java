@@ -6,10 +6,10 @@ import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.OperationStore;
 import io.ringkv.node.core.multikey.RowKeyStore;
 import io.ringkv.node.core.multikey.WriteSize;
-import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.wire.RespException;
@@ -92,14 +92,19 @@ final class CrossSlotStore implements OperationStore {
     }
 
     @Override
-    public void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
-        listing.forEach(new KeyRange(from, KeyRange.ofPrefix(prefix).to()), action);
+    public void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action) {
+        listing.forEach(filter, from, action);
     }
 
     /** Reading each listed key would take a round trip, and lock its slot. */
     @Override
-    public boolean listedKeyExists(byte[] key) {
+    public boolean listedKeyExists(KeyFilter filter, byte[] key) {
         return true;
+    }
+
+    @Override
+    public byte[] startOfPage(long cursor) {
+        return listing.startOfPage(cursor);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
+import io.ringkv.redis.command.KeyFilter;
 
 import java.util.Arrays;
 import java.util.List;
@@ -57,20 +58,42 @@ final class KeyListing {
                 storedCount + ownRows().mapToLong(OperationRows::keyCountChange).sum());
     }
 
+    /** Returns the first stored key after that of a numeric cursor, or else a bound above all keys. */
+    byte[] startOfPage(long cursor) {
+        Reply page = ask(Request.builder(Verb.SCAN)
+                .option(Option.PACKED)
+                .option(Option.LIMIT, 1)
+                .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(cursor)));
+        List<ListedKey> keys = ListedKeys.decode(Objects.requireNonNull(page.block()));
+        if (!keys.isEmpty()) {
+            return keys.get(0).key();
+        }
+        // After a timeout the scan starts again, because it may repeat keys but not skip any.
+        byte[] bound =
+                new byte[page.field("cursor") == null ? run.limits.protocol().keyBytesMax() : 0];
+        Arrays.fill(bound, (byte) -1);
+        return bound;
+    }
+
     /** Passes on the keys that exist, in order, until the action returns false. */
-    void forEach(KeyRange range, Predicate<byte[]> action) {
+    void forEach(KeyFilter filter, byte[] first, Predicate<byte[]> action) {
+        KeyRange range = new KeyRange(first, KeyRange.ofPrefix(filter.prefix()).to());
         Map<byte[], Boolean> exists = new TreeMap<>(Arrays::compareUnsigned);
         ownRows()
                 .flatMap(rows -> rows.written().stream())
-                .forEach(write -> exists.put(write.key().bytes(), write.row().holdsKey()));
+                .forEach(write -> exists.put(
+                        write.key().bytes(),
+                        write.row().holdsKey()
+                                && (filter.type() == null
+                                        || filter.type() == write.row().type())));
         KeyMerge.forEach(
                 range,
                 exists.keySet(),
-                from -> page(range, from),
+                from -> page(filter, range, from),
                 key -> !exists.getOrDefault(key, true) || action.test(key));
     }
 
-    private List<byte[]> page(KeyRange range, byte[] from) {
+    private List<byte[]> page(KeyFilter filter, KeyRange range, byte[] from) {
         // The successor of the longest key is no valid argument.
         boolean isSuccessor = from.length > 1 && from[from.length - 1] == 0;
         byte[] first = isSuccessor ? Arrays.copyOf(from, from.length - 1) : from;
@@ -80,6 +103,12 @@ final class KeyListing {
                 .option(Option.LIMIT, PAGE_KEYS)
                 .argument(first)
                 .argument(Objects.requireNonNullElse(range.to(), new byte[0]));
+        if (filter.pattern() != null) {
+            request.option(Option.MATCH, KeyText.of(filter.pattern()));
+        }
+        if (filter.type() != null) {
+            request.option(Option.TYPE, filter.type().typeName());
+        }
         List<ListedKey> keys = List.of();
         for (String cursor = isSuccessor ? KeyText.of(first) : "";
                 cursor != null && keys.isEmpty(); ) {

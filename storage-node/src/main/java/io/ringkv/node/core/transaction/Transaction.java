@@ -85,10 +85,15 @@ final class Transaction {
         this.respond = respond;
     }
 
-    /** Restarts the timeout of a transaction that only waits for its turn or its rows, for as long as its sender allows. */
+    /** Restarts the timeout of a transaction that only waits for its turn. */
     void keepWaiting(long now) {
+        extendDeadline(now + timeoutNanos - deadline);
+    }
+
+    /** Extends it at most as far as the sender allows. */
+    void extendDeadline(long nanos) {
         long latest = arrivedAt + request.nanosOption(Option.QUEUE_TIMEOUT, 0);
-        deadline = Math.max(deadline, Math.min(latest, now + timeoutNanos));
+        deadline = Math.max(deadline, Math.min(latest, deadline + nanos));
     }
 
     /** Records why some of these slots could not be locked. */

@@ -224,6 +224,7 @@ public final class MultiKeyEvaluator {
         if (request.writes()
                 || !request.has(Option.WAITER)
                 || !request.has(Option.CROSS_SLOT)
+                || Args.of(request).command().blocking() == null
                 || !RespValue.isNil(Objects.requireNonNull(reply.block()))) {
             return reply;
         }

@@ -48,7 +48,7 @@ class OperationRowsTest {
                         Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES),
                         1_024,
                         VALUE_BYTES,
-                        WorkingMemory.onEventLoop(Long.MAX_VALUE),
+                        WorkingMemory.onEventLoop(Long.MAX_VALUE, null),
                         false),
                 NOBODY);
         Request.Builder request = Request.builder(verb).argument("key");

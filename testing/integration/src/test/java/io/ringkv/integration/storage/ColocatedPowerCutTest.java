@@ -24,8 +24,8 @@ class ColocatedPowerCutTest {
     @CsvSource({"1, 2", "3, 1"})
     void theTotalSurvives(int nodes, int shards) throws Exception {
         SimulatedMachines power = new SimulatedMachines("coordinator");
-        RealCluster.Options options = new RealCluster.Options(
-                Map.of(), List.of("--replicas=" + nodes), List.of("--shards=" + shards));
+        RealCluster.Options options =
+                new RealCluster.Options(Map.of(), List.of(), List.of("--shards=" + shards));
         try (RealCluster cluster = RealCluster.start(nodes, options, power);
                 Bank bank = new Bank(List.copyOf(cluster.nodes()))) {
             cluster.setColocation("on");
