@@ -220,7 +220,7 @@ final class TransactionSchedules {
         script.redis(manager, "MSET " + b + " 1 " + third + " 1");
 
         String sum = script.redis(
-                manager, "EVAL", "return (redis.call('GET', ARGV[1]) or 0) + 0", "2", a, b, third);
+                manager, "EVAL", "return (redis.call('GET', ARGV[1]) or 0) + 0", "2", a, third, b);
         if (!sum.equals("1")) {
             script.violated("a script has missed a key");
         }

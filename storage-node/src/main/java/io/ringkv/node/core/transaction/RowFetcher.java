@@ -10,6 +10,7 @@ import io.ringkv.protocol.record.StoredRequestId;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ final class RowFetcher {
                     slots.batch,
                     requests,
                     slots.nextFetchBytes(),
-                    result -> accept(now, slots, requests, result, Map.of()));
+                    result -> accept(now, slots, requests, result, Collections.emptyMap()));
         }
     }
 

@@ -89,6 +89,9 @@ public final class SimBackground implements Background {
         public void suspend(Consumer<Runnable> takeContinuation) {
             runOnLoop(() -> takeContinuation.accept(() -> within(RESUME_NANOS_MAX, this::run)));
             coroutine.pause();
+            if (cancelled) {
+                throw new WorkCancelledException();
+            }
         }
 
         @Override
