@@ -43,12 +43,12 @@ record OnePhaseCommit(
             for (LockedSlot slot : slots) {
                 if (!slot.changes.isEmpty()) {
                     writes.commit(Objects.requireNonNull(roles.of(slot.number)), slot.changes);
+                    // A view may move this slot to another disk. This one must not lose the rest
+                    // then.
+                    views.syncBeforeNextView(effects);
                 }
             }
         });
         effects.afterTurn(onStored);
-        // A view may move a slot, with its half, to another disk. This one must not lose the rest
-        // then.
-        views.syncBeforeNextView(effects);
     }
 }

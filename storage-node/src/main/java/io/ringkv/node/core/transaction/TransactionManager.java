@@ -127,9 +127,10 @@ final class TransactionManager implements StatsSource {
     }
 
     private void checkTimeout(long now, Transaction transaction, boolean isStalled) {
+        Reply notApplied = isStalled ? TIMED_OUT : DELAYED;
         if (transaction.isInBatch) {
             if (transaction.deadline <= now && Objects.requireNonNull(batch).isDecided()) {
-                fail(transaction, transaction.reply == null ? TIMED_OUT : UNDECIDED);
+                fail(transaction, transaction.reply == null ? notApplied : UNDECIDED);
             }
             return;
         }
@@ -143,7 +144,7 @@ final class TransactionManager implements StatsSource {
                     transaction,
                     transaction.wantedBytes > 0
                             ? services.memory().budget().refuse(Purpose.COMMANDS)
-                            : isStalled ? TIMED_OUT : DELAYED);
+                            : notApplied);
         }
     }
 
