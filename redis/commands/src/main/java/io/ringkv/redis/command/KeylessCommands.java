@@ -77,8 +77,7 @@ final class KeylessCommands {
                 .filter(each -> each.typeName().equals(scan.type()))
                 .findAny()
                 .orElse(null);
-        // A page for a client must be quick even if few keys match, but a script usually wants them
-        // all.
+        // A client's page must be quick even if few keys match. Scripts usually read all pages.
         KeyFilter filter = new KeyFilter(glob.prefix(), inScript ? scan.pattern() : null, type);
         byte[] from = cursors.startOf(
                 Long.parseUnsignedLong(scan.cursor()), filter, keys.store(), inScript);

@@ -118,8 +118,7 @@ final class Evaluator {
                 return earlier;
             }
             if (transaction.request.hasScript()) {
-                // A script that chooses its keys at random would otherwise miss new ones in every
-                // pass.
+                // A script with random keys would otherwise miss new ones in every pass.
                 services.scripts().seedRandom(transaction.seed);
             }
             Reply reply =

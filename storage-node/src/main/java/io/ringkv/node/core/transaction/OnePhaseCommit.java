@@ -43,8 +43,7 @@ record OnePhaseCommit(
             for (LockedSlot slot : slots) {
                 if (!slot.changes.isEmpty()) {
                     writes.commit(Objects.requireNonNull(roles.of(slot.number)), slot.changes);
-                    // A view may move this slot to another disk. This one must not lose the rest
-                    // then.
+                    // A view may move this slot, with its half, to another disk.
                     views.syncBeforeNextView(effects);
                 }
             }
