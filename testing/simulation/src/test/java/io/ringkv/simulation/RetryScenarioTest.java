@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.Purpose;
 
 import org.junit.jupiter.api.Test;
@@ -129,5 +132,46 @@ class RetryScenarioTest {
         script.heal();
         awaitReplies(producer, 6);
         assertThat(producer.received()).endsWith("1", "OK");
+    }
+
+    @Test
+    void a_script_that_has_left_its_slot_runs_although_the_write_behind_it_is_lost() {
+        String touch = "redis.call('INCR', ARGV[1]) return redis.call('INCR', KEYS[1])";
+        RedisClient client =
+                script.redis(fixture.third).send("EVAL", touch, "1", KEY, "{" + KEY + "}twin");
+        awaitReplies(client, 1);
+        script.cutOneWay(fixture.primary, fixture.third);
+        client.send("EVAL", touch, "1", KEY, script.keyOf(fixture.third));
+        script.seconds(0.05);
+        fixture.cluster().pause(fixture.primary);
+        client.send("INCR " + KEY);
+        script.seconds(0.05);
+        script.heal();
+        script.seconds(0.5);
+        fixture.cluster().kill(fixture.primary);
+        awaitReplies(client, 3);
+
+        assertThat(client.received()).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void a_node_that_stops_before_it_has_a_view_returns_forwarded_requests() {
+        fixture.cluster().coordinators().kill();
+        fixture.cluster().kill(fixture.primary);
+        fixture.cluster().startNode(fixture.primary, StoreHealth.INTACT);
+        script.seconds(1);
+        Request forwarded = Request.builder(Verb.GET)
+                .option(Option.FORWARDED)
+                .option(Option.EPOCH, 1)
+                .argument(KEY)
+                .build();
+        // This request waits for a view, and so keeps the node from exiting at once.
+        Script.Connection connection = script.connect(fixture.primary);
+        connection.send(forwarded);
+        script.seconds(0.1);
+        fixture.cluster().stop(fixture.primary);
+        script.seconds(0.5);
+
+        assertThat(script.call(fixture.primary, forwarded).errorCode()).isEqualTo("NOT_PRIMARY");
     }
 }

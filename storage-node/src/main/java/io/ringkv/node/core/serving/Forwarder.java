@@ -295,7 +295,9 @@ final class Forwarder {
         }
 
         private void retryIfSafe(Reply otherwise) {
-            if (!operation.request().changes()) {
+            // The primary executes nothing behind a request that has left its slot (rule R4).
+            boolean isReturned = position > pipeline.leftSlotAt && state.number() != 0;
+            if (isReturned || !operation.request().changes()) {
                 retry(operation);
             } else if (state.isDeduplicated()) {
                 pipeline.mayHaveExecuted(position, true, state.number() != 0);

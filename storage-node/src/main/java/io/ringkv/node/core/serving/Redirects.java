@@ -31,6 +31,11 @@ final class Redirects {
         boolean isFromOtherNode = operation.isForwarded() && operation.localSender() == null;
         if (assignment != null && (isFromOtherNode || canRedirect(operation, assignment))) {
             redirect(operation, assignment);
+        } else if (isFromOtherNode) {
+            replies.complete(
+                    operation,
+                    Reply.error(
+                            ErrorCode.NOT_PRIMARY, "this node is stopping; ask the next primary"));
         } else {
             replies.unavailable(
                     operation, "this node is stopping; nothing was applied. Try another node");
