@@ -322,7 +322,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.expiries.endTurn(now);
         parts.pageCollector.endTurn();
         parts.requests.writes.log.endTurn(parts.durableEffects);
-        parts.peers.endTurn();
+        parts.peers.endTurn(now);
         parts.replyCacheSync.endTurn();
         parts.durableEffects.endTurn(now);
         parts.requests.endTurn(now);

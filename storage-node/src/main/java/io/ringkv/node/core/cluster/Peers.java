@@ -234,16 +234,23 @@ public final class Peers implements DurableView.Listener, StatsSource {
         for (Peer peer : List.copyOf(peers.values())) {
             boolean silent = peer.connection() >= 0 && silence.hasExpired(peer.lastReceivedAt());
             boolean late = peer.measureLag(now) > LATE_NANOS && peer.inFlightBytes() > LATE_BYTES;
-            boolean slow = peer.inFlightBytes() > config.bounds().peerBacklogBytes()
-                    || late && backlogMemory.mustShrink();
-            if (silent || slow) {
+            if (silent || late && backlogMemory.mustShrink()) {
                 drop(now, peer);
             }
         }
         connectMissing(now);
     }
 
-    public void endTurn() {
-        peers.values().forEach(Peer::flush);
+    /** Sends the turn's records, except to a peer whose backlog is above its limit. That one catches up later. */
+    public void endTurn(long now) {
+        List<Peer> tooFarBehind = new ArrayList<>(0);
+        for (Peer peer : peers.values()) {
+            if (peer.inFlightBytes() > config.bounds().peerBacklogBytes()) {
+                tooFarBehind.add(peer);
+            } else {
+                peer.flush();
+            }
+        }
+        tooFarBehind.forEach(peer -> drop(now, peer));
     }
 }
