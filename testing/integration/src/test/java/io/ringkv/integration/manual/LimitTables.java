@@ -100,6 +100,9 @@ final class LimitTables {
                 "Run time of a script, or of a command on a large collection",
                 seconds(constant("node.server.BackgroundThreads", "TIMEOUT_NANOS")));
         table.row(
+                "Time of a cross-slot transaction, with the waits for its turn and for the keys of other nodes",
+                seconds(constant("node.core.transaction.TransactionSender", "QUEUE_NANOS_MAX")));
+        table.row(
                 "Reply of `KEYS`",
                 size(constant("node.core.scan.ScatterGatherScan", "LIST_BYTES_MAX")));
         table.row("Reply that is kept for a retry", size(ReplyCache.MESSAGE_BYTES_MAX));
