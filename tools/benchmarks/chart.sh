@@ -1,7 +1,7 @@
 #!/bin/sh
 # Draws the README's chart from the rows of table.sh: tools/benchmarks/chart.sh <docs/reference/performance.md >docs/images/speed.svg
 awk -F ' *[|] *' '
-    $2 ~ /^(one server|three nodes)/ && $2 !~ /Kvrocks/ {
+    $2 ~ /^(one server|three nodes)/ && $2 !~ /Kvrocks/ && $4 ~ /^[0-9]+$/ {
         gsub("`", "", $3)
         label[++rows] = $2 ": " $3 ", depth " $4
         ratio[rows] = $7
