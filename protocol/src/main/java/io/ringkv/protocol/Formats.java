@@ -50,6 +50,9 @@ public final class Formats {
     /** The first format whose incremental slot transfers may delete keys, and span several terms. */
     public static final int LOG_TAILS = 4;
 
+    /** The first format whose operations may have more rows than one log entry, and use several databases. */
+    public static final int LARGE_OPERATIONS = 4;
+
     /** The first format whose members can read ACL rules that name databases. */
     public static final int DATABASE_RULES = 4;
 
@@ -60,6 +63,9 @@ public final class Formats {
 
     /** Returns the minimum format that a data request requires. */
     public static int neededBy(Request request) {
+        if (request.isLarge()) {
+            return LARGE_OPERATIONS;
+        }
         Invocation command = request.invocation();
         if (command != null) {
             return command.format();

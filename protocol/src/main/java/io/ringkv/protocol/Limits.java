@@ -10,7 +10,7 @@ package io.ringkv.protocol;
  * @param argumentsMax arguments of one request
  * @param pipelineRequestsMax requests in flight on one connection
  * @param pipelineBytesMax total size of the keys and values of these requests
- * @param transactionBytesMax the commands of one transaction, its replies, and the messages of one script
+ * @param transactionBytesMax the commands of one transaction
  */
 public record Limits(
         int lineBytesMax,
@@ -23,11 +23,15 @@ public record Limits(
     /** The largest value that an operator may allow. A longer announced block closes the connection. */
     public static final int VALUE_BYTES_CEILING = 64 << 20;
 
-    /** The maximum number of keys or requests in one atomic operation. A replica applies them without yielding. */
+    /** The most keys or requests that are handled in one turn of an event loop. A larger operation takes several. */
     public static final int OPERATION_KEYS_MAX = 4096;
 
     /** The maximum size that one atomic operation writes or returns, unless two values of maximum size are larger. */
     public static final int OPERATION_BYTES_MAX = 16 << 20;
+
+    /** The end of an error about a limit that depends on the heap. */
+    public static final String RAISE_HEAP =
+            "give the nodes a larger heap with -Xmx in KV_JAVA_OPTS";
 
     public static final Limits DEFAULT = new Limits(8 << 10, 1 << 10, 1 << 20, 1024, 1024, 8 << 20);
 
@@ -60,11 +64,11 @@ public record Limits(
     }
 
     /**
-     * Returns a copy whose transactions hold two values if the heap allows: commands, rows and replies are in memory at
-     * the same time. Clients accept no reply far above the ceiling.
+     * Returns a copy whose transactions are as large as the heap allows: commands, rows and replies are in memory at
+     * the same time.
      */
     public Limits withTransactionsFor(long heapBytes) {
-        long bytes = Math.min(2L * valueBytesMax, Math.min(heapBytes / 16, VALUE_BYTES_CEILING));
+        long bytes = Math.min(heapBytes / 8 - OPERATION_BYTES_MAX, BLOCK_BYTES_CEILING);
         return new Limits(
                 lineBytesMax,
                 keyBytesMax,
@@ -115,6 +119,11 @@ public record Limits(
     /** Returns the maximum size of one atomic operation, which always allows two values of maximum size. */
     public long operationBytesMax() {
         return Math.max(OPERATION_BYTES_MAX, 2L * valueBytesMax);
+    }
+
+    /** Returns the limit for the replies or messages of one transaction. Clients accept no reply far above the ceiling. */
+    public int transactionReplyBytesMax() {
+        return Math.min(transactionBytesMax, VALUE_BYTES_CEILING);
     }
 
     private static void require(int value, int max, String name) {

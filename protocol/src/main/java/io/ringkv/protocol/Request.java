@@ -156,6 +156,23 @@ public final class Request implements Inbound {
         return parts.stream().flatMap(part -> part.keys().stream()).toList();
     }
 
+    /** Whether the request has too many parts or keys to run in one turn of an event loop. */
+    public boolean isLarge() {
+        return parts.isEmpty()
+                ? keyCount() > Limits.OPERATION_KEYS_MAX
+                : parts.size() > Limits.OPERATION_KEYS_MAX
+                        || keyCount() > 2 * Limits.OPERATION_KEYS_MAX;
+    }
+
+    /** Returns the number of {@link #keys}. */
+    public int keyCount() {
+        int count = invocation == null ? arguments.length : invocation.keys().size();
+        for (int i = 0; i < parts.size(); i++) {
+            count += parts.get(i).keyCount();
+        }
+        return count;
+    }
+
     /** Whether all {@link #keys} are in this slot. */
     public boolean isIn(int slot) {
         for (byte[] key : keys()) {

@@ -18,6 +18,10 @@ import java.util.List;
 final class BatchReader {
     private static final int REQUEST_BYTES = 256;
     private static final int ARGUMENT_BYTES = 24;
+
+    /** More requests exceed the size limit of any server. */
+    private static final int COUNT_MAX = (1 << 30) / REQUEST_BYTES;
+
     private static final List<Option> BATCH_OPTIONS = List.of(
             Option.DB,
             Option.LEVEL,
@@ -37,7 +41,7 @@ final class BatchReader {
     private long bytes;
 
     BatchReader(Limits limits) {
-        bytesMax = limits.operationBytesMax();
+        bytesMax = Math.max(limits.operationBytesMax(), limits.transactionBytesMax());
     }
 
     /** Returns the memory used by an incomplete batch. */
@@ -75,12 +79,12 @@ final class BatchReader {
 
     private @Nullable Inbound begin(Request request) {
         expected = request.longOption(Option.COUNT, 0);
-        if (expected < 1 || expected > Limits.OPERATION_KEYS_MAX) {
+        if (expected < 1 || expected > COUNT_MAX) {
             // Close the connection, because the next lines would be executed as separate requests.
             Reply invalidCount = Reply.error(
                     expected < 1 ? ErrorCode.SYNTAX : ErrorCode.TOO_LARGE,
                     "BATCH needs --count= with the number of requests that follow, 1 to "
-                            + Limits.OPERATION_KEYS_MAX
+                            + COUNT_MAX
                             + "; the connection closes and nothing was applied");
             return Refusal.of(invalidCount.withTag(request.tag()), true);
         }
@@ -104,7 +108,7 @@ final class BatchReader {
             refuse(Reply.error(
                             ErrorCode.TOO_LARGE,
                             "the total size of a BATCH exceeds the limit; nothing was applied."
-                                    + " Split it")
+                                    + " Split it, or " + Limits.RAISE_HEAP)
                     .with("max", bytesMax));
         } else if (error == null) {
             parts.add(part.withTag(null));

@@ -52,6 +52,15 @@ public final class PageKeys {
         return key(INTENT, slot, new byte[0]);
     }
 
+    /** Returns the key of the row that names the slot's deferred rows, which are committed but not applied yet. */
+    public static byte[] deferredRows(int slot) {
+        return key(INTENT, slot, new byte[1]);
+    }
+
+    public static boolean isDeferredRows(byte[] key) {
+        return isIntent(key) && key.length > PREFIX.length + 3;
+    }
+
     /** Returns the key under which the transaction log has the last committed batch of a slot. */
     public static byte[] decision(int slot) {
         return key(DECISION, slot, new byte[0]);

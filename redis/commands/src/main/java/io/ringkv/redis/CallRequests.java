@@ -69,10 +69,6 @@ public final class CallRequests {
         if (!batch.hasKey()) {
             throw new RespException("ERR a BATCH needs a command on keys");
         }
-        if (batch.keys().size() > 2 * Limits.OPERATION_KEYS_MAX) {
-            throw new RespException("ERR the commands of one operation may name at most "
-                    + 2 * Limits.OPERATION_KEYS_MAX + " keys; nothing was applied. Split it");
-        }
         return batch;
     }
 

@@ -21,7 +21,7 @@ public final class TextTransactionGuard {
     private static final String WATCH_VERB =
             "ERR an earlier WATCH verb could not guard this transaction; DISCARD it, and write CALL WATCH key";
     private static final String OTHER_DATABASE =
-            "ERR a transaction is limited to one database; SELECT it before MULTI";
+            "ERR --db cannot change the database within a transaction; use SELECT";
     private static final String MISPLACED_OPTION =
             "ERR --level, --timeout and --request-id apply to a whole transaction; DISCARD this one, and give them to EXEC";
 

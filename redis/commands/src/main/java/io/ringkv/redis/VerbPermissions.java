@@ -94,8 +94,10 @@ public final class VerbPermissions {
         if (request.verb() == Verb.FOLLOW && request.has(Option.FORWARDED)) {
             return Denial.ofCommand("@all");
         }
+        int selected = database;
         for (Request part : request.parts()) {
-            Denial denial = denial(user, part, database);
+            selected = Args.databaseAfter(part, selected);
+            Denial denial = denial(user, part, selected);
             if (denial != null) {
                 return denial;
             }

@@ -340,11 +340,11 @@ class RespCodecTest {
     }
 
     @Test
-    void aCommandWithTooManyKeysIsRefusedBeforeItBecomesRequests() {
+    void aCommandWithTooManyKeysForTheMemoryIsRefusedBeforeItBecomesRequests() {
+        memoryBytes = 10 << 20;
         assertThat(send("*100002\r\n$4\r\nMGET" + "\r\n$1\r\na".repeat(100_001)))
                 .isEmpty();
-        assertThat(replies(RespCodecTest::echoKey))
-                .startsWith("-ERR a command may have at most 100000 keys");
+        assertThat(replies(RespCodecTest::echoKey)).startsWith("-TRYAGAIN large commands");
     }
 
     @Test

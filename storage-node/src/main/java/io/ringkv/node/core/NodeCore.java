@@ -313,11 +313,12 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.catchUp.endTurn(now);
         List<PrimaryRole> serving = parts.termRecovery.startServing();
         if (!serving.isEmpty()) {
+            parts.requests.writes.deferred.recover(serving);
             parts.transactions.startServing(now, serving);
             parts.data.startServing(now, serving);
         }
         parts.transactions.beginTurnEnd(now);
-        parts.requests.writes.longOperations.stagePages(now);
+        parts.requests.continueLargeWrites(now);
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);
         parts.pageCollector.endTurn();

@@ -1,5 +1,9 @@
 package io.ringkv.node.port;
 
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
 import java.util.function.Consumer;
 
 /**
@@ -14,6 +18,11 @@ public interface Background {
 
         /** Runs on the event loop once {@link #run} has finished, successfully or not. */
         void onFinished(long now);
+
+        /** Whether the work runs a user's code, and so has a time limit. */
+        default boolean mayNotEnd() {
+            return true;
+        }
     }
 
     /** The access that running work has to the core. */
@@ -23,8 +32,18 @@ public interface Background {
          */
         void runOnLoop(Runnable action);
 
+        /** Like {@link #runOnLoop}, for a short read of the store. It may run on this thread while the event loop pauses. */
+        default void read(Runnable action) {
+            runOnLoop(action);
+        }
+
         /** Like {@link #runOnLoop}, but waits until the core runs the continuation, which it must do even after a cancellation. */
         void suspend(Consumer<Runnable> takeContinuation);
+
+        /** Sends a request to the whole node, as a client within its process would, and waits for the reply. */
+        default Reply askNode(Request request) {
+            return Reply.error(ErrorCode.UNAVAILABLE, "this node runs without a server");
+        }
 
         /** Whether the work has to stop, because it was cancelled or has timed out. */
         boolean isCancelled();

@@ -1,15 +1,19 @@
 package io.ringkv.node.server;
 
 import io.ringkv.node.port.Background;
+import io.ringkv.node.port.StoreException;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.runtime.ServerLoop;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Runs long work on separate threads, for five seconds at most, not counting suspensions. The work's calls into the core and its completion run
+ * Runs long work on separate threads. Scripts get five seconds, not counting suspensions. The work's calls into the core and its completion run
  * on the node's event loop. An exception in the work stops the node, as it would on the loop.
  */
 final class BackgroundThreads implements Background, AutoCloseable {
@@ -49,11 +53,14 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
     private final class RunningWork implements CoreAccess, WorkHandle, Runnable {
         private final Work work;
+        private final boolean hasTimeLimit;
+        private final LoopPauses pauses = new LoopPauses();
         private long deadline = System.nanoTime() + TIMEOUT_NANOS;
         private volatile boolean cancelled;
 
         RunningWork(Work work) {
             this.work = work;
+            this.hasTimeLimit = work.mayNotEnd();
         }
 
         @Override
@@ -75,7 +82,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
         @Override
         public boolean isCancelled() {
             return cancelled
-                    || System.nanoTime() - deadline > 0
+                    || hasTimeLimit && System.nanoTime() - deadline > 0
                     || Thread.currentThread().isInterrupted();
         }
 
@@ -85,6 +92,23 @@ final class BackgroundThreads implements Background, AutoCloseable {
                 action.run();
                 continuation.run();
             });
+        }
+
+        @Override
+        public void read(Runnable action) {
+            pauses.read(action, this::await);
+        }
+
+        @Override
+        public Reply askNode(Request request) {
+            Reply[] reply = new Reply[1];
+            await(continuation -> {
+                CompletableFuture<Void> unused = loop.submit(request).thenAccept(result -> {
+                    reply[0] = result;
+                    continuation.run();
+                });
+            });
+            return reply[0];
         }
 
         @Override
@@ -112,6 +136,9 @@ final class BackgroundThreads implements Background, AutoCloseable {
     private static void rethrow(Throwable failure) {
         if (failure instanceof Error error) {
             throw error;
+        }
+        if (failure instanceof StoreException ofStore) {
+            throw ofStore;
         }
         throw new IllegalStateException("background work failed", failure);
     }

@@ -173,7 +173,8 @@ final class Workload {
         RequestSender sender =
                 new RandomNodeSender(host, network, cluster, 0, world.stream("collector"));
         host.boot(sender);
-        return new SimCollectionClient(world, sender, settings.hunted() == Rule.C2);
+        return new SimCollectionClient(
+                world, sender, settings.hunted() == Rule.C2 || settings.hunted() == Rule.C3);
     }
 
     @Nullable

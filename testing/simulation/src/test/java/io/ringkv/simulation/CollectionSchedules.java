@@ -57,6 +57,30 @@ final class CollectionSchedules {
         audit(script);
     }
 
+    /** The primary dies right after the reply to a script that writes many keys. */
+    static void thePrimaryDiesWhileItAppliesRows(RuleFixture fixture) {
+        Script script = fixture.script;
+        String prefix = "{" + RuleFixture.KEY + "}";
+        RedisClient client = script.redis(fixture.successor)
+                .send(
+                        "EVAL",
+                        "for i = 1, 2000 do redis.call('SET', KEYS[1] .. i, i) end",
+                        "1",
+                        prefix);
+        for (int i = 0; i < 100_000 && client.received().isEmpty(); i++) {
+            script.seconds(0.00005);
+        }
+        fixture.cluster().kill(fixture.primary);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
+
+        String found = script.redis(fixture.successor, "EXISTS " + prefix + "1 " + prefix + "2000");
+        if (!found.equals("2")) {
+            script.violated(
+                    "of the first and the last key of an acknowledged script, " + found + " exist");
+        }
+        audit(script);
+    }
+
     private static void audit(Script script) {
         script.seconds(5);
         PageAudit.problems(script.cluster()).forEach(script::violated);

@@ -84,6 +84,7 @@ class RuleScheduleTest {
             case G5 -> MultiKeySchedules.anOperationIsRetried(fixture);
             case G6 -> MultiKeySchedules.anExpiredLockIsAcquiredByAnotherClient(fixture);
             case C1 -> CollectionSchedules.aSetIsOverwritten(fixture);
+            case C3 -> CollectionSchedules.thePrimaryDiesWhileItAppliesRows(fixture);
             case C2 -> CollectionSchedules.thePrimaryDiesWhileItStagesPages(fixture);
             case K2 -> MessagingSchedules.thePrimaryOfABlockedClientDies(fixture);
             case K3 -> MessagingSchedules.theReplyToAPopIsLost(fixture);

@@ -54,6 +54,17 @@ public final class Args implements Invocation {
         throw new IllegalArgumentException(request.verb() + " carries no resolved command");
     }
 
+    /** Returns the database of the parts of a batch that follow this one. */
+    public static int databaseAfter(Request part, int current) {
+        int selected = part.invocation() instanceof Args args ? args.selectedDatabase() : -1;
+        return selected < 0 ? current : selected;
+    }
+
+    /** Returns the database of a valid {@code SELECT}; otherwise -1. */
+    public int selectedDatabase() {
+        return name().equals("select") ? databaseAt(1).firstNotIn(Databases.NONE) : -1;
+    }
+
     /** Returns a command without keys as a part of a batch, which needs a newer format; null if it cannot be one. */
     public @Nullable Args asKeylessPart() {
         return KeylessCommands.includes(command)
@@ -186,13 +197,10 @@ public final class Args implements Invocation {
 
     /** Checks that the command is small enough to be executed atomically. */
     public void requireWithinOperationLimits(Limits limits) throws RespException {
-        if (keys.size() > Limits.OPERATION_KEYS_MAX) {
-            throw new RespException("ERR one command may name at most " + Limits.OPERATION_KEYS_MAX
-                    + " keys of a slot; nothing was applied. Split it");
-        }
         if (size > limits.operationBytesMax()) {
-            throw new RespException("ERR one operation may write at most "
-                    + (limits.operationBytesMax() >> 20) + " MiB; nothing was written. Split it");
+            throw new RespException(
+                    "ERR one operation may write at most " + (limits.operationBytesMax() >> 20)
+                            + " MiB; nothing was written. Split it, or raise --max-value-bytes");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.ringkv.redis.command;
 
-import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.User;
 
@@ -37,9 +36,7 @@ public final class CommandPermissions {
     /** As in Redis, no rule denies the commands with which a connection changes its user or closes. */
     private static boolean mayRun(User user, Args args) {
         Command command = args.command();
-        int selected = command.name().equals("select")
-                ? args.databaseAt(1).firstNotIn(Databases.NONE)
-                : -1;
+        int selected = args.selectedDatabase();
         return command.has(Flag.NO_AUTH)
                 || (selected < 0
                         ? user.may(command.acl())

@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespException;
@@ -32,7 +33,15 @@ final class KeylessCommands {
     /** Whether the command can be part of an operation although it has no keys. */
     static boolean includes(Command command) {
         return switch (command.name()) {
-            case "publish", "spublish", "keys", "scan", "dbsize", "randomkey" -> true;
+            case "publish",
+                    "spublish",
+                    "keys",
+                    "scan",
+                    "dbsize",
+                    "randomkey",
+                    "select",
+                    "flushdb",
+                    "flushall" -> true;
             default -> false;
         };
     }
@@ -48,6 +57,12 @@ final class KeylessCommands {
                 case "scan" -> scan(KeyScan.parse(args), keys, out, cursors, inScript);
                 case "dbsize" -> out.integer(keys.store().keyCount());
                 case "randomkey" -> out.bulkOrNil(randomKey(keys));
+                case "select" -> {
+                    // The batch or script changes the database itself.
+                    keys.inDatabase(args.database(1));
+                    out.ok();
+                }
+                case "flushdb", "flushall" -> flush(args, keys, out);
                 default -> out.integer(keys.publish(args.message()));
             }
         };
@@ -65,6 +80,28 @@ final class KeylessCommands {
             return true;
         });
         writeExisting(found, filter, keys, out);
+    }
+
+    private static void flush(Args args, Keyspace keys, RespWriter out) throws RespException {
+        if (args.count() > 2
+                || args.count() == 2 && !args.is(1, "async", 0) && !args.is(1, "sync", 0)) {
+            throw RespException.syntax();
+        }
+        List<Keyspace> flushed = new ArrayList<>();
+        for (int database = 0; database < Slots.DATABASES; database++) {
+            if (database == keys.database() || args.name().equals("flushall")) {
+                flushed.add(keys.inDatabase(database));
+            }
+        }
+        for (Keyspace database : flushed) {
+            for (byte[] key : list(KeyFilter.ALL, FIRST, Integer.MAX_VALUE, database)) {
+                database.spend(1);
+                if (database.exists(key)) {
+                    database.store().delete(key, true);
+                }
+            }
+        }
+        out.ok();
     }
 
     private static void scan(

@@ -8,32 +8,69 @@ import io.ringkv.redis.wire.RespException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Serves {@code redis.call} for one run of a script: checks that the script may use the command, then executes it like any other.
- *
- * @param user whose permissions the script has; null if it may do everything
- * @param onRead takes the keys of the read-only commands
  */
-public record ScriptExecutor(
-        CommandTable table,
-        CommandExecutor executor,
-        KeyStore keys,
-        boolean readOnly,
-        @Nullable User user,
-        @Nullable Consumer<byte[]> onRead) {
+public final class ScriptExecutor {
+
+    /** What a script needs of its node besides the keys. */
+    public interface Node {
+
+        /** Takes the keys of a read-only command. */
+        void onRead(int database, List<byte[]> keys);
+
+        /** Returns the reply to {@code INFO} or {@code PUBSUB} in RESP. */
+        byte[] query(Args args, boolean resp3);
+    }
+
+    private final CommandTable table;
+    private final CommandExecutor executor;
+    private final boolean readOnly;
+    private final @Nullable User user;
+    private final Node node;
+
+    /** The database that the script has selected. */
+    private KeyStore keys;
+
+    /** @param user whose permissions the script has; null if it may do everything */
+    public ScriptExecutor(
+            CommandTable table,
+            CommandExecutor executor,
+            KeyStore keys,
+            boolean readOnly,
+            @Nullable User user,
+            Node node) {
+        this.table = table;
+        this.executor = executor;
+        this.keys = keys;
+        this.readOnly = readOnly;
+        this.user = user;
+        this.node = node;
+    }
+
     /** Returns the reply in RESP. */
     public byte[] call(List<byte[]> words, boolean resp3) {
         try {
             Args args = validate(words);
-            if (onRead != null && args.command().has(Flag.READONLY)) {
-                args.keys().forEach(onRead);
+            if (args.name().equals("select")) {
+                keys = new Keyspace(keys).inDatabase(args.database(1)).store();
             }
-            return executor.execute(args, true, keys, resp3);
+            if (args.command().has(Flag.READONLY)) {
+                node.onRead(Slots.databaseOf(keys.slot()), args.keys());
+            }
+            return isQuery(args.command())
+                    ? node.query(args, resp3)
+                    : executor.execute(args, true, keys, resp3);
         } catch (RespException e) {
             return executor.error(e.error());
         }
+    }
+
+    private static boolean isQuery(Command command) {
+        return !command.isData()
+                && !(command.handler() instanceof Handler.Local)
+                && (command.name().equals("info") || command.name().startsWith("pubsub|"));
     }
 
     private static boolean publishes(Command command) {
@@ -58,11 +95,9 @@ public record ScriptExecutor(
         if (command.has(Flag.NOSCRIPT)
                 || !(handler instanceof Handler.Data
                         || handler instanceof Handler.Local
-                        || KeylessCommands.includes(command))) {
-            throw new RespException(
-                    command.group() == CommandGroup.GENERIC
-                            ? "ERR commands that change the whole keyspace are not allowed from a script"
-                            : "ERR This Redis command is not allowed from script");
+                        || KeylessCommands.includes(command)
+                        || isQuery(command))) {
+            throw new RespException("ERR This Redis command is not allowed from script");
         }
         Args args = new Args(command, words);
         authorize(args);

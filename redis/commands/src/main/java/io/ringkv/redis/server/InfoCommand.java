@@ -6,28 +6,59 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** {@code INFO}, with the sections and fields that clients and tools read. */
 public final class InfoCommand {
     /** The Redis version whose commands RingKV implements. Some programs refuse to work with older ones. */
     public static final String REDIS_VERSION = "7.2.0";
 
+    /** The key counts, which come last, may be missing. */
+    private static final int REQUIRED_REPLIES = 3;
+
     private InfoCommand() {}
 
     static void run(Call call) throws RespException {
-        List<String> sections = new ArrayList<>();
-        for (int i = 1; i < call.count(); i++) {
-            sections.add(call.option(i));
-        }
         boolean clusterMode = call.client().clusterMode();
+        List<Request> requests = requests(call.args());
+        call.send(
+                requests,
+                call.gather(
+                        requests,
+                        REQUIRED_REPLIES,
+                        (all, out) -> out.verbatim(info(all, sections(call.args()), clusterMode))));
+    }
+
+    /** Runs the command for a script, which can wait for each reply of its node. */
+    public static void run(Args args, Function<Request, Reply> node, RespWriter out) {
+        List<Reply> replies = requests(args).stream().map(node).toList();
+        replies.stream()
+                .limit(REQUIRED_REPLIES)
+                .filter(Reply::isError)
+                .findFirst()
+                .ifPresentOrElse(
+                        error -> out.error(ReplyHandlers.error(error)),
+                        () -> out.verbatim(info(replies, sections(args), false)));
+    }
+
+    private static List<String> sections(Args args) {
+        return IntStream.range(1, args.count()).mapToObj(args::option).toList();
+    }
+
+    private static List<Request> requests(Args args) {
+        List<String> sections = sections(args);
         List<Request> requests = new ArrayList<>();
         requests.add(Request.builder(Verb.INFO).argument("process").build());
         requests.add(Request.of(Verb.STATS));
@@ -44,10 +75,7 @@ public final class InfoCommand {
                             : count.option(Option.TIMEOUT, "200ms"))
                     .build());
         }
-        call.send(
-                requests,
-                call.gather(
-                        requests, 3, (all, out) -> out.verbatim(info(all, sections, clusterMode))));
+        return requests;
     }
 
     private static String info(List<Reply> replies, List<String> sections, boolean clusterMode) {

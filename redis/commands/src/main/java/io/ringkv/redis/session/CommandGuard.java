@@ -19,9 +19,7 @@ final class CommandGuard {
 
     /** Returns the error, or null if the command is allowed. */
     static @Nullable String refusal(Args args, Session session) {
-        String denied = session.login().isUnrestricted()
-                ? null
-                : denied(args, session.login(), session.client());
+        String denied = session.login().isUnrestricted() ? null : denied(args, session);
         if (denied != null) {
             return denied;
         }
@@ -42,7 +40,9 @@ final class CommandGuard {
         return null;
     }
 
-    private static @Nullable String denied(Args args, Login login, ClientState client) {
+    private static @Nullable String denied(Args args, Session session) {
+        Login login = session.login();
+        ClientState client = session.client();
         if (!login.users().areKnown() && !args.name().equals("quit")) {
             return "LOADING " + Login.USERS_UNKNOWN;
         }
@@ -52,7 +52,10 @@ final class CommandGuard {
         // Every user must be able to find a node.
         Denial denial = client.usesSentinel()
                 ? null
-                : CommandPermissions.denial(login.user(), args, client.database());
+                : CommandPermissions.denial(
+                        login.user(),
+                        args,
+                        session.transaction().databaseOfNext(client.database()));
         if (denial == null) {
             return null;
         }

@@ -1,6 +1,5 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -64,10 +63,8 @@ final class DataCommands {
             throws RespException {
         ClientState client = session.client();
         LastCommits commits = client.lastCommits();
-        boolean mayBeTorn = args.writes()
-                || client.clusterMode()
-                || KeyRouting.readsFromReplicas(client)
-                || args.keys().size() > Limits.OPERATION_KEYS_MAX;
+        boolean mayBeTorn =
+                args.writes() || client.clusterMode() || KeyRouting.readsFromReplicas(client);
         if (commits == null || mayBeTorn) {
             session.send(fanOut.requests(), fanOut.newMerger());
         } else {

@@ -7,19 +7,22 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -36,51 +39,78 @@ final class Exec implements ReplyHandler {
     record Part(
             List<Request> requests,
             ReplyHandler handler,
+            int database,
             @Nullable Request keyless) {
         Part(List<Request> requests, ReplyHandler handler) {
-            this(requests, handler, null);
+            this(requests, handler, 0, null);
         }
     }
 
-    private final List<Part> parts;
+    /** One request of a part. */
+    private static final class Step {
+        final Request request;
+        final int database;
+
+        @Nullable
+        Reply reply;
+
+        /** Its position in the batch. */
+        int index;
+
+        Step(Request request, int database) {
+            this.request = request;
+            this.database = database;
+        }
+    }
+
+    private final Session session;
     private final ClientState client;
     private final long replyBytesMax;
-    private final List<Request> watches;
-    private final Consumer<Request> sender;
-    private final List<Request> requests = new ArrayList<>();
-    private final @Nullable Reply[] replies;
+    private final List<Part> parts;
+    private final List<Step> watches;
 
-    // Indexes into requests. Those before and after the batch are removed as their replies arrive.
-    private final Deque<Integer> beforeBatch = new ArrayDeque<>();
-    private final List<Integer> inBatch = new ArrayList<>();
-    private final Deque<Integer> afterBatch = new ArrayDeque<>();
+    /** The steps of each part. */
+    private final List<List<Step>> steps = new ArrayList<>();
+
+    /** The database that the client has selected if the transaction succeeds; -1 for no change. */
+    private final int lastDatabase;
+
+    // The steps before and after the batch are removed as their replies arrive.
+    private final Deque<Step> beforeBatch = new ArrayDeque<>();
+    private final List<Step> inBatch = new ArrayList<>();
+    private final Deque<Step> afterBatch = new ArrayDeque<>();
 
     private boolean batchPending;
     private boolean mayCrossSlots;
     private boolean hasKeylessParts;
     private long replyBytes;
 
-    /**
-     * @param watches the requests that check the watched keys
-     * @param sender sends the requests that follow the batch
-     */
-    Exec(
-            List<Part> parts,
-            List<Request> watches,
-            ClientState client,
-            long replyBytesMax,
-            Consumer<Request> sender) {
-        this.replyBytesMax = replyBytesMax;
-        this.parts = parts;
-        this.watches = watches;
-        this.client = client;
-        this.sender = sender;
-        parts.forEach(part -> requests.addAll(part.requests()));
-        this.replies = new @Nullable Reply[requests.size()];
-        this.batchPending = !watches.isEmpty() || requests.stream().anyMatch(Exec::isOnKeys);
+    /** @param watches the requests that check the watched keys */
+    Exec(Session session, List<Args> commands, List<Request> watches, int watchedDatabase) {
+        this.session = session;
+        this.client = session.client();
+        this.replyBytesMax = session.limits().transactionReplyBytesMax();
+        this.watches =
+                watches.stream().map(watch -> new Step(watch, watchedDatabase)).toList();
+        int firstDatabase = client.database();
+        this.parts = commands.stream().map(session::prepareForExec).toList();
+        this.lastDatabase = client.database() == firstDatabase ? -1 : client.database();
+        client.database(firstDatabase);
+        this.batchPending = !watches.isEmpty()
+                || parts.stream()
+                        .anyMatch(part -> part.requests().stream().anyMatch(Exec::isOnKeys));
         this.hasKeylessParts =
                 batchPending && parts.stream().anyMatch(part -> part.keyless() != null);
+        parts.forEach(part -> steps.add(stepsOf(part)));
         plan();
+    }
+
+    private List<Step> stepsOf(Part part) {
+        Request keyless = hasKeylessParts ? part.keyless() : null;
+        List<Step> all = new ArrayList<>(1);
+        (keyless == null ? part.requests() : List.of(keyless))
+                .forEach(request -> all.add(new Step(request, part.database())));
+        return all;
     }
 
     private static boolean isOnKeys(Request request) {
@@ -89,24 +119,23 @@ final class Exec implements ReplyHandler {
 
     /** Decides when each request without a reply is sent. */
     private void plan() {
-        List<Verb> verbs = requests.stream().map(Request::verb).toList();
-        int firstScript = verbs.indexOf(Verb.EVAL);
-        int lastScript = verbs.lastIndexOf(Verb.EVAL);
-        requests.clear();
+        List<Boolean> isScript = steps.stream()
+                .map(ofPart -> !ofPart.isEmpty() && ofPart.get(0).request.verb() == Verb.EVAL)
+                .toList();
+        int firstScript = isScript.indexOf(true);
+        int lastScript = isScript.lastIndexOf(true);
         inBatch.clear();
         afterBatch.clear();
-        for (Part part : parts) {
-            Request keyless = hasKeylessParts ? part.keyless() : null;
-            for (Request request : part.requests()) {
-                int i = requests.size();
-                requests.add(keyless == null ? request : keyless);
-                if (keyless != null || isOnKeys(request)) {
-                    inBatch.add(i);
-                } else if (replies[i] == null) {
-                    (i < lastScript && goesFirst(request, i < firstScript)
+        inBatch.addAll(watches);
+        for (int i = 0; i < parts.size(); i++) {
+            for (Step step : steps.get(i)) {
+                if (hasKeylessParts && parts.get(i).keyless() != null || isOnKeys(step.request)) {
+                    inBatch.add(step);
+                } else if (step.reply == null) {
+                    (i < lastScript && goesFirst(step.request, i < firstScript)
                                     ? beforeBatch
                                     : afterBatch)
-                            .add(i);
+                            .add(step);
                 }
             }
         }
@@ -130,13 +159,14 @@ final class Exec implements ReplyHandler {
 
     /** Returns the requests to send now; none if no command needs one. */
     List<Request> firstRequests() throws RespException {
-        List<Request> first = select(beforeBatch);
+        List<Request> first = requestsOf(beforeBatch);
         if (!batchPending) {
-            first.addAll(select(afterBatch));
+            applySelect();
+            first.addAll(requestsOf(afterBatch));
             return first;
         }
-        List<Request> batch = new ArrayList<>(watches);
-        batch.addAll(select(inBatch));
+        int database = inBatch.get(0).database;
+        List<Request> batch = batchFrom(database);
         byte[] key = batch.stream()
                 .filter(request -> request.hasKey() && !isKeylessScript(request))
                 .findFirst()
@@ -144,18 +174,21 @@ final class Exec implements ReplyHandler {
                 .orElseThrow()
                 .key();
         batch.replaceAll(request -> isKeylessScript(request) ? routedBy(key, request) : request);
-        int slot = Slots.of(client.database(), key);
-        boolean crossesSlots = batch.stream()
-                .anyMatch(request -> request.has(Option.CROSS_SLOT)
-                        || !request.isIn(slot)
-                        || readsAllSlots(request));
-        if (select(afterBatch).stream().anyMatch(request -> request.verb() == Verb.DELETE_ALL)) {
+        int slot = Slots.of(database, key);
+        boolean crossesSlots = batch.size() > inBatch.size()
+                || batch.stream()
+                        .anyMatch(request -> request.has(Option.CROSS_SLOT)
+                                || !request.isIn(slot)
+                                || database == 0 && usesAllSlots(request));
+        if (requestsOf(afterBatch).stream()
+                .anyMatch(request -> request.verb() == Verb.DELETE_ALL)) {
             throw new RespException(
-                    "EXECABORT Transaction discarded: FLUSHDB and FLUSHALL cannot be"
-                            + " executed atomically with commands on keys");
+                    "EXECABORT Transaction discarded: FLUSHDB and FLUSHALL beside commands on keys need"
+                            + " a Redis client on the main port, and a cluster whose members are all upgraded");
         }
-        Request atomic =
-                Request.builder(Verb.BATCH).option(Option.EACH).parts(batch).build();
+        Request atomic = in(
+                database,
+                Request.builder(Verb.BATCH).option(Option.EACH).parts(batch).build());
         first.add(crossesSlots ? KeyRouting.acrossSlots(atomic, client) : atomic);
         mayCrossSlots = !crossesSlots
                 && ScriptRoutes.appliesTo(client)
@@ -163,8 +196,36 @@ final class Exec implements ReplyHandler {
         return first;
     }
 
-    private boolean readsAllSlots(Request request) {
-        return client.database() == 0 && !request.hasKey() && !request.writes();
+    /** Returns the requests of the batch, with a SELECT wherever the database changes. */
+    private List<Request> batchFrom(int firstDatabase) throws RespException {
+        List<Request> batch = new ArrayList<>(inBatch.size());
+        int database = firstDatabase;
+        for (Step step : inBatch) {
+            if (step.database != database) {
+                database = step.database;
+                Args select = session.table()
+                        .parse(List.of(
+                                "select".getBytes(StandardCharsets.US_ASCII),
+                                WholeNumber.text(database)));
+                batch.add(Request.call(Objects.requireNonNull(select.asKeylessPart())));
+            }
+            step.index = batch.size();
+            batch.add(step.request);
+        }
+        return batch;
+    }
+
+    private static boolean usesAllSlots(Request request) {
+        return !request.hasKey() && !Args.of(request).command().has(Flag.PUBSUB);
+    }
+
+    /** The session adds the client's own database. */
+    private Request in(int database, Request request) {
+        return database == client.database()
+                        || !request.verb().supports(Option.DB)
+                        || request.has(Option.DB)
+                ? request
+                : request.toBuilder().option(Option.DB, database).build();
     }
 
     /** A node refuses keyless parts until the cluster has format 4. One without a view leaves that to the older primary. */
@@ -178,9 +239,14 @@ final class Exec implements ReplyHandler {
     /** Returns true if the reply has been written instead. */
     private boolean resendWithoutKeylessParts(RespWriter out) {
         hasKeylessParts = false;
+        for (int i = 0; i < parts.size(); i++) {
+            if (parts.get(i).keyless() != null) {
+                steps.set(i, stepsOf(parts.get(i)));
+            }
+        }
         plan();
         try {
-            firstRequests().forEach(sender);
+            firstRequests().forEach(session::enqueue);
             return false;
         } catch (RespException e) {
             out.error(e.error());
@@ -201,8 +267,10 @@ final class Exec implements ReplyHandler {
                 .withOptionsOf(script);
     }
 
-    private List<Request> select(Collection<Integer> indexes) {
-        return indexes.stream().map(requests::get).collect(Collectors.toCollection(ArrayList::new));
+    private List<Request> requestsOf(Collection<Step> some) {
+        return some.stream()
+                .map(step -> in(step.database, step.request))
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     @Override
@@ -221,11 +289,10 @@ final class Exec implements ReplyHandler {
                 out.nilArray();
                 return true;
             }
-            for (int i = 0; i < inBatch.size(); i++) {
-                replies[inBatch.get(i)] = new Reply(
-                        null, List.of(), reply.items().get(watches.size() + i).line());
-            }
-            select(afterBatch).forEach(sender);
+            inBatch.forEach(step -> step.reply =
+                    new Reply(null, List.of(), reply.items().get(step.index).line()));
+            applySelect();
+            requestsOf(afterBatch).forEach(session::enqueue);
         } else if (!afterBatch.isEmpty()) {
             storeReply(afterBatch.remove(), reply);
         }
@@ -236,9 +303,15 @@ final class Exec implements ReplyHandler {
         return true;
     }
 
-    private void storeReply(int index, Reply reply) {
+    private void applySelect() {
+        if (lastDatabase >= 0) {
+            client.database(lastDatabase);
+        }
+    }
+
+    private void storeReply(Step step, Reply reply) {
         replyBytes += reply.blockBytes();
-        replies[index] = replyBytes > replyBytesMax ? tooLong() : reply;
+        step.reply = replyBytes > replyBytesMax ? tooLong() : reply;
     }
 
     private Reply tooLong() {
@@ -251,8 +324,8 @@ final class Exec implements ReplyHandler {
     private void writeReplies(RespWriter out) {
         out.array(parts.size());
         int start = out.position();
-        int next = 0;
-        for (Part part : parts) {
+        for (int i = 0; i < parts.size(); i++) {
+            Part part = parts.get(i);
             // Some commands, such as COMMAND, have a long reply without any request.
             boolean written = out.position() - start > replyBytesMax
                     && part.requests().stream().noneMatch(Request::changes);
@@ -263,8 +336,8 @@ final class Exec implements ReplyHandler {
             }
             ReplyHandler handler =
                     hasKeylessParts && part.keyless() != null ? ReplyHandlers.RAW : part.handler();
-            for (int i = 0; i < part.requests().size(); i++) {
-                Reply reply = Objects.requireNonNull(replies[next++]);
+            for (Step step : steps.get(i)) {
+                Reply reply = Objects.requireNonNull(step.reply);
                 written = written || handler.accept(reply, out);
             }
         }

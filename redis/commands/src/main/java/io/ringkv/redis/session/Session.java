@@ -38,9 +38,6 @@ public final class Session {
     private static final Reply REPLY_DROPPED =
             Reply.error(ErrorCode.TIMEOUT, "there was no memory for this reply behind a long one");
 
-    /** Splitting a command by slot blocks the event loop for about a microsecond per key. */
-    private static final int KEYS_MAX = 100_000;
-
     /** Smaller commands are not counted, because the limits of a pipeline bound them. */
     private static final int LARGE_BYTES = 16 << 10;
 
@@ -130,7 +127,7 @@ public final class Session {
         }
         client.received(args);
         long requestBytes = (long) REQUEST_BYTES
-                * (args.count() + (isExec(args) ? transaction.argumentCount() : 0));
+                * (args.count() + (isExec(args) ? 2L * transaction.commandCount() : 0));
         if (Transaction.memoryOf(args) + requestBytes < LARGE_BYTES) {
             dispatch(args);
         } else {
@@ -164,16 +161,12 @@ public final class Session {
     private void runLarge(Args args, long requestBytes) {
         long bytes = Transaction.memoryOf(args) + requestBytes;
         boolean hasFewKeys = requestBytes < LARGE_BYTES;
-        boolean hasTooManyKeys = args.keys().size() > KEYS_MAX;
-        if (hasTooManyKeys || !hasFewKeys && !mayHold.test(heldBytes() + bytes)) {
+
+        if (!hasFewKeys && !mayHold.test(heldBytes() + bytes)) {
             if (isExec(args)) {
                 transaction.discard();
             }
-            reject(
-                    hasTooManyKeys
-                            ? "ERR a command may have at most " + KEYS_MAX
-                                    + " keys; nothing was applied. Split it"
-                            : NO_MEMORY);
+            reject(NO_MEMORY);
             return;
         }
         long queuedBefore = transaction.heldBytes();
@@ -195,7 +188,7 @@ public final class Session {
         try {
             Handler handler = args.command().handler();
             if (transaction.isOpen() && !args.command().has(Flag.NOT_QUEUED)) {
-                transaction.queue(args, client.database(), limits.transactionBytesMax());
+                transaction.queue(args, limits.transactionBytesMax());
                 reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
                 return;
             }
@@ -229,28 +222,25 @@ public final class Session {
         }
     }
 
-    /** Runs the commands of a transaction without sending anything, and returns their requests and reply handlers. */
-    List<Exec.Part> prepareExec(List<Args> commands) {
-        List<Exec.Part> parts = new ArrayList<>();
+    /** Runs a command of a transaction without sending anything, and returns its requests and their handler. */
+    Exec.Part prepareForExec(Args args) {
+        List<Exec.Part> parts = new ArrayList<>(1);
         execParts = parts;
-        for (Args args : commands) {
-            dispatch(args);
-            Args keyless = client.isInServer() ? args.asKeylessPart() : null;
-            Exec.Part part = parts.get(parts.size() - 1);
-            // For a cluster client, KEYS and its like cover only the slots of this node.
-            if (keyless != null
-                    && part.requests().size() == 1
-                    && (keyless.writes() || !client.clusterMode())) {
-                parts.set(
-                        parts.size() - 1,
-                        new Exec.Part(
-                                part.requests(),
-                                part.handler(),
-                                DataCommands.inClientProtocol(keyless, client)));
-            }
-        }
+        dispatch(args);
         execParts = null;
-        return parts;
+        Exec.Part part = parts.get(0);
+        Args keyless =
+                client.isInServer() && !part.requests().isEmpty() ? args.asKeylessPart() : null;
+        // For a cluster client, KEYS and its like cover only the slots of this node.
+        boolean joinsBatch =
+                keyless != null && (!client.clusterMode() || args.command().has(Flag.PUBSUB));
+        return new Exec.Part(
+                part.requests(),
+                part.handler(),
+                client.database(),
+                keyless != null && joinsBatch
+                        ? DataCommands.inClientProtocol(keyless, client)
+                        : null);
     }
 
     boolean isPreparingExec() {

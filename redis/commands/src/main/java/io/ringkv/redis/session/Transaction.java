@@ -15,7 +15,9 @@ import java.util.List;
 /** The commands that a client has queued since {@code MULTI}, and the keys that it watches. */
 public final class Transaction {
     /** The memory of an argument besides its bytes. */
-    private static final int ARGUMENT_BYTES = 64;
+    private static final int ARGUMENT_BYTES = 32;
+
+    private static final int COMMAND_BYTES = 256;
 
     /** The memory of a watched key besides its name. */
     private static final long WATCH_BYTES = 256;
@@ -28,13 +30,17 @@ public final class Transaction {
     private final List<Request> watches = new ArrayList<>();
 
     private int watchedDatabase;
+
+    /** The database of the last queued SELECT, or -1. */
+    private int selected = -1;
+
     private boolean open;
     private boolean failed;
     private long queuedBytes;
     private long watchedBytes;
 
     static long memoryOf(Args args) {
-        return args.size() + (long) ARGUMENT_BYTES * args.count();
+        return COMMAND_BYTES + args.size() + (long) ARGUMENT_BYTES * args.count();
     }
 
     public boolean isOpen() {
@@ -46,13 +52,17 @@ public final class Transaction {
         return watches.isEmpty() || watchedDatabase == database && watches.size() < FEW_KEYS;
     }
 
+    /** Returns the database in which the next command will run. */
+    int databaseOfNext(int current) {
+        return selected < 0 ? current : selected;
+    }
+
     long heldBytes() {
         return (queued.isEmpty() ? 0 : queuedBytes) + watchedBytes;
     }
 
-    /** Returns the number of arguments of all queued commands. */
-    int argumentCount() {
-        return queued.stream().mapToInt(Args::count).sum();
+    int commandCount() {
+        return queued.size();
     }
 
     void begin() throws RespException {
@@ -67,20 +77,14 @@ public final class Transaction {
         failed |= open;
     }
 
-    void queue(Args args, int database, long bytesMax) throws RespException {
-        if (queued.size() == Limits.OPERATION_KEYS_MAX) {
-            throw fail("ERR a transaction may have at most " + Limits.OPERATION_KEYS_MAX
-                    + " commands");
-        }
+    void queue(Args args, long bytesMax) throws RespException {
         queuedBytes += memoryOf(args);
         if (queuedBytes > bytesMax) {
             queued.clear();
             throw fail("ERR the commands of a transaction may total at most " + (bytesMax >> 20)
-                    + " MiB");
+                    + " MiB. Split it, or " + Limits.RAISE_HEAP);
         }
-        if (args.name().equals("select") && !args.text(1).equals(Integer.toString(database))) {
-            throw fail("ERR a transaction is limited to one database; SELECT it before MULTI");
-        }
+        selected = args.selectedDatabase() < 0 ? selected : args.selectedDatabase();
         queued.add(args);
     }
 
@@ -95,6 +99,7 @@ public final class Transaction {
         failed = false;
         queuedBytes = 0;
         watchedBytes = 0;
+        selected = -1;
         queued.clear();
         watches.clear();
     }
@@ -134,22 +139,13 @@ public final class Transaction {
         }
         List<Request> watched = List.copyOf(watches);
         List<Args> commands = List.copyOf(queued);
-        try {
-            if (failed) {
-                throw new RespException(
-                        "EXECABORT Transaction discarded because of previous errors.");
-            }
-            requireWatchedDatabase(call);
-        } finally {
-            discard();
+        boolean hasFailed = failed;
+        discard();
+        if (hasFailed) {
+            throw new RespException("EXECABORT Transaction discarded because of previous errors.");
         }
         Session session = call.session();
-        Exec exec = new Exec(
-                session.prepareExec(commands),
-                watched,
-                call.client(),
-                session.limits().transactionBytesMax(),
-                session::enqueue);
+        Exec exec = new Exec(session, commands, watched, watchedDatabase);
         List<Request> requests = exec.firstRequests();
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));

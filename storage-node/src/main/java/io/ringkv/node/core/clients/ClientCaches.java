@@ -25,6 +25,7 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.ScriptCall;
 
 import java.util.ArrayDeque;
@@ -118,17 +119,23 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         boolean isCrossSlot = reply.field(Option.CROSS_SLOT.wireName()) != null;
         if (request.parts().isEmpty()) {
             return ReadKeys.removeFrom(
-                    reply, reads -> trackScript(operation, request, reads, isCrossSlot));
+                    reply,
+                    reads -> trackScript(
+                            operation, request, request.database(), reads, isCrossSlot));
         }
         List<Item> items = new ArrayList<>(reply.items());
+        int selected = request.database();
         for (int i = 0; i < Math.min(items.size(), request.parts().size()); i++) {
             Request part = request.parts().get(i);
+            int database = Args.databaseAfter(part, selected);
+            selected = database;
             Reply ofPart = new Reply(null, List.of(), items.get(i).line());
             items.set(
                     i,
                     new Item(ReadKeys.removeFrom(
                                     ofPart,
-                                    reads -> trackScript(operation, part, reads, isCrossSlot))
+                                    reads -> trackScript(
+                                            operation, part, database, reads, isCrossSlot))
                             .line()));
         }
         return reply.withItems(items);
@@ -141,9 +148,12 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     }
 
     private void trackScript(
-            Operation operation, Request script, List<ReadKeys.Read> reads, boolean isCrossSlot) {
+            Operation operation,
+            Request script,
+            int database,
+            List<ReadKeys.Read> reads,
+            boolean isCrossSlot) {
         long connection = operation.connection();
-        int database = operation.request().database();
         if (!isTracking(connection) || views.view().format() < Formats.ORDERED_TRANSACTIONS) {
             return;
         }

@@ -36,7 +36,7 @@ public record NodeBounds(
         int pageBytes,
         Limits limits) {
 
-    private static final long SCRIPT_BYTES_MAX = 64L << 20;
+    private static final long SCRIPT_BYTES = 64L << 20;
     private static final long PEER_BACKLOG_BYTES_MAX = 64L << 20;
     private static final int TRANSFER_CHUNK_BYTES = 256 << 10;
     private static final long TRANSFER_IN_FLIGHT_BYTES = 4L << 20;
@@ -97,18 +97,25 @@ public record NodeBounds(
     }
 
     /**
-     * Returns the limit for the rows that a cross-slot transaction reads, and for those that it writes. They are in
-     * memory several times while they travel.
+     * Returns the limit for the keys that an operation writes, and for the rows that a cross-slot transaction reads or writes.
+     * They are in memory several times while they travel. Unless they can be staged, they must fit into one message. In a
+     * memory store, they must fit into its reserve.
      */
-    public long crossSlotBytes() {
-        return Math.min(
-                limits.transactionBytesMax(),
-                Math.max(commandBytes() / 2, 3L * limits.valueBytesMax()));
+    public long rowBytes(boolean canStage) {
+        long inOneMessage = Math.min(limits.transactionReplyBytesMax(), limits.operationBytesMax());
+        long bytes =
+                Math.min(inOneMessage, Math.max(commandBytes() / 2, 3L * limits.valueBytesMax()));
+        return canStage && storeReserveBytes == 0 ? Math.max(bytes, commandBytes() / 3) : bytes;
+    }
+
+    /** Returns how many rows a large operation writes in one turn. With the tiny pages of tests, small ones take several too. */
+    public int rowsPerTurn() {
+        return pageBytes < PAGE_BYTES ? pageBytes / 64 : 1_024;
     }
 
     /** Returns the limit for the Lua values of one script. */
     public long scriptBytes() {
-        return Math.min(SCRIPT_BYTES_MAX, commandBytes());
+        return Math.max(Math.min(SCRIPT_BYTES, commandBytes()), commandBytes() / 2);
     }
 
     /** Returns the size of the script cache. It does not shrink, because not all clients send a script again. */

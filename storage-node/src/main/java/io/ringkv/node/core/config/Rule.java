@@ -35,6 +35,7 @@ public enum Rule {
     G7("a watched key is compared with the log position that its client has seen"),
     C1("a head is deleted or replaced together with a garbage list for its pages"),
     C2("pages that are appended before their head have a garbage list until the head is written"),
+    C3("a primary applies the deferred rows of its slot before it serves a request"),
     K2("a blocked client retries after a broken connection or the end of a term"),
     K3("a pop with an unknown outcome is retried under its request id"),
     K4("what was popped for a client that has left is put back"),

@@ -14,11 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param inBackground whether the operation has locked its slot and is evaluated outside the event loop
  */
 public record OperationLimits(
-        Limits protocol,
-        int pageBytes,
-        long memoryBytes,
-        WorkingMemory memory,
-        boolean inBackground) {
+        NodeBounds bounds, long memoryBytes, WorkingMemory memory, boolean inBackground) {
     /** An operation that needs more is restarted in the background, where it reserves from the memory budget. */
     private static final long EVENT_LOOP_MEMORY_BYTES = 4 << 20;
 
@@ -35,20 +31,26 @@ public record OperationLimits(
         long allBytes = EVENT_LOOP_MEMORY_BYTES
                 + (long) EVENT_LOOP_VALUES * bounds.limits().valueBytesMax();
         return new OperationLimits(
-                bounds.limits(),
-                bounds.pageBytes(),
+                bounds,
                 EVENT_LOOP_MEMORY_BYTES,
                 WorkingMemory.onEventLoop(allBytes, reservation),
                 false);
     }
 
     public static OperationLimits inBackground(NodeBounds bounds, WorkingMemory memory) {
-        return new OperationLimits(
-                bounds.limits(), bounds.pageBytes(), bounds.commandBytes(), memory, true);
+        return new OperationLimits(bounds, bounds.commandBytes(), memory, true);
     }
 
     /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */
     public int pagesPerTurn() {
-        return pageBytes / 4;
+        return pageBytes() / 4;
+    }
+
+    public Limits protocol() {
+        return bounds.limits();
+    }
+
+    public int pageBytes() {
+        return bounds.pageBytes();
     }
 }

@@ -115,4 +115,8 @@ public final class OperationMessages {
     public List<Message> all() {
         return messages;
     }
+
+    Audience audience() {
+        return audience;
+    }
 }

@@ -156,12 +156,20 @@ public final class OperationPages {
     /** Removes and returns all remaining writes, with the garbage lists. */
     public List<PageWrite> takeAll() {
         List<PageWrite> writes = take(Integer.MAX_VALUE, Long.MAX_VALUE);
+        if (!garbage.isEmpty()) {
+            writes.addAll(takeGarbageLists());
+        }
+        return writes;
+    }
+
+    List<PageWrite> takeGarbageLists() {
+        List<PageWrite> lists = new ArrayList<>();
         for (int from = 0; from < garbage.size(); from += GarbageList.ITEMS_MAX) {
             int to = Math.min(garbage.size(), from + GarbageList.ITEMS_MAX);
-            writes.add(PageWrite.ofGarbage(slot, allocate(), garbage.subList(from, to)));
+            lists.add(PageWrite.ofGarbage(slot, allocate(), garbage.subList(from, to)));
         }
         garbage.clear();
-        return writes;
+        return lists;
     }
 
     private boolean isOwn(PageId id) {

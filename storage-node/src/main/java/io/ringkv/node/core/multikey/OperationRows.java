@@ -143,7 +143,7 @@ public final class OperationRows {
                 && pages.bytes() > (long) limits.pageBytes() * limits.pagesPerTurn();
     }
 
-    WriteSize size() {
+    public WriteSize size() {
         long pageBytes = needsStaging() ? pages.garbageBytes() : pages.bytes();
         return new WriteSize(count(), pages.garbageLists(), bytes + pageBytes, bytesProduced);
     }
@@ -263,7 +263,12 @@ public final class OperationRows {
 
     /** Reserves the working memory for what the operation holds in this slot, plus this much. */
     void requireMemory(long more) {
-        long needed = more + bytes + bytesRead + pages.bytes() + messages.bytes();
+        long needed = more
+                + bytes
+                + (long) WriteSize.KEY_BYTES * count()
+                + bytesRead
+                + pages.bytes()
+                + messages.bytes();
         if (needed > peakBytes) {
             limits.memory().require(needed - peakBytes);
             peakBytes = needed;

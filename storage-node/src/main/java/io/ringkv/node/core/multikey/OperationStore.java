@@ -4,6 +4,8 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.redis.command.KeyStore;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 
 /** The keys that one multi-key operation runs on: those of one slot, or those of any slots. */
@@ -18,6 +20,14 @@ public interface OperationStore extends KeyStore {
 
     /** Call this method only between commands. */
     WriteSize size();
+
+    default Audience audience() {
+        return allRows().iterator().next().messages().audience();
+    }
+
+    @Override
+    @Nullable
+    OperationStore inDatabase(int database);
 
     @Override
     default long cursorOf(byte[] key) {

@@ -9,6 +9,7 @@ import io.ringkv.redis.tree.PageId;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A change of an internal row. It gets its version when it is appended to the slot's log.
@@ -33,5 +34,10 @@ public record PageWrite(Key key, @Nullable Row before, byte @Nullable [] content
 
     public int bytes() {
         return key.bytes().length + (content == null ? 0 : content.length);
+    }
+
+    /** Adds the row to changes that get their versions later. */
+    public void addTo(int slot, Map<Key, Row> changes) {
+        changes.put(key, toRow(slot, Version.NONE));
     }
 }

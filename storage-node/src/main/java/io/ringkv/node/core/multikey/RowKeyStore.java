@@ -5,7 +5,6 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.KeyFilter;
-import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.StoppedException;
@@ -68,7 +67,7 @@ public final class RowKeyStore implements OperationStore {
     }
 
     @Override
-    public @Nullable KeyStore inDatabase(int database) {
+    public @Nullable OperationStore inDatabase(int database) {
         leaveSlot();
         return null;
     }
@@ -192,7 +191,7 @@ public final class RowKeyStore implements OperationStore {
     public long publish(Message message) throws RespException {
         spend(rows.messages().matchCost(message) / COMPARED_BYTES_PER_STEP);
         rows.requireMemory(message.bytes());
-        return rows.messages().publish(message, limits.protocol().transactionBytesMax());
+        return rows.messages().publish(message, limits.protocol().transactionReplyBytesMax());
     }
 
     @Override

@@ -48,9 +48,14 @@ public final class ReadKeys {
         }
     }
 
+    /** Makes the client drop its whole cache, as too many keys do. */
+    void addUnknownKeys() {
+        bytes = BYTES_MAX + 1L;
+    }
+
     Reply addTo(Reply reply) {
         byte[] block = reply.block();
-        if (block == null || reads.isEmpty()) {
+        if (block == null || bytes == 0) {
             return reply;
         }
         Reply marked = reply.with(OFFSET, block.length);

@@ -34,7 +34,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /**
  * Runs Lua scripts, each as part of one multi-key operation on the rows of its slot (rule G2). A compiled script is
@@ -191,14 +190,11 @@ public final class Scripts {
             return run(request, store, budget, null);
         }
         ReadKeys read = new ReadKeys(store);
-        return read.addTo(run(request, store, budget, read::add));
+        return read.addTo(run(request, store, budget, read));
     }
 
     private Reply run(
-            Request request,
-            KeyStore store,
-            ScriptBudget budget,
-            @Nullable Consumer<byte[]> onRead) {
+            Request request, OperationStore store, ScriptBudget budget, @Nullable ReadKeys read) {
         ScriptCall call = ScriptCall.of(request);
         if (call.digest()) {
             return NO_SCRIPT;
@@ -211,7 +207,12 @@ public final class Scripts {
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             CommandBridge bridge = new CommandBridge(
                     new ScriptExecutor(
-                            RedisCommands.TABLE, executor, store, readOnly, user, onRead),
+                            RedisCommands.TABLE,
+                            executor,
+                            store,
+                            readOnly,
+                            user,
+                            new ScriptNode(store, read)),
                     budget);
             byte[] reply = engine().withMemory(
                             budget::mayHold,

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.node.core.write.DeferredWrites;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/** Counts this node's intents, and delays the readers of many slots until there is none (rules X3 and X11). */
+/** Counts this node's intents, and delays the readers of many slots until there are none, and no deferred rows (rules X3, X11 and C3). */
 public final class PendingIntents {
     private static final int WAITING_MAX = 1_024;
 
@@ -18,8 +19,17 @@ public final class PendingIntents {
 
     private record Waiting(long deadline, LongConsumer action, Consumer<Reply> onFailure) {}
 
+    private final DeferredWrites deferred;
     private List<Waiting> waiting = new ArrayList<>();
     private int count;
+
+    PendingIntents(DeferredWrites deferred) {
+        this.deferred = deferred;
+    }
+
+    private boolean isEmpty() {
+        return count == 0 && deferred.slotCount() == 0;
+    }
 
     public int count() {
         return count;
@@ -34,7 +44,7 @@ public final class PendingIntents {
      * there is such a moment after each.
      */
     public void whenNone(long now, long deadline, LongConsumer action, Consumer<Reply> onFailure) {
-        if (count == 0) {
+        if (isEmpty()) {
             action.accept(now);
         } else if (waiting.size() < WAITING_MAX) {
             waiting.add(new Waiting(deadline, action, onFailure));
@@ -51,7 +61,7 @@ public final class PendingIntents {
         List<Waiting> all = waiting;
         waiting = new ArrayList<>();
         for (Waiting each : all) {
-            if (count > 0 && each.deadline <= now) {
+            if (!isEmpty() && each.deadline <= now) {
                 each.onFailure.accept(UNRESOLVED);
             } else {
                 whenNone(now, each.deadline, each.action, each.onFailure);

@@ -5,10 +5,10 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.forward.Forwarded;
+import io.ringkv.node.core.multikey.DeferredRows;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
@@ -30,7 +30,7 @@ final class ReplicaReads {
     private static final long REFUSAL_NANOS = 1_000_000_000L;
 
     private final NodeConfig config;
-    private final SlotTable slots;
+    private final LocalSlots storage;
     private final LocalReads localReads;
     private final DurableView views;
     private final Peers peers;
@@ -45,14 +45,14 @@ final class ReplicaReads {
     /** @param restart routes a read again */
     ReplicaReads(
             NodeConfig config,
-            SlotTable slots,
+            LocalSlots storage,
             LocalReads localReads,
             DurableView views,
             Peers peers,
             OperationReplies replies,
             Consumer<Operation> restart) {
         this.config = config;
-        this.slots = slots;
+        this.storage = storage;
         this.localReads = localReads;
         this.views = views;
         this.peers = peers;
@@ -63,7 +63,7 @@ final class ReplicaReads {
     /** Returns false if the read has to go to the primary. */
     boolean tryRead(long now, Operation read, Assignment assignment) {
         if (assignment.voter(config.id()) != null) {
-            return isLive(slots.get(read.slot())) && localReads.readAsReplica(now, read);
+            return isLive(storage.slots().get(read.slot())) && localReads.readAsReplica(now, read);
         }
         Peer replica = read.isForwarded() ? null : nearest(assignment);
         if (replica == null || !replica.ready() || isRefused(now, read.slot())) {
@@ -75,8 +75,11 @@ final class ReplicaReads {
         return true;
     }
 
-    private static boolean isLive(Slot slot) {
-        return slot.syncedTerm() > 0 && !slot.transferring() && !slot.suspect();
+    private boolean isLive(Slot slot) {
+        return slot.syncedTerm() > 0
+                && !slot.transferring()
+                && !slot.suspect()
+                && DeferredRows.of(slot, storage.rows()) == null;
     }
 
     /** Returns null if no replica is nearer than the primary, which gets the read anyway. */

@@ -32,6 +32,9 @@ final class RequestAdmission {
      */
     private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
 
+    private static final int KEYS_PER_TIMEOUT = 25_000;
+    private static final int BYTES_PER_TIMEOUT = 16 << 20;
+
     private static final Reply RESERVED_KEY =
             Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
 
@@ -86,7 +89,7 @@ final class RequestAdmission {
         }
         long timeout = Math.min(
                 forwarded == null
-                        ? request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos())
+                        ? request.nanosOption(Option.TIMEOUT, defaultTimeoutNanos(request))
                         : forwarded.timeoutNanos(),
                 TIMEOUT_NANOS_MAX);
         String level = request.option(Option.LEVEL);
@@ -137,6 +140,13 @@ final class RequestAdmission {
             return null;
         }
         return operation;
+    }
+
+    /** A large request needs time for its own work, besides that for a failover. */
+    private long defaultTimeoutNanos(Request request) {
+        long sizes =
+                request.keyCount() / KEYS_PER_TIMEOUT + request.valueBytes() / BYTES_PER_TIMEOUT;
+        return (1 + sizes) * config.timing().requestTimeoutNanos();
     }
 
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */

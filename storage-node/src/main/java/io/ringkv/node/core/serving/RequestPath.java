@@ -33,7 +33,7 @@ public final class RequestPath implements StatsSource {
     public final ScriptTable scripts;
     public final OwnRequestIds ownIds;
     public final LoadMeter load;
-    public final PendingIntents intents = new PendingIntents();
+    public final PendingIntents intents;
 
     private final HeldSlots held = new HeldSlots();
     private final ReplyCache cache;
@@ -73,6 +73,7 @@ public final class RequestPath implements StatsSource {
                 cluster.broker(),
                 reads,
                 replies);
+        intents = new PendingIntents(writes.deferred);
         scripts = new ScriptTable(peers, writes.scripts, ports, config.bounds());
         redirects = new Redirects(config, views, replies);
         admission = new RequestAdmission(config, views, replies, scripts, redirects);
@@ -99,8 +100,7 @@ public final class RequestPath implements StatsSource {
                         localReads,
                         reads,
                         gate),
-                new ReplicaReads(
-                        config, storage.slots(), localReads, views, peers, replies, held::restart),
+                new ReplicaReads(config, storage, localReads, views, peers, replies, held::restart),
                 redirects,
                 new WaitTimeouts(
                         views, storage.roles(), writes.longOperations, intents, reads, replies),
@@ -164,6 +164,7 @@ public final class RequestPath implements StatsSource {
     /** Restarts the reads whose term has ended, ahead of all later requests. */
     public void viewAdopted(long now) {
         reads.viewAdopted();
+        writes.deferred.viewAdopted();
         writes.longOperations.checkPending(now);
         held.requeueRestarted(now);
         data.viewAdopted(now);
@@ -180,7 +181,18 @@ public final class RequestPath implements StatsSource {
     }
 
     public boolean hasPendingWork() {
-        return forwarder.hasReleasedSlots() || writes.longOperations.hasPendingWork();
+        return forwarder.hasReleasedSlots()
+                || writes.longOperations.hasPendingWork()
+                || writes.deferred.hasPendingWork();
+    }
+
+    /** Appends the next entries of large operations. Call it before the turn's records are sent. */
+    public void continueLargeWrites(long now) {
+        writes.longOperations.stagePages(now);
+        if (writes.deferred.applyNext()) {
+            intents.retry(now);
+            data.retryWaiting(now);
+        }
     }
 
     /** Routes the requests that are ready. Call it before the turn's records are sent. */

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.transaction;
 
-import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.RowKeyStore;
 import io.ringkv.node.core.multikey.WorkingMemory;
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.write.BackgroundAudience;
 import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.port.Background;
@@ -13,6 +13,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Runs one long transaction on a background thread. It is suspended while a missing row is fetched, so it runs only once.
+ * Runs one long transaction on a background thread. It is suspended while a missing row is fetched. After many such keys
+ * it guesses that the next ones are absent, only to learn their names, and then runs again (rule X7). Each run is suspended
+ * twice as often as the last, so the time stays linear even if no guess helps.
  * The event loop uses the batch's slots only during a suspension.
  */
 final class BackgroundEvaluation implements Evaluation, Background.Work {
@@ -30,12 +33,19 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private static final Reply KILLED = Reply.error(
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
+    private static final int FIRST_SUSPENSIONS = 64;
+    private static final int FIRST_GUESSES = 16_384;
+
+    /** A run that guesses may never end, so it is stopped after this many checks of its budget without a new key. */
+    private static final int IDLE_CHECKS_MAX = 20;
+
     private final ManagerServices services;
     private final PrimaryRole logRole;
     private final LockedSlots slots;
     private final Evaluator evaluator;
     private final Transaction transaction;
     private final KeyEvents keyEvents;
+    private final boolean hasScript;
 
     private Background.@Nullable WorkHandle handle;
     private @Nullable Runnable resume;
@@ -59,6 +69,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         this.evaluator = evaluator;
         this.transaction = transaction;
         this.keyEvents = services.messages().keyEvents();
+        this.hasScript = transaction.request.hasScript();
         transaction.wantedBytes = 0;
     }
 
@@ -74,14 +85,14 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
 
     /** Stops the script. Returns false if there is none. */
     boolean kill() {
-        isKilled |= !isFinished && transaction.request.hasScript();
+        isKilled |= !isFinished && hasScript;
         return isKilled;
     }
 
     @Override
     public boolean advance(long now) {
-        if (isFetching && handle != null) {
-            // The limits bound the number of fetches, but their time depends on the network.
+        if (handle != null && (isFetching || !hasScript)) {
+            // The limits bound the work of commands and the number of fetches, but not their time.
             transaction.extendDeadline(now - advancedAt);
         }
         advancedAt = now;
@@ -97,7 +108,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
             if (slots.tryReserveFetch()) {
                 services.fetcher().fetch(now, slots, List.of());
             } else {
-                transaction.wantedBytes = slots.bytes() + slots.nextFetchBytes();
+                transaction.wantedBytes = slots.memoryBytes() + slots.nextFetchBytes();
             }
         }
         if (isFetching && services.participants().collect(now)) {
@@ -141,19 +152,26 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
 
     @Override
     public void run(Background.CoreAccess core) {
-        NodeBounds bounds = services.config().bounds();
-        WorkingMemory memory = WorkingMemory.reservedFrom(services.memory());
-        outcome = evaluator.evaluate(new SuspendingRun(
-                core,
-                new OperationLimits(
-                        bounds.limits(),
-                        bounds.pageBytes(),
-                        bounds.commandBytes(),
-                        memory,
-                        false)));
+        transaction.wantDeclaredKeys(slots, slot -> true);
+        WorkingMemory memory;
+        long suspensions = FIRST_SUSPENSIONS;
+        do {
+            evaluator.dropGuesses(slots);
+            memory = WorkingMemory.reservedFrom(services.memory());
+            outcome = evaluator.evaluate(new SuspendingRun(
+                    core,
+                    OperationLimits.inBackground(services.config().bounds(), memory),
+                    suspensions));
+            suspensions *= 2;
+        } while (outcome == Evaluator.Outcome.GUESSED && !core.isCancelled());
         if (outcome == Evaluator.Outcome.STOPPED) {
             transaction.wantedBytes = Math.max(transaction.wantedBytes, memory.wantedBytes());
         }
+    }
+
+    @Override
+    public boolean mayNotEnd() {
+        return hasScript;
     }
 
     @Override
@@ -163,8 +181,11 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
 
     private final class SuspendingRun extends Run {
         private final Background.CoreAccess core;
+        private final long keysMax = FIRST_GUESSES + 8L * slots.keys();
+        private long suspensionsLeft;
+        private int idleChecks;
 
-        SuspendingRun(Background.CoreAccess core, OperationLimits limits) {
+        SuspendingRun(Background.CoreAccess core, OperationLimits limits, long suspensions) {
             super(
                     BackgroundEvaluation.this.transaction,
                     BackgroundEvaluation.this.slots,
@@ -173,16 +194,25 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
                     new BackgroundAudience(keyEvents, services.messages(), core),
                     nowMs);
             this.core = core;
+            this.suspensionsLeft = suspensions;
         }
 
         @Override
-        void fetch(LockedSlot slot) {
+        void fetch(LockedSlot slot, Key key) {
+            idleChecks = 0;
+            boolean isPage = PageKeys.isReserved(key.bytes());
+            if (!isPage && suspensionsLeft-- <= 0) {
+                return;
+            }
             do {
                 if (slots.exceedsLimits() || transaction.wantedBytes > 0) {
                     throw new StoppedException();
                 }
                 core.suspend(continuation -> resume = continuation);
-            } while (!slot.isUnavailable && !slot.wanted.isEmpty());
+            } while (!slot.isUnavailable
+                    && (isPage
+                            ? !slot.has(key)
+                            : slots.wanting.stream().anyMatch(LockedSlot::wantsRows)));
         }
 
         @Override
@@ -199,10 +229,10 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
             return reply[0];
         }
 
-        /** This run guesses only if a slot is unavailable, and then has no reason to go on. */
+        /** While suspensions are left, only an unavailable slot makes the run guess, and it has no reason to go on. */
         @Override
         void onRead(int bytes) {
-            if (hasGuessed) {
+            if (hasGuessed && (suspensionsLeft >= 0 || slots.keys() > keysMax)) {
                 throw new StoppedException();
             }
         }
@@ -220,7 +250,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
 
         @Override
         public boolean isExhausted() {
-            return hasGuessed || core.isCancelled();
+            return hasGuessed && ++idleChecks > IDLE_CHECKS_MAX || core.isCancelled();
         }
     }
 }

@@ -2,14 +2,19 @@ package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +29,7 @@ import java.util.TreeMap;
 final class BatchCommit {
     private enum Phase {
         NEW,
-        /** The slots store their intents. */
+        /** The slots store their staged pages and their intents. */
         PREPARING,
         /** The log stores the decision. */
         DECIDING,
@@ -35,16 +40,23 @@ final class BatchCommit {
         ENDED
     }
 
+    /** A round of a large batch ends after this many bytes of intents. */
+    private static final int ROUND_BYTES = 256 << 10;
+
     private final ManagerServices services;
     private final PrimaryRole logRole;
     private final LockedSlots slots;
     private final List<Transaction> transactions;
     private final Set<LockedSlot> used = new LinkedHashSet<>();
+    private final Deque<LockedSlot> unprepared = new ArrayDeque<>();
     private final List<Integer> withIntents = new ArrayList<>();
     private final Set<Integer> refused = new LinkedHashSet<>();
 
     /** Whether the manager publishes the messages, while the slots are locked (rule X13). Otherwise each slot does. */
     private final boolean publishes;
+
+    /** Whether the slots are prepared in several rounds, so that no turn takes long. */
+    private final boolean isLarge;
 
     private Phase phase = Phase.NEW;
     private DurableWrites.@Nullable Wait decision;
@@ -69,6 +81,37 @@ final class BatchCommit {
             isLocal &= services.config().id().equals(slot.node);
             writes |= !slot.changes.isEmpty();
         }
+        isLarge = slots.canStage
+                && transactions.size() == 1
+                && transactions.get(0).isLong
+                && exceedsTurn();
+        isLocal &= !isLarge;
+        // An intent delays the scans of its whole node, so staging comes first.
+        used.forEach(slot -> {
+            if (slot.staging == null) {
+                unprepared.addLast(slot);
+            } else {
+                unprepared.addFirst(slot);
+            }
+        });
+    }
+
+    private boolean exceedsTurn() {
+        long rows = 0;
+        long bytes = 0;
+        for (LockedSlot slot : used) {
+            rows += Math.max(1, slot.changes.rows().size());
+            bytes +=
+                    slot.changes.rows().values().stream().mapToLong(Row::length).sum();
+            if (slot.staging != null || rows > rowsPerTurn() || bytes > 16L * ROUND_BYTES) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int rowsPerTurn() {
+        return services.config().bounds().rowsPerTurn();
     }
 
     boolean isDecided() {
@@ -111,7 +154,13 @@ final class BatchCommit {
                 services.participants().collect(now)) {
             switch (phase) {
                 case NEW -> start(now);
-                case PREPARING -> decide(now);
+                case PREPARING -> {
+                    if (refused.isEmpty() && !unprepared.isEmpty()) {
+                        prepare(now);
+                    } else {
+                        decide(now);
+                    }
+                }
                 case DECIDING, STORING -> publish();
                 default -> unlock(now, Step.COMMIT);
             }
@@ -155,31 +204,59 @@ final class BatchCommit {
     private void prepare(long now) {
         phase = Phase.PREPARING;
         Map<String, List<Intent.Prepared>> byNode = new TreeMap<>();
-        for (LockedSlot slot : used) {
+        long bytes = 0;
+        for (int count = 0;
+                !unprepared.isEmpty() && (!isLarge || count < rowsPerTurn() && bytes < ROUND_BYTES);
+                count++) {
+            LockedSlot slot = unprepared.element();
             if (slot.node == null || slot.state == null) {
                 refused.add(slot.number);
+            } else if (slot.staging != null && !slot.staging.isDone()) {
+                stage(now, slot.node, slot, slot.staging.next());
+                break;
             } else if (!writes || !slot.changes.isEmpty() || logRole.rules().isEnabled(Rule.X2)) {
-                byNode.computeIfAbsent(slot.node, any -> new ArrayList<>())
-                        .add(new Intent.Prepared(
-                                slot.number, slot.state.position(), intentOf(slot)));
+                Intent.Prepared prepared =
+                        new Intent.Prepared(slot.number, slot.logEnd(), intentOf(slot));
+                byNode.computeIfAbsent(slot.node, any -> new ArrayList<>()).add(prepared);
+                bytes += prepared.intent().length;
             }
+            unprepared.remove();
         }
-        byNode.forEach((node, prepared) -> {
-            Request.Builder request = (writes ? Step.PREPARE : Step.VALIDATE)
-                    .request(slots.batch, Intent.Prepared.encode(prepared));
-            services.participants()
-                    .call(
-                            now,
-                            node,
-                            (publishes ? request.option(Option.MODE, Step.PUBLISHES) : request)
-                                    .build(),
-                            block -> refused.addAll(
-                                    block == null
-                                            ? prepared.stream()
-                                                    .map(Intent.Prepared::slot)
-                                                    .toList()
-                                            : Wire.decodeSlots(block)));
-        });
+        byNode.forEach((node, prepared) ->
+                call(now, node, writes ? Step.PREPARE : Step.VALIDATE, prepared));
+        if (isLarge) {
+            transactions.get(0).keepWaiting(now);
+        }
+    }
+
+    private void stage(long now, String node, LockedSlot slot, List<PageWrite> pages) {
+        SlotChanges entry = new SlotChanges();
+        pages.forEach(page -> page.addTo(slot.number, entry.rows()));
+        byte[] encoded = new Intent(slots.batch, entry, false).encode();
+        call(
+                now,
+                node,
+                Step.STAGE,
+                List.of(new Intent.Prepared(slot.number, slot.logEnd(), encoded)));
+        slot.stagedRows += pages.size();
+    }
+
+    private void call(long now, String node, Step step, List<Intent.Prepared> prepared) {
+        Request.Builder request = step.request(slots.batch, Intent.Prepared.encode(prepared));
+        if (publishes) {
+            request.option(Option.MODE, Step.PUBLISHES);
+        }
+        services.participants()
+                .call(
+                        now,
+                        node,
+                        request.build(),
+                        block -> refused.addAll(
+                                block == null
+                                        ? prepared.stream()
+                                                .map(Intent.Prepared::slot)
+                                                .toList()
+                                        : Wire.decodeSlots(block)));
     }
 
     private byte[] intentOf(LockedSlot slot) {
@@ -201,7 +278,12 @@ final class BatchCommit {
             abort(now);
         } else if (writes) {
             phase = Phase.DECIDING;
-            decision = services.log().decide(logRole, slots.batch, withIntents);
+            decision = services.log()
+                    .decide(
+                            logRole,
+                            slots.batch,
+                            withIntents,
+                            isLarge && withIntents.size() > rowsPerTurn());
         } else {
             unlock(now, Step.COMMIT);
         }

@@ -10,7 +10,6 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.KeyFilter;
-import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.wire.RespException;
 
@@ -67,7 +66,7 @@ final class CrossSlotStore implements OperationStore {
     }
 
     @Override
-    public KeyStore inDatabase(int other) {
+    public OperationStore inDatabase(int other) {
         return new CrossSlotStore(run, other);
     }
 

@@ -2,6 +2,7 @@ package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.multikey.SlotLogPosition;
+import io.ringkv.node.core.multikey.Staging;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.protocol.record.Row;
@@ -9,11 +10,14 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** One slot as the manager sees it during a batch: the rows that it has fetched, and the changes on top of them. */
@@ -41,6 +45,12 @@ final class LockedSlot {
 
     long pagesAllocated;
 
+    /** The pages that are appended before the intent, and how many rows that has taken so far. */
+    @Nullable
+    Staging staging;
+
+    long stagedRows;
+
     /** The writes of transactions that have run on guesses. They only help the next ones to guess, within one pass. */
     final Map<Key, Row> guessedRows = new LinkedHashMap<>();
 
@@ -49,8 +59,21 @@ final class LockedSlot {
     /** The fetched heads and pages that {@link ReadAhead} has not seen yet. */
     final List<Row> newParents = new ArrayList<>(0);
 
+    /** Their children that it has not chosen yet. */
+    final Deque<Key> knownPages = new ArrayDeque<>(0);
+
     LockedSlot(int number) {
         this.number = number;
+    }
+
+    boolean wantsRows() {
+        return !isUnavailable && !wanted.isEmpty();
+    }
+
+    List<Key> firstWanted(int countMax) {
+        return wanted.size() <= countMax
+                ? new ArrayList<>(wanted)
+                : wanted.stream().limit(countMax).toList();
     }
 
     boolean has(Key key) {
@@ -71,6 +94,12 @@ final class LockedSlot {
         if (row != null && (row.hasPages() || row.isPage())) {
             newParents.add(row);
         }
+    }
+
+    /** Returns where the log of the locked slot ends, unless something other than this batch has written to it. */
+    Version logEnd() {
+        Version read = Objects.requireNonNull(state).position();
+        return new Version(read.term(), read.sequence() + stagedRows);
     }
 
     /** Returns the position for the next transaction; an arbitrary one until the slot is locked. */

@@ -1,7 +1,9 @@
 package io.ringkv.node.core.transaction;
 
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -24,15 +26,14 @@ import java.util.Set;
 
 /** The slots of one batch, and the memory that their rows take. */
 final class LockedSlots {
-    /** A transaction may name this many keys in one slot too. */
-    private static final int KEYS_MAX = 2 * Limits.OPERATION_KEYS_MAX;
-
-    private static final int PAGE_OVERHEAD_BYTES = 200;
+    private static final int ROW_OVERHEAD_BYTES = 200;
+    private static final int SLOT_BYTES = 1_000;
 
     /** A primary reads the rows of one fetch in one turn. */
     private static final long FETCH_BYTES = 1 << 20;
 
     final Version batch;
+    final boolean canStage;
 
     /** The slots that have keys to fetch. */
     final Set<LockedSlot> wanting = new LinkedHashSet<>();
@@ -48,11 +49,13 @@ final class LockedSlots {
     private final Reservation memory;
     private final long bytesMax;
     private long bytes;
+    private long keyBytes;
     private int keys;
 
-    LockedSlots(Version batch, long bytesMax, MemoryAccount account) {
+    LockedSlots(Version batch, NodeBounds bounds, int format, MemoryAccount account) {
+        this.canStage = format >= Formats.LARGE_OPERATIONS;
         this.batch = batch;
-        this.bytesMax = bytesMax;
+        this.bytesMax = bounds.rowBytes(canStage);
         this.memory = account.reservation(Purpose.COMMANDS);
     }
 
@@ -66,7 +69,9 @@ final class LockedSlots {
 
     void want(LockedSlot slot, Key key) {
         if (!slot.has(key) && slot.wanted.add(key)) {
-            keys += PageKeys.isReserved(key.bytes()) ? 0 : 1;
+            keys++;
+            keyBytes +=
+                    PageKeys.isReserved(key.bytes()) ? 0 : ROW_OVERHEAD_BYTES + key.bytes().length;
             wanting.add(slot);
         }
     }
@@ -78,7 +83,7 @@ final class LockedSlots {
 
     void addFetched(LockedSlot slot, Key key, byte[] stored) {
         slot.addFetched(key, stored.length == 0 ? null : Row.of(stored));
-        int size = stored.length + (PageKeys.isReserved(key.bytes()) ? PAGE_OVERHEAD_BYTES : 0);
+        int size = stored.length + (PageKeys.isReserved(key.bytes()) ? ROW_OVERHEAD_BYTES : 0);
         bytes += size;
         readAhead.fetched(key, size);
     }
@@ -100,6 +105,16 @@ final class LockedSlots {
         return bytes;
     }
 
+    /** Returns how many rows have been wanted so far. */
+    int keys() {
+        return keys;
+    }
+
+    /** Returns the memory for the fetched rows, their keys and their slots. */
+    long memoryBytes() {
+        return bytes + keyBytes + (long) SLOT_BYTES * slots.size();
+    }
+
     /** Returns the limit for the rows of the next fetch. */
     long nextFetchBytes() {
         return Math.min(bytesMax, FETCH_BYTES);
@@ -107,12 +122,12 @@ final class LockedSlots {
 
     /** One batch runs at a time, so the reserve covers a small one. */
     boolean tryReserveFetch() {
-        memory.resize(bytes);
+        memory.resize(memoryBytes());
         return bytes <= FETCH_BYTES || memory.tryAdd(nextFetchBytes());
     }
 
     void endFetch() {
-        memory.resize(bytes);
+        memory.resize(memoryBytes());
     }
 
     void release() {
@@ -120,14 +135,14 @@ final class LockedSlots {
     }
 
     boolean exceedsLimits() {
-        return bytes - readAhead.unusedBytes() > bytesMax || keys > KEYS_MAX;
+        return bytes - readAhead.unusedBytes() > bytesMax || keyBytes > bytesMax / 2;
     }
 
     Reply tooLarge() {
         return Reply.error(
                 ErrorCode.TOO_LARGE,
-                "a cross-slot transaction reads up to " + KEYS_MAX
-                        + " keys, and reads or writes up to " + (bytesMax >> 20)
-                        + " MiB; nothing was written. Split it, or give its keys a common {tag}");
+                "a cross-slot transaction reads or writes up to " + (bytesMax >> 20)
+                        + " MiB; nothing was written. Split it, give its keys a common {tag}, or "
+                        + Limits.RAISE_HEAP);
     }
 }

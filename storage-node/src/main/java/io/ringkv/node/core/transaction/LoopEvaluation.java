@@ -1,6 +1,7 @@
 package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.multikey.OperationLimits;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.script.TimeSliceBudget;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -154,7 +155,7 @@ final class LoopEvaluation implements Evaluation {
         }
 
         @Override
-        void fetch(LockedSlot slot) {
+        void fetch(LockedSlot slot, Key key) {
             services.fetcher().fetchIfLocal(now, slots, slot);
         }
 

@@ -66,7 +66,7 @@ final class OutcomeQueries {
         nextAt = now + INTERVAL_NANOS;
         Map<Version, List<Integer>> slotsByBatch = new TreeMap<>();
         for (SlotLock lock : locks.all()) {
-            if (now - lock.since >= INTERVAL_NANOS) {
+            if (now - lock.since >= INTERVAL_NANOS && lock.outcome == null) {
                 slotsByBatch
                         .computeIfAbsent(lock.batch, any -> new ArrayList<>())
                         .add(lock.role.slotNumber());

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 
 /** This node's part in the batches of the transaction manager, for the slots of which it is the primary. */
 final class Participant {
-    /** A reply to {@link Step#PREPARE} or {@link Step#VALIDATE} that waits for the replicas. */
+    /** A reply to {@link Step#STAGE}, {@link Step#PREPARE} or {@link Step#VALIDATE} that waits for the replicas. */
     private static final class Vote {
         final Version batch;
         final Consumer<Reply> respond;
@@ -82,7 +82,7 @@ final class Participant {
                 LockResult result = lock(now, batch, wanted, request.longOption(Option.COUNT, 0));
                 respond.accept(Reply.ok().withBlock(result.encode()));
             }
-            case PREPARE, VALIDATE -> vote(now, batch, request, respond);
+            case STAGE, PREPARE, VALIDATE -> vote(now, batch, request, respond);
             default -> {
                 end(now, batch, step, Wire.decodeSlots(request.requiredValue()));
                 respond.accept(Reply.ok());
@@ -107,7 +107,7 @@ final class Participant {
                 && role.serves()
                 && !role.holdsRequests()
                 && !(requests.data.writesHeld() && role.rules().isEnabled(Rule.X11))
-                && !requests.writes.longOperations.isLocked(slot)
+                && !requests.writes.isBusy(slot)
                 && requests.writes.admission.hasSpaceForIds(role)
                 && requests.writes.admission.canReplicate(now, role);
         return role != null && isAvailable ? locks.tryLock(now, role, batch) : null;
@@ -120,7 +120,7 @@ final class Participant {
         for (LockRequest request : wanted) {
             SlotLock lock = tryLock(now, request.slot(), batch);
             if (lock == null) {
-                if (requests.writes.longOperations.isLocked(request.slot())) {
+                if (requests.writes.isBusy(request.slot()) || locks.isResolving(request.slot())) {
                     busy.add(request.slot());
                 }
                 continue;
@@ -159,17 +159,20 @@ final class Participant {
 
     private void vote(long now, Version batch, Request request, Consumer<Reply> respond) {
         Vote vote = new Vote(batch, respond);
+        boolean stages = Step.of(request) == Step.STAGE;
         boolean publishes = Step.PUBLISHES.equals(request.option(Option.MODE));
         for (Intent.Prepared prepared : Intent.Prepared.decode(request.requiredValue())) {
             int slot = prepared.slot();
             SlotLock lock = lockIfUnchanged(now, slot, batch, prepared.position());
-            if (lock == null) {
+            if (lock == null || stages && requests.writes.admission.diskIsFull()) {
                 vote.refused.add(slot);
                 continue;
             }
             BooleanSupplier isSafe = prepared.intent().length == 0
                     ? confirm(now, lock.role)
-                    : writeIntent(vote, lock, prepared.intent());
+                    : stages
+                            ? stage(lock.role, prepared.intent())
+                            : writeIntent(vote, lock, prepared.intent());
             vote.waiting.put(
                     lock.role,
                     () -> isSafe.getAsBoolean()
@@ -182,6 +185,14 @@ final class Participant {
         long round = requests.reads.requestRound(now);
         long sequence = role.lastSequence();
         return () -> role.committed() >= sequence && requests.reads.isConfirmed(round, role);
+    }
+
+    /** Waits for the commit of the previous entry, so that the replicas keep up. */
+    private BooleanSupplier stage(PrimaryRole role, byte[] pages) {
+        long previous = role.lastSequence();
+        requests.writes.internal.write(
+                role, Intent.decode(role.slotNumber(), pages).changes());
+        return () -> role.committed() >= previous;
     }
 
     private BooleanSupplier writeIntent(Vote vote, SlotLock lock, byte[] intent) {

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 /**
  * The manager's requests to the primaries of a batch's slots. A node that is late makes the batch go on without it. That
  * never decides anything, so its timeout may be short; it doubles each time, so that a slow node still gets its turn.
+ * It also grows with the time that a repetition of the batch would take.
  */
 final class Participants {
     private static final long TIMEOUT_NANOS_MIN = 500_000_000L;
@@ -68,12 +69,17 @@ final class Participants {
     private final Map<String, Link> links = new TreeMap<>();
     private final List<Awaited> awaited = new ArrayList<>();
     private final Set<Transaction> waitingForSlots = new LinkedHashSet<>();
+    private long batchStartedAt;
 
     Participants(NodeConfig config, DurableView views, Peers peers, Participant local) {
         this.config = config;
         this.views = views;
         this.peers = peers;
         this.local = local;
+    }
+
+    void startBatch(long now) {
+        batchStartedAt = now;
     }
 
     String self() {
@@ -184,7 +190,8 @@ final class Participants {
                 link.timeoutNanos =
                         bounded(Math.max(link.timeoutNanos / 2, 2 * (now - call.sentAt)));
                 call.onResult.accept(call.reply.block());
-            } else if (now - call.sentAt > link.timeoutNanos) {
+            } else if (now - call.sentAt
+                    > Math.max(link.timeoutNanos, bounded(call.sentAt - batchStartedAt))) {
                 link.timeoutNanos = bounded(2 * link.timeoutNanos);
                 link.overdue++;
                 call.isOverdue = true;

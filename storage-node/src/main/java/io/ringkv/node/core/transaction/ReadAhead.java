@@ -14,9 +14,13 @@ import java.util.Objects;
 
 /**
  * Chooses pages to fetch before they are needed, because a run misses only one page of a collection at a time. Once it has
- * missed two children of one page, it gets the others too.
+ * missed two children of one page, it gets the others too. A run that keeps using pages probably reads whole
+ * collections, and gets any pages that are known.
  */
 final class ReadAhead {
+    private static final int USED_PAGES_MIN = 256;
+    private static final int PAGES_PER_FETCH = 1_024;
+
     private static final class Children {
         final List<Key> keys = new ArrayList<>();
         int misses;
@@ -35,26 +39,36 @@ final class ReadAhead {
 
     /** Adds pages to the slot's wanted keys, unless too many bytes have been fetched in vain. */
     void extend(LockedSlot slot, long unusedBytesMax) {
-        slot.newParents.forEach(parent -> addChildren(slot.number, parent));
+        slot.newParents.forEach(parent -> addChildren(slot, parent));
         slot.newParents.clear();
-        for (Key missed : List.copyOf(slot.wanted)) {
+        for (Key missed : slot.firstWanted(PAGES_PER_FETCH)) {
             Children children = siblings.get(missed);
             if (children != null && ++children.misses == 2 && unusedBytes < unusedBytesMax) {
-                for (Key key : children.keys) {
-                    if (!slot.has(key) && slot.wanted.add(key)) {
-                        unused.put(key, 0L);
-                    }
-                }
+                children.keys.forEach(key -> choose(slot, key));
             }
+        }
+        while (slot.usedPages.size() > USED_PAGES_MIN
+                && unused.size() < 2 * slot.usedPages.size()
+                && unusedBytes < unusedBytesMax
+                && slot.wanted.size() < PAGES_PER_FETCH
+                && !slot.knownPages.isEmpty()) {
+            choose(slot, slot.knownPages.remove());
         }
     }
 
-    private void addChildren(int slot, Row parent) {
+    private void choose(LockedSlot slot, Key page) {
+        if (!slot.has(page) && slot.wanted.add(page)) {
+            unused.put(page, 0L);
+        }
+    }
+
+    private void addChildren(LockedSlot slot, Row parent) {
         Children children = new Children();
         for (PageId child : parent.isPage()
                 ? Page.childrenOf(parent.value())
                 : Head.childrenOf(parent.value())) {
-            Key key = new Key(slot, child.rowKey(slot));
+            Key key = new Key(slot.number, child.rowKey(slot.number));
+            slot.knownPages.add(key);
             children.keys.add(key);
             siblings.put(key, children);
         }

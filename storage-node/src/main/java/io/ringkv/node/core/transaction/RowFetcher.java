@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ import java.util.TreeMap;
 final class RowFetcher {
     private static final int HINTED_SLOTS_MAX = 256;
     private static final int HINTED_PAGES_MAX = 32;
+
+    /** A primary reads the rows of one fetch in one turn. */
+    private static final int KEYS_MAX = 2_048;
 
     private final Participants participants;
     private final RequestIds requestIds;
@@ -44,8 +48,14 @@ final class RowFetcher {
             }
         }
         Map<String, List<LockRequest>> byNode = new TreeMap<>();
-        slots.wanting.removeIf(slot -> slot.isUnavailable || slot.wanted.isEmpty());
-        for (LockedSlot slot : slots.wanting) {
+        // The first fetch must have all request ids. The size of a batch bounds it.
+        int keysLeft = starting.isEmpty() ? KEYS_MAX : Integer.MAX_VALUE;
+        for (Iterator<LockedSlot> all = slots.wanting.iterator(); keysLeft > 0 && all.hasNext(); ) {
+            LockedSlot slot = all.next();
+            if (!slot.wantsRows()) {
+                all.remove();
+                continue;
+            }
             if (slot.node == null) {
                 slot.node = participants.primaryOf(slot.number);
                 slot.wanted.addAll(hints.getOrDefault(slot.number, List.of()));
@@ -56,6 +66,7 @@ final class RowFetcher {
             if (slot.node != null) {
                 byNode.computeIfAbsent(slot.node, any -> new ArrayList<>())
                         .add(request(slot, idsBySlot.getOrDefault(slot.number, List.of())));
+                keysLeft -= slot.wanted.size();
             }
         }
         byNode.forEach((node, requests) -> participants.lock(
@@ -111,7 +122,7 @@ final class RowFetcher {
                     Objects.requireNonNull(each.id),
                     each.request.longOption(Option.SETTLED, 0)));
         }
-        return new LockRequest(slot.number, new ArrayList<>(slot.wanted), ids);
+        return new LockRequest(slot.number, slot.firstWanted(KEYS_MAX), ids);
     }
 
     /** A slot that has changed since its first reply has lost its lock, and its rows would not fit together. */

@@ -57,8 +57,8 @@ abstract class Run implements ScriptBudget {
         this.nowMs = nowMs;
     }
 
-    /** Locks the slot and fetches its wanted rows, if this run can. It may throw {@link StoppedException}. */
-    abstract void fetch(LockedSlot slot);
+    /** Locks the slot and fetches a wanted row, if this run can. It may throw {@link StoppedException}. */
+    abstract void fetch(LockedSlot slot, Key key);
 
     /** Returns the reply of all primaries to {@code SCAN} or {@code COUNT}, or throws {@link StoppedException}. */
     abstract Reply scan(Request request);
@@ -118,7 +118,7 @@ abstract class Run implements ScriptBudget {
     private void fetchOrGuess(LockedSlot slot, Key key) {
         slots.want(slot, key);
         if (!slot.isUnavailable) {
-            fetch(slot);
+            fetch(slot, key);
         }
         hasGuessed |= !slot.has(key);
     }

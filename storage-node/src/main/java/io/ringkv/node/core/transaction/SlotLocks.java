@@ -1,5 +1,6 @@
 package io.ringkv.node.core.transaction;
 
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
@@ -13,12 +14,14 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -37,14 +40,20 @@ final class SlotLocks {
     /** The manager renews a reservation with each attempt of its transaction. */
     private static final long RESERVATION_NANOS = 500_000_000L;
 
+    private static final int BYTES_PER_ROW = 2 << 10;
+
     private final RoleTable roles;
     private final Rows rows;
     private final RequestPath requests;
     private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
     private final Set<PrimaryRole> reserved = new LinkedHashSet<>();
+    private final Deque<SlotLock> decided = new ArrayDeque<>();
+    private final int rowsPerTurn;
     private long reservedAt;
 
-    SlotLocks(RoleTable roles, Rows rows, RequestPath requests) {
+    SlotLocks(RoleTable roles, Rows rows, RequestPath requests, NodeBounds bounds) {
+        // Ordinary batches take one turn, even with the tiny pages of tests.
+        this.rowsPerTurn = 2 * bounds.pageBytes();
         this.roles = roles;
         this.rows = rows;
         this.requests = requests;
@@ -121,21 +130,47 @@ final class SlotLocks {
 
     /** Ends the matching locks, and lets the requests that wait for them run before the next batch (rule X8). */
     void resolve(long now, Predicate<SlotLock> matches, Outcome outcome) {
-        List<SlotLock> ended = new ArrayList<>(locks.values());
-        ended.removeIf(matches.negate());
-        for (SlotLock lock : ended) {
-            if (lock.hasIntent) {
-                replaceIntent(lock.role, outcome);
+        for (SlotLock lock : locks.values()) {
+            if (lock.outcome == null && matches.test(lock)) {
+                lock.outcome = outcome;
+                if (lock.hasIntent) {
+                    decided.addLast(lock);
+                } else {
+                    decided.addFirst(lock);
+                }
             }
-            release(lock);
         }
-        if (!ended.isEmpty()) {
-            requests.data.retryWaiting(now);
-        }
+        continueResolving(now);
         requests.intents.retry(now);
     }
 
-    private void replaceIntent(PrimaryRole role, Outcome outcome) {
+    boolean isResolving() {
+        return !decided.isEmpty();
+    }
+
+    boolean isResolving(int slot) {
+        SlotLock lock = locks.get(slot);
+        return lock != null && lock.outcome != null;
+    }
+
+    /** Ends as many of the locks that have an outcome as fit into one turn. */
+    void continueResolving(long now) {
+        if (decided.isEmpty()) {
+            return;
+        }
+        for (long work = 0; work < rowsPerTurn && !decided.isEmpty(); ) {
+            SlotLock lock = decided.remove();
+            work += lock.hasIntent
+                    ? replaceIntent(lock.role, Objects.requireNonNull(lock.outcome))
+                    : 0;
+            release(lock);
+        }
+        requests.data.retryWaiting(now);
+        requests.intents.retry(now);
+    }
+
+    /** Returns the work done, in small rows. */
+    private long replaceIntent(PrimaryRole role, Outcome outcome) {
         boolean commits = outcome != Outcome.ABORTED;
         int slot = role.slotNumber();
         Intent intent = commits ? intentOf(slot) : null;
@@ -155,6 +190,11 @@ final class SlotLocks {
         } else {
             requests.writes.internal.write(role, changes);
         }
+        long work = 0;
+        for (Row row : changes.rows().values()) {
+            work += 1 + row.length() / BYTES_PER_ROW;
+        }
+        return work;
     }
 
     private void release(SlotLock lock) {
@@ -165,6 +205,7 @@ final class SlotLocks {
 
     /** The next primary of a slot finds its intent in the rows. */
     void viewAdopted() {
+        decided.removeIf(lock -> lock.role.hasEnded());
         locks.values().stream()
                 .filter(lock -> lock.role.hasEnded())
                 .toList()

@@ -9,6 +9,8 @@ import io.ringkv.protocol.record.Version;
 enum Step {
     /** Locks slots and reads rows, until they exceed {@code --count} bytes; see {@link LockRequest} and {@link LockResult}. */
     LOCK,
+    /** Appends the new pages of a large transaction, which come in the form of an intent. It replies like {@link #PREPARE}. */
+    STAGE,
     /** Appends intents. The reply, once they are on disk, lists the slots that have refused. */
     PREPARE,
     /** Takes the place of {@link #PREPARE} for a batch that writes nothing (rule X10). */

@@ -1,24 +1,28 @@
 package io.ringkv.node.core.transaction;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.RequestId;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.ScriptCall;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /** A request in the manager's queue. It stays there until it has its reply, through any number of batches. */
 final class Transaction {
@@ -83,6 +87,9 @@ final class Transaction {
         this.timeoutNanos = deadline - arrivedAt;
         this.seed = operation.seed();
         this.respond = respond;
+        this.isLong = request.isLarge()
+                || request.verb() == Verb.EVAL
+                        && ScriptCall.of(request).keys().size() > Limits.OPERATION_KEYS_MAX;
     }
 
     /** Restarts the timeout of a transaction that only waits for its turn. */
@@ -124,15 +131,18 @@ final class Transaction {
         return request.longOption(Option.EPOCH, 0);
     }
 
-    /** Returns the keys that the request names. It may use others. */
-    List<byte[]> declaredKeys() {
-        List<byte[]> keys = new ArrayList<>(request.keys());
+    /** Has the keys that the request names in some slots fetched. It may use others. */
+    void wantDeclaredKeys(LockedSlots slots, IntPredicate isWanted) {
+        int database = request.database();
         for (Request part : request.parts().isEmpty() ? List.of(request) : request.parts()) {
-            if (part.verb() == Verb.EVAL) {
-                keys.addAll(ScriptCall.of(part).keys());
+            database = Args.databaseAfter(part, database);
+            for (byte[] key : part.verb() == Verb.EVAL ? ScriptCall.of(part).keys() : part.keys()) {
+                int slot = Slots.of(database, key);
+                if (!PageKeys.isReserved(key) && isWanted.test(slot)) {
+                    slots.want(slots.get(slot), new Key(slot, key));
+                }
             }
         }
-        return keys;
     }
 
     /** Whether the request id is stored even if nothing else is written. For the ids of a node, the sender decides. */

@@ -1,9 +1,6 @@
 package io.ringkv.node.core.transaction;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.rows.Key;
-import io.ringkv.protocol.record.PageKeys;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +30,8 @@ final class TransactionBatch {
         this.transactions = transactions;
         this.slots = new LockedSlots(
                 services.log().openBatch(),
-                services.config().bounds().crossSlotBytes(),
+                services.config().bounds(),
+                services.views().view().format(),
                 services.memory());
         this.evaluator = new Evaluator(services);
         Transaction first = transactions.get(0);
@@ -42,21 +40,16 @@ final class TransactionBatch {
                 : new LoopEvaluation(services, slots, evaluator, transactions);
         for (Transaction transaction : transactions) {
             transaction.isInBatch = true;
-            wantDeclaredKeys(transaction);
-        }
-        services.fetcher().fetch(now, slots, transactions);
-    }
-
-    /** The event loop reads local rows on first use, so a key that a script only declares costs nothing. */
-    private void wantDeclaredKeys(Transaction transaction) {
-        slots.want(slots.get(transaction.firstSlot), transaction.firstKey);
-        for (byte[] key : transaction.declaredKeys()) {
-            int slot = Slots.of(transaction.request.database(), key);
-            if (!PageKeys.isReserved(key)
-                    && (transaction.isLong || !services.participants().isLocal(slot))) {
-                slots.want(slots.get(slot), new Key(slot, key));
+            slots.want(slots.get(transaction.firstSlot), transaction.firstKey);
+            if (!transaction.isLong) {
+                // The event loop reads local rows on first use, so a key that a script only
+                // declares costs nothing.
+                transaction.wantDeclaredKeys(
+                        slots, slot -> !services.participants().isLocal(slot));
             }
         }
+        services.participants().startBatch(now);
+        services.fetcher().fetch(now, slots, transactions);
     }
 
     List<Transaction> transactions() {

@@ -1,7 +1,9 @@
 package io.ringkv.node.core.transaction;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
@@ -16,17 +18,24 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The decisions of the transaction manager: for each slot, the last batch that has committed there. They are internal
  * rows of {@link Slots#TRANSACTION_LOG}. A row may be overwritten, because the slot's next intent is on disk behind the
- * previous batch's rows; so the log needs no cleanup.
+ * previous batch's rows; so the log needs no cleanup. The batches with very many slots share one row, which lists each with
+ * the slots in which it is the last of them.
  */
 final class TransactionLog {
     /** The field of an outcome with the term of the manager. */
     static final String TERM = "term";
+
+    private static final Key SHARED_KEY = keyOf(0xffff);
+
+    private record Decision(Version batch, List<Integer> slots) {}
 
     private final RoleTable roles;
     private final Rows rows;
@@ -69,7 +78,7 @@ final class TransactionLog {
 
     /** Whether a long operation runs in the log's database. A decision would restart it. */
     boolean isBusy() {
-        return writes.longOperations.isLocked(Slots.TRANSACTION_LOG);
+        return writes.isBusy(Slots.TRANSACTION_LOG);
     }
 
     Version openBatch() {
@@ -79,16 +88,40 @@ final class TransactionLog {
     }
 
     /** Commits the open batch, once the result is durable. */
-    DurableWrites.Wait decide(PrimaryRole role, Version batch, Collection<Integer> slots) {
-        byte[] name = Wire.encode(out -> Wire.writeVersion(out, batch));
+    DurableWrites.Wait decide(
+            PrimaryRole role, Version batch, List<Integer> slots, boolean inSharedRow) {
         SlotChanges changes = new SlotChanges();
-        for (int slot : slots) {
-            Key key = keyOf(slot);
-            changes.rows()
-                    .put(key, Row.page(Slots.TRANSACTION_LOG, key.bytes(), Version.NONE, name));
+        if (inSharedRow) {
+            new PageWrite(SHARED_KEY, null, sharedRowWith(new Decision(batch, slots)))
+                    .addTo(Slots.TRANSACTION_LOG, changes.rows());
+        } else {
+            byte[] name = Wire.encode(out -> Wire.writeVersion(out, batch));
+            slots.forEach(slot -> new PageWrite(keyOf(slot), null, name)
+                    .addTo(Slots.TRANSACTION_LOG, changes.rows()));
         }
         writes.internal.write(role, changes);
         return durableWrites.await(role);
+    }
+
+    private byte[] sharedRowWith(Decision newest) {
+        Set<Integer> replaced = new LinkedHashSet<>(newest.slots);
+        List<Decision> all = sharedDecisions();
+        all.forEach(older -> older.slots.removeAll(replaced));
+        all.removeIf(older -> older.slots.isEmpty());
+        all.add(newest);
+        return Wire.encode(out -> Wire.writeList(out, all, decision -> {
+            Wire.writeVersion(out, decision.batch);
+            Wire.writeList(out, decision.slots, out::writeShort);
+        }));
+    }
+
+    private List<Decision> sharedDecisions() {
+        Row row = rows.peek(Slots.TRANSACTION_LOG, SHARED_KEY);
+        if (row == null) {
+            return new ArrayList<>();
+        }
+        ByteBuf in = Unpooled.wrappedBuffer(row.value());
+        return Wire.readList(in, () -> new Decision(Wire.readVersion(in), Wire.readSlots(in)));
     }
 
     /** Call this method once the open batch is durably committed, or will never be. */
@@ -109,10 +142,13 @@ final class TransactionLog {
         if (batch.equals(open) || batch.term() < term && !isRecoveredOnDisk(role)) {
             return Reply.ok();
         }
+        boolean isShared =
+                sharedDecisions().stream().anyMatch(decision -> decision.batch.equals(batch));
         return Reply.ok()
                 .with(TERM, term)
-                .withBlock(Wire.encodeSlots(
-                        slots.stream().filter(slot -> hasCommitted(batch, slot)).toList()));
+                .withBlock(Wire.encodeSlots(slots.stream()
+                        .filter(slot -> isShared || hasCommitted(batch, slot))
+                        .toList()));
     }
 
     private boolean hasCommitted(Version batch, int slot) {

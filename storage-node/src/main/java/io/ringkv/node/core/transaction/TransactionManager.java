@@ -225,7 +225,7 @@ final class TransactionManager implements StatsSource {
                 blocked.add(each.stream);
                 continue;
             }
-            keys += each.request.keys().size();
+            keys += each.request.keyCount();
             if (!next.isEmpty() && (each.isLong || keys > BATCH_KEYS_MAX)) {
                 break;
             }

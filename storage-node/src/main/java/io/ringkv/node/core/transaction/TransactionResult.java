@@ -1,17 +1,17 @@
 package io.ringkv.node.core.transaction;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.PageWrite;
+import io.ringkv.node.core.multikey.ReplyVersions;
 import io.ringkv.node.core.multikey.RowKeyStore;
+import io.ringkv.node.core.multikey.Staging;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.StoredReply;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.node.core.write.WriteAdmission;
-import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.RequestId;
@@ -20,7 +20,6 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -47,7 +46,8 @@ final class TransactionResult {
     static long keepAsGuess(Run run) {
         long size = 0;
         for (Map.Entry<LockedSlot, RowKeyStore> entry : run.stores.entrySet()) {
-            size += takeRows(entry.getKey(), entry.getValue().rows(), entry.getKey().guessedRows);
+            size += sizeOf(entry.getValue().rows());
+            takeRows(entry.getKey(), entry.getValue().rows(), entry.getKey().guessedRows);
         }
         return size;
     }
@@ -61,7 +61,7 @@ final class TransactionResult {
             boolean isOfNode = transaction.request.has(Option.ID_OF_NODE);
             return isOfNode ? keep(refusal) : refusal;
         }
-        Reply reply = withoutFutureVersions(evaluated);
+        Reply reply = ReplyVersions.correct(transaction.request, evaluated, this::unlessInFuture);
         boolean writes = evaluated.isOk()
                 && run.stores.values().stream().anyMatch(store -> writes(store.rows()));
         RequestId id = writes || transaction.mustStoreId() ? transaction.id : null;
@@ -100,7 +100,9 @@ final class TransactionResult {
                 return slots.tooLarge();
             }
         }
-        return null;
+        return slots.canStage || run.size().fitsIntoEntry(run.limits.protocol())
+                ? null
+                : OperationReplies.UNSUPPORTED_FORMAT;
     }
 
     /** A full store still takes deletes, and commands that shrink a collection. */
@@ -121,17 +123,30 @@ final class TransactionResult {
                 bytes += message.bytes();
             }
             slots.hasPublished |= rows.messages().hasPublished();
-            bytes += takeRows(slot, rows, slot.changes.rows());
+            bytes += sizeOf(rows);
+            // A full store still takes deletes, but has no space to defer them.
+            boolean hasSpace = slot.state != null && slot.state.hasSpace();
+            slot.staging = slots.canStage
+                    ? Staging.of(
+                            rows, hasSpace ? Staging.Deferral.IF_LARGE : Staging.Deferral.IF_NEEDED)
+                    : null;
+            if (slot.staging == null) {
+                takeRows(slot, rows, slot.changes.rows());
+            } else {
+                slot.changes.rows().putAll(slot.staging.lastEntry());
+            }
         });
     }
 
-    /** Returns the size of the rows. */
-    private static long takeRows(LockedSlot slot, OperationRows rows, Map<Key, Row> into) {
-        long size = rows.bytes() + rows.pages().bytes() + (long) ROW_OVERHEAD_BYTES * rows.count();
+    private static long sizeOf(OperationRows rows) {
+        return rows.bytes() + rows.pages().bytes() + (long) ROW_OVERHEAD_BYTES * rows.count();
+    }
+
+    private static void takeRows(LockedSlot slot, OperationRows rows, Map<Key, Row> into) {
         rows.written().forEach(written -> into.put(written.key(), written.row()));
         if (rows.count() > 0) {
             for (PageWrite page : rows.pages().takeAll()) {
-                into.put(page.key(), page.toRow(slot.number, Version.NONE));
+                page.addTo(slot.number, into);
                 if (page.content() == null || PageKeys.isGarbageList(page.key().bytes())) {
                     slot.usedPages.remove(page.key());
                 } else {
@@ -140,38 +155,11 @@ final class TransactionResult {
             }
         }
         slot.pagesAllocated = rows.pages().allocated();
-        return size;
     }
 
     /** Rows get their versions after the reply, when the intents are replaced. So the reply has none for them. */
-    private Reply withoutFutureVersions(Reply reply) {
-        Request request = transaction.request;
-        if (request.parts().isEmpty()) {
-            return withoutFutureVersion(request, reply);
-        }
-        if (!reply.isOk()) {
-            long at = reply.longField("at", 0);
-            return at == 0 ? reply : withoutFutureVersion(request.parts().get((int) at - 1), reply);
-        }
-        List<Item> items = new ArrayList<>(reply.items().size());
-        for (int i = 0; i < reply.items().size(); i++) {
-            Reply ofPart = new Reply(null, List.of(), reply.items().get(i).line());
-            items.add(new Item(
-                    withoutFutureVersion(request.parts().get(i), ofPart).line()));
-        }
-        return reply.withItems(items);
-    }
-
-    private Reply withoutFutureVersion(Request part, Reply reply) {
-        String text = reply.field("v");
-        Version version = text == null ? null : Version.parse(text);
-        if (version == null) {
-            return reply;
-        }
-        byte[] key = part.verb().hasDestination() ? part.arguments().get(1) : part.key();
-        LockReply state = slots.get(Slots.of(transaction.request.database(), key)).state;
-        return state != null && version.compareTo(state.position()) <= 0
-                ? reply
-                : reply.with("v", Version.NONE);
+    private Version unlessInFuture(int slot, Version version) {
+        LockReply state = slots.get(slot).state;
+        return state != null && version.compareTo(state.position()) <= 0 ? version : Version.NONE;
     }
 }

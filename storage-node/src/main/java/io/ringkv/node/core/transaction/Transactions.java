@@ -56,7 +56,7 @@ public final class Transactions implements StatsSource {
         this.handshakes = handshakes;
         this.replies = replies;
         this.durableWrites = new DurableWrites(durableEffects, peers);
-        this.locks = new SlotLocks(roles, rows, requests);
+        this.locks = new SlotLocks(roles, rows, requests, config.bounds());
         this.participant =
                 new Participant(roles, rows, requests, locks, durableWrites, accessTimes);
         TransactionLog log = new TransactionLog(roles, rows, requests.writes, durableWrites);
@@ -144,11 +144,12 @@ public final class Transactions implements StatsSource {
     }
 
     public boolean hasPendingWork() {
-        return manager.hasPendingWork() || sender.hasPendingWork();
+        return manager.hasPendingWork() || sender.hasPendingWork() || locks.isResolving();
     }
 
     /** Takes the steps that write. Call it before the turn's records are sent. */
     public void beginTurnEnd(long now) {
+        locks.continueResolving(now);
         outcomes.apply(now);
         participant.sendVotes();
         sender.send(now);

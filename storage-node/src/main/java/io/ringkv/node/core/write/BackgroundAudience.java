@@ -2,6 +2,8 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.multikey.Audience;
 import io.ringkv.node.port.Background;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 
@@ -13,5 +15,10 @@ public record BackgroundAudience(KeyEvents keyEvents, Audience onLoop, Backgroun
         long[] count = {0};
         core.runOnLoop(() -> count[0] = onLoop.receivers(message));
         return count[0];
+    }
+
+    @Override
+    public Reply askNode(Request query) {
+        return core.askNode(query);
     }
 }

@@ -31,7 +31,7 @@ record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) impl
     @Override
     public @Nullable Row find(Key key) {
         RowHolder holder = new RowHolder();
-        core.runOnLoop(() -> holder.row = rows.find(slot, key));
+        core.read(() -> holder.row = rows.find(slot, key));
         return holder.row;
     }
 

@@ -4,7 +4,8 @@ import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Change;
 import io.ringkv.node.core.multikey.OperationRows;
-import io.ringkv.node.core.multikey.PageWrite;
+import io.ringkv.node.core.multikey.ReplyVersions;
+import io.ringkv.node.core.multikey.Staging;
 import io.ringkv.node.core.primary.PendingWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;
@@ -239,11 +240,7 @@ public final class Committer {
     // Redis commands, scripts and batches
 
     /** Writes the rows of an operation and the row of its request id atomically (rules G1 and G2). */
-    void commitDecision(
-            Operation write,
-            PrimaryRole role,
-            MultiKeyEvaluator.Decision decision,
-            List<PageWrite> alsoWritten) {
+    void commitDecision(Operation write, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(write.request()) : null;
         OperationRows rows = decision.rows();
         boolean isDiscarded = decision.isRefused() && role.rules().isEnabled(Rule.G2);
@@ -264,16 +261,19 @@ public final class Committer {
                     decision.reply());
             return;
         }
-        byte[] storedReply =
-                id == null ? null : StoredReply.encodeIfShort(write.request(), decision.reply());
+        Staging staging = decision.staging();
+        Reply reply =
+                staging == null ? decision.reply() : replyAfter(staging, write, role, decision);
+        byte[] storedReply = id == null ? null : StoredReply.encodeIfShort(write.request(), reply);
         if (id != null && storedReply == null) {
             replies.complete(write, StoredReply.TOO_LONG);
             return;
         }
         LogEntry entry = log.newEntry(role);
-        if (!written.isEmpty()) {
+        if (staging != null) {
+            internal.addRows(entry, staging.lastEntry());
+        } else if (!written.isEmpty()) {
             entry.addAll(written, rows.pages());
-            alsoWritten.forEach(entry::addPage);
         }
         if (id != null) {
             entry.addResult(write.key(), id, RequestResult.REPLIED, storedReply);
@@ -283,11 +283,28 @@ public final class Committer {
             // happened.
             entry.addNote(write.key(), null);
         }
-        replyOnCommit(entry, write, role.newest(), decision.reply());
+        replyOnCommit(entry, write, role.newest(), reply);
         log.append(entry);
         if (!decision.isRefused()) {
             messages.addAll(write, role, rows, written);
         }
+    }
+
+    /** The staged pages have taken the versions that the reply names. Those of deferred rows are not known yet. */
+    private static Reply replyAfter(
+            Staging staging,
+            Operation write,
+            PrimaryRole role,
+            MultiKeyEvaluator.Decision decision) {
+        long read = decision.rows().position().lastSequence();
+        return ReplyVersions.correct(write.request(), decision.reply(), (slot, version) -> {
+            if (version.term() != role.term() || version.sequence() <= read) {
+                return version;
+            }
+            return staging.defersRows()
+                    ? Version.NONE
+                    : new Version(role.term(), version.sequence() - read + role.lastSequence());
+        });
     }
 
     /** Commits writes that were evaluated together. There is one result for each of the first ones. */
@@ -325,13 +342,13 @@ public final class Committer {
     }
 
     /** Appends the next pages of a large operation. Returns false if the operation was refused instead. */
-    boolean stage(Operation write, PrimaryRole role, PageStaging staging) {
+    boolean stage(Operation write, PrimaryRole role, Staging staging) {
         if (refuseIfFormatTooOld(write, List.of(), true)
                 || admission.refuseIfNoSpace(write, role)
                 || admission.refuseIfReserveIsLow(write)) {
             return false;
         }
-        staging.appendNext(log, role);
+        log.appendPages(role, staging.next());
         return true;
     }
 

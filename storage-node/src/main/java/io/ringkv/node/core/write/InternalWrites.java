@@ -14,6 +14,8 @@ import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Map;
+
 /** Appends the changes that no client of this primary waits for: its own maintenance, and the steps of cross-slot transactions. */
 public final class InternalWrites {
 
@@ -101,17 +103,10 @@ public final class InternalWrites {
         return commits;
     }
 
-    /** Appends changes that the transaction manager has decided. */
+    /** Appends changes that were decided earlier. */
     public void write(PrimaryRole role, SlotChanges changes) {
-        int slot = role.slotNumber();
         LogEntry entry = log.newEntry(role);
-        changes.rows().forEach((key, row) -> {
-            Row previous = rows.findReplaced(slot, key);
-            if (previous != null || !isDeletedPage(key, row)) {
-                entry.addRow(
-                        key, previous, row.withVersion(slot, key.bytes(), entry.nextVersion()));
-            }
-        });
+        addRows(entry, changes.rows());
         for (SlotChanges.StoredResult result : changes.results()) {
             entry.addResult(result.key(), result.id(), RequestResult.REPLIED, result.reply());
         }
@@ -120,6 +115,17 @@ public final class InternalWrites {
             log.append(entry);
         }
         messages.add(role, changes.messages(), null);
+    }
+
+    void addRows(LogEntry entry, Map<Key, Row> changes) {
+        int slot = entry.role().slotNumber();
+        changes.forEach((key, row) -> {
+            Row previous = rows.findReplaced(slot, key);
+            if (previous != null || !isDeletedPage(key, row)) {
+                entry.addRow(
+                        key, previous, row.withVersion(slot, key.bytes(), entry.nextVersion()));
+            }
+        });
     }
 
     /** One transaction of a batch may delete a page that an earlier one has created. */

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.GarbageList;
 import io.ringkv.node.core.multikey.OperationPages;
@@ -90,16 +91,10 @@ final class LogEntry {
     /** Adds the keys that an evaluation has written, and then its pages. */
     void addAll(List<OperationRows.Written> written, OperationPages pages) {
         for (OperationRows.Written write : written) {
-            // The row has this position already, unless the operation has staged pages since it was
-            // evaluated.
-            Version version = nextVersion();
-            addRow(
-                    write.key(),
-                    write.before(),
-                    write.row().sequence() == version.sequence()
-                            ? write.row()
-                            : write.row()
-                                    .withVersion(role.slotNumber(), write.key().bytes(), version));
+            InvariantViolation.require(
+                    write.row().sequence() == role.nextSequence(),
+                    "an operation is written where it was evaluated");
+            addRow(write.key(), write.before(), write.row());
         }
         pages.takeAll().forEach(this::addPage);
     }

@@ -6,8 +6,8 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
-import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.multikey.SlotLogPosition;
+import io.ringkv.node.core.multikey.Staging;
 import io.ringkv.node.core.multikey.WorkingMemory;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
@@ -17,7 +17,6 @@ import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.message.KeyEvents;
@@ -119,9 +118,8 @@ public final class LongOperations {
         /** Until when the operation has waited for its slot or for a thread. */
         long waitedUntil;
 
-        /** Set once the operation is evaluated, if it has too many pages to be written at once. */
-        @Nullable
-        PageStaging staging;
+        /** Set once the operation is evaluated, if it is too large to be written at once. */
+        MultiKeyEvaluator.@Nullable Decision staged;
 
         @Nullable
         Attempt attempt;
@@ -151,6 +149,7 @@ public final class LongOperations {
         private final SlotLock slotLock;
         private final Scripts scripts;
         private final boolean mayLeaveSlot;
+        private final int format = views.view().format();
         private final WorkingMemory memory = WorkingMemory.reservedFrom(account);
         private final KeyEvents keyEvents =
                 Objects.requireNonNull(writes).audience().keyEvents();
@@ -190,15 +189,21 @@ public final class LongOperations {
                             keyEvents, Objects.requireNonNull(writes).audience(), core));
             try {
                 decision = MultiKeyEvaluator.evaluate(
-                        slotLock.operation,
-                        mayLeaveSlot,
-                        operationRows,
-                        scripts,
-                        core::isCancelled);
+                                slotLock.operation,
+                                mayLeaveSlot,
+                                operationRows,
+                                scripts,
+                                core::isCancelled)
+                        .staged(slotLock.operation.request(), format);
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
             }
+        }
+
+        @Override
+        public boolean mayNotEnd() {
+            return slotLock.operation.request().hasScript();
         }
 
         @Override
@@ -211,10 +216,8 @@ public final class LongOperations {
                 memory.release();
             } else if (decision == null && memory.wantedBytes() > 0) {
                 waitForMemory(now);
-            } else if (decision != null
-                    && !decision.isRefused()
-                    && decision.rows().needsStaging()) {
-                slotLock.staging = new PageStaging(decision);
+            } else if (decision != null && decision.staging() != null) {
+                slotLock.staged = decision;
             } else {
                 finish(now, slotLock, decision);
             }
@@ -263,7 +266,7 @@ public final class LongOperations {
     private void startNext() {
         // An operation holds its memory until its pages are appended.
         long staging =
-                locks.values().stream().filter(each -> each.staging != null).count();
+                locks.values().stream().filter(each -> each.staged != null).count();
         for (SlotLock each : locks.values()) {
             if (stopping || running + staging >= background.concurrency()) {
                 return;
@@ -293,10 +296,8 @@ public final class LongOperations {
         } else if (decision == null) {
             replies.complete(lock.operation, timeoutError(lock));
         } else {
-            List<PageWrite> alsoWritten =
-                    lock.staging == null ? List.of() : lock.staging.completion();
             Objects.requireNonNull(writes)
-                    .writeIfPossible(now, lock.operation, lock.role, decision, alsoWritten);
+                    .writeIfPossible(now, lock.operation, lock.role, decision);
         }
         Objects.requireNonNull(listener).slotUnlocked(now);
     }
@@ -309,7 +310,7 @@ public final class LongOperations {
                 > lock.operation.deadline() - lock.waitedUntil) {
             return DELAYED;
         }
-        return lock.operation.verb() == Verb.CALL ? COMMAND_TOO_LONG : TOO_LONG;
+        return lock.operation.request().hasScript() ? TOO_LONG : COMMAND_TOO_LONG;
     }
 
     /** Whether an operation can append more of its pages in the next turn. */
@@ -319,7 +320,7 @@ public final class LongOperations {
 
     private @Nullable SlotLock nextToStage() {
         for (SlotLock lock : locks.values()) {
-            if (lock.staging != null
+            if (lock.staged != null
                     && lock.attempt != null
                     && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 4)) {
                 return lock;
@@ -334,9 +335,10 @@ public final class LongOperations {
         if (lock == null) {
             return;
         }
-        PageStaging staging = Objects.requireNonNull(lock.staging);
+        Staging staging =
+                Objects.requireNonNull(Objects.requireNonNull(lock.staged).staging());
         if (staging.isDone() || !isStillValid(lock)) {
-            finish(now, lock, staging.decision());
+            finish(now, lock, lock.staged);
         } else if (committer.stage(lock.operation, lock.role, staging)) {
             lock.position = SlotLogPosition.of(lock.role);
         } else {
@@ -367,8 +369,9 @@ public final class LongOperations {
 
     /** Kills all scripts that run in the background. Returns their number. */
     int kill(long now) {
-        List<SlotLock> killed = releaseIf(each ->
-                each.attempt != null && each.staging == null && each.operation.verb() != Verb.CALL);
+        List<SlotLock> killed = releaseIf(each -> each.attempt != null
+                && each.staged == null
+                && each.operation.request().hasScript());
         killed.forEach(lock -> replies.complete(lock.operation, KILLED));
         Objects.requireNonNull(listener).slotUnlocked(now);
         return killed.size();

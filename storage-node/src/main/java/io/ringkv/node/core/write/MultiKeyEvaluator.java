@@ -1,16 +1,21 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.OperationStore;
+import io.ringkv.node.core.multikey.ReplyVersions;
 import io.ringkv.node.core.multikey.RowKeyStore;
+import io.ringkv.node.core.multikey.Staging;
 import io.ringkv.node.core.multikey.VerbExecutor;
 import io.ringkv.node.core.multikey.WatchPosition;
 import io.ringkv.node.core.multikey.WriteSize;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.script.ScriptBudget;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -27,6 +32,8 @@ import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -37,27 +44,48 @@ import java.util.Objects;
  * event loop.
  */
 public final class MultiKeyEvaluator {
-    /** An operation may produce this multiple of its size limit, counting values that it overwrites again. */
-    private static final int REWRITE_FACTOR_MAX = 4;
+    /** A node that decodes the reply to a batch needs this much for each part. */
+    private static final int PART_REPLY_BYTES = 128;
 
-    private static final Reply TOO_LARGE_FOR_VERBS = Reply.error(
-            ErrorCode.TOO_LARGE,
-            "only Redis commands can write this much to collections; nothing was written. Use CALL for every write");
+    private static final int STEPS_PER_PART = 5;
 
     public static final Reply LEFT_SLOT =
             Reply.error(ErrorCode.CROSS_SLOT, "the operation needs another slot");
     private static final String MEMORY_FIELD = "memory-max";
-    private static final int GARBAGE_LISTS_MAX = 1_024;
 
     /**
      * The result of evaluating an operation.
      *
      * @param rows the operation's writes; they are discarded if the reply is not OK
      * @param chunks the reply to a read that is too long for one message; otherwise empty
+     * @param staging null if the writes are one log entry
      */
-    public record Decision(OperationRows rows, Reply reply, List<byte[]> chunks) {
+    public record Decision(
+            OperationRows rows,
+            Reply reply,
+            List<byte[]> chunks,
+            @Nullable Staging staging) {
         Decision(OperationRows rows, Reply reply) {
-            this(rows, reply, List.of());
+            this(rows, reply, List.of(), null);
+        }
+
+        /** Divides the writes of an evaluation in the background into log entries. */
+        Decision staged(Request request, int format) {
+            if (isRefused() || !request.writes()) {
+                return this;
+            }
+            if (format < Formats.LARGE_OPERATIONS) {
+                return rows.size().fitsIntoEntry(rows.limits().protocol())
+                        ? new Decision(
+                                rows, reply, chunks, Staging.of(rows, Staging.Deferral.NEVER))
+                        : new Decision(rows, OperationReplies.UNSUPPORTED_FORMAT);
+            }
+            // Deferred rows are copied into pages.
+            rows.limits().memory().require(rows.count() > 1 ? rows.bytes() : 0);
+            Staging.Deferral deferral = ReplyVersions.areReportedFor(request)
+                    ? Staging.Deferral.IF_NEEDED
+                    : Staging.Deferral.IF_LARGE;
+            return new Decision(rows, reply, chunks, Staging.of(rows, deferral));
         }
 
         /** Whether the operation has to run as a cross-slot transaction instead. */
@@ -70,9 +98,11 @@ public final class MultiKeyEvaluator {
         }
     }
 
-    private final OperationStore store;
     private final Scripts scripts;
     private final ScriptBudget budget;
+
+    /** The database that the batch has selected. */
+    private OperationStore store;
 
     private MultiKeyEvaluator(OperationStore store, Scripts scripts, ScriptBudget budget) {
         this.store = store;
@@ -103,10 +133,7 @@ public final class MultiKeyEvaluator {
             if (operationRows.limits().inBackground() && mayReplyInChunks(request)) {
                 return joinedIfShort(store, scripts.callInChunks(request, store));
             }
-            Reply reply = evaluate(request, store, scripts, budget);
-            boolean versionsShift = operationRows.needsStaging() && reportsVersions(request);
-            return new Decision(
-                    operationRows, versionsShift && reply.isOk() ? TOO_LARGE_FOR_VERBS : reply);
+            return new Decision(operationRows, evaluate(request, store, scripts, budget));
         } catch (StoppedException e) {
             if (store.hasLeftSlot()) {
                 return new Decision(operationRows, LEFT_SLOT);
@@ -124,6 +151,9 @@ public final class MultiKeyEvaluator {
      */
     public static Reply evaluate(
             Request request, OperationStore store, Scripts scripts, ScriptBudget budget) {
+        if (request.isLarge() && !store.limits().inBackground()) {
+            throw new StoppedException();
+        }
         MultiKeyEvaluator evaluator =
                 new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(store, budget));
         try {
@@ -131,11 +161,12 @@ public final class MultiKeyEvaluator {
                     ? evaluator.batch(request)
                     : evaluator.run(request);
             store.allRows().forEach(OperationRows::loadReplacedRows);
+            stopIfTooLarge(store);
             return reply;
         } catch (DamagedCollectionException e) {
             return Reply.error(ErrorCode.COMMAND_FAILED, "ERR " + e.getMessage());
         } catch (StoppedException e) {
-            if (isTooLarge(store)) {
+            if (store.limits().inBackground() && isTooLarge(store)) {
                 return tooLarge(store.limits());
             }
             throw e;
@@ -153,35 +184,25 @@ public final class MultiKeyEvaluator {
     private static Decision joinedIfShort(RowKeyStore store, List<byte[]> chunks) {
         long bytes = chunks.stream().mapToLong(chunk -> chunk.length).sum();
         OperationLimits limits = store.limits();
-        return bytes > Math.min(limits.protocol().transactionBytesMax(), limits.memoryBytes() / 2)
-                ? new Decision(store.rows(), Reply.ok(), chunks)
+        return bytes > Math.min(limits.bounds().rowBytes(false), limits.memoryBytes() / 2)
+                ? new Decision(store.rows(), Reply.ok(), chunks, null)
                 : new Decision(
                         store.rows(), Reply.ok().withBlock(CommandExecutor.join(chunks, store)));
-    }
-
-    /** Staged pages take the log positions that the reply of a verb would have promised. */
-    private static boolean reportsVersions(Request request) {
-        return switch (request.verb()) {
-            case BATCH -> request.parts().stream().anyMatch(MultiKeyEvaluator::reportsVersions);
-            case CALL, EVAL -> false;
-            default -> request.writes();
-        };
     }
 
     private static Reply tooLarge(OperationLimits limits) {
         return Reply.error(
                 ErrorCode.TOO_LARGE,
-                "one operation writes up to " + Limits.OPERATION_KEYS_MAX + " keys and "
-                        + (limits.protocol().operationBytesMax() >> 20)
-                        + " MiB; nothing was written. Split it");
+                "one operation writes up to " + (limits.bounds().rowBytes(true) >> 20)
+                        + " MiB; nothing was written. Split it, or " + Limits.RAISE_HEAP);
     }
 
     public static Reply outOfMemory(OperationLimits limits) {
         return Reply.error(
                         ErrorCode.TOO_LARGE,
                         "the operation needs more than the " + (limits.memoryBytes() >> 20)
-                                + " MiB of memory that one may use on this node; nothing was written. Split it, or give the"
-                                + " node a larger heap")
+                                + " MiB of memory that one may use on this node; nothing was written. Split it, or "
+                                + Limits.RAISE_HEAP)
                 .with(MEMORY_FIELD, limits.memoryBytes());
     }
 
@@ -203,19 +224,16 @@ public final class MultiKeyEvaluator {
             budget.onCommand(bytes);
             // Check here, because the engine polls the budget only every few thousand steps, in
             // which a script can write gigabytes.
-            if (isTooLarge(store)) {
-                throw new StoppedException();
-            }
+            stopIfTooLarge(store);
         }
     }
 
     private Reply run(Request request) {
-        Reply reply = switch (request.verb()) {
+        return switch (request.verb()) {
             case CALL -> call(request);
             case EVAL -> scripts.run(request, store, budget);
             default -> VerbExecutor.execute(request, store);
         };
-        return isTooLarge(store) ? tooLarge(store.limits()) : reply;
     }
 
     /** A blocking read of several slots that finds nothing learns where to wait from, as from a wait queue. */
@@ -241,7 +259,8 @@ public final class MultiKeyEvaluator {
     private Reply batch(Request request) {
         List<Item> items = new ArrayList<>(request.parts().size());
         boolean continuesOnFailure = request.has(Option.EACH);
-        long replyBytes = 0;
+        long replyBytes =
+                request.isLarge() ? (long) PART_REPLY_BYTES * request.parts().size() : 0;
         for (Request part : request.parts()) {
             Version since = WatchPosition.of(part);
             if (since != null) {
@@ -251,17 +270,24 @@ public final class MultiKeyEvaluator {
                 items.add(new Item(Reply.ok().line()));
                 continue;
             }
+            if (!select(part)) {
+                return failedAt(
+                        Reply.error(
+                                ErrorCode.COMMAND_FAILED,
+                                "ERR SELECT is not allowed in cluster mode"),
+                        items);
+            }
             Reply reply = run(part);
             byte[] block = reply.block();
             replyBytes += block == null ? 0 : block.length;
-            if (replyBytes > store.limits().protocol().transactionBytesMax()) {
+            if (replyBytes > store.limits().protocol().transactionReplyBytesMax()) {
                 return Reply.error(
                         ErrorCode.TOO_LARGE,
-                        "the values are longer than "
-                                + (store.limits().protocol().transactionBytesMax() >> 20)
+                        "the replies are longer than "
+                                + (store.limits().protocol().transactionReplyBytesMax() >> 20)
                                 + " MiB together; nothing was written. Read fewer at a time");
             }
-            store.limits().memory().require(reply.blockBytes());
+            store.limits().memory().require(PART_REPLY_BYTES + reply.blockBytes());
             String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
             if (!continuesOnFailure && commandError != null) {
                 return failedAt(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);
@@ -270,11 +296,19 @@ public final class MultiKeyEvaluator {
                 return failedAt(reply, items);
             }
             items.add(new Item(reply.line()));
-            if (isTooLarge(store)) {
-                return tooLarge(store.limits());
-            }
+            stopIfTooLarge(store);
+            store.spend(STEPS_PER_PART);
         }
         return Reply.ok().withItems(items);
+    }
+
+    /** Returns false if the part selects a database that the operation cannot use. */
+    private boolean select(Request part) {
+        int current = Slots.databaseOf(store.slot());
+        int next = Args.databaseAfter(part, current);
+        OperationStore selected = next == current ? store : store.inDatabase(next);
+        store = selected == null ? store : selected;
+        return selected != null;
     }
 
     /** Adds the position of the failed request to the reply, starting at 1. */
@@ -282,12 +316,19 @@ public final class MultiKeyEvaluator {
         return reply.with("at", before.size() + 1L);
     }
 
+    private static void stopIfTooLarge(OperationStore store) {
+        if (isTooLarge(store)) {
+            throw new StoppedException();
+        }
+    }
+
+    /** On the event loop, the values that were overwritten again count too, because they have taken time. */
     static boolean isTooLarge(OperationStore store) {
         WriteSize size = store.size();
-        long bytesMax = store.limits().protocol().operationBytesMax();
-        return size.keys() > Limits.OPERATION_KEYS_MAX
-                || size.garbageLists() > GARBAGE_LISTS_MAX
-                || size.bytes() > bytesMax
-                || size.bytesProduced() > REWRITE_FACTOR_MAX * bytesMax;
+        OperationLimits limits = store.limits();
+        boolean fits = size.fitsIntoEntry(limits.protocol());
+        return limits.inBackground()
+                ? !fits && size.memoryBytes() > limits.bounds().rowBytes(true)
+                : !fits || size.bytesProduced() > size.bytes() + Limits.OPERATION_BYTES_MAX;
     }
 }

@@ -7,7 +7,6 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.multikey.Audience;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
-import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.multikey.SlotLogPosition;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
@@ -27,7 +26,6 @@ import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
@@ -86,8 +84,7 @@ public final class MultiKeyWrites {
                         now,
                         operation,
                         role,
-                        new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()),
-                        List.of());
+                        new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()));
             }
             if (admission != WaiterGate.Admission.RUN) {
                 return;
@@ -97,7 +94,7 @@ public final class MultiKeyWrites {
         MultiKeyEvaluator.Decision decision =
                 evaluateNow(operation, SlotLogPosition.of(role), nowMs);
         if (decision != null) {
-            finish(now, operation, role, decision, List.of());
+            finish(now, operation, role, decision);
         } else if (!longOperations.tryLock(now, operation, role, nowMs)) {
             replies.overloaded(
                     operation,
@@ -176,11 +173,7 @@ public final class MultiKeyWrites {
     }
 
     private void finish(
-            long now,
-            Operation operation,
-            PrimaryRole role,
-            MultiKeyEvaluator.Decision decision,
-            List<PageWrite> alsoWritten) {
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
         if (decision.hasLeftSlot()) {
             onLeftSlot.accept(operation, role);
             return;
@@ -195,7 +188,7 @@ public final class MultiKeyWrites {
         }
         decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
         if (operation.isWrite()) {
-            committer.commitDecision(operation, role, decision, alsoWritten);
+            committer.commitDecision(operation, role, decision);
         } else {
             Reply reply = decision.chunks().isEmpty()
                     ? decision.reply()
@@ -209,13 +202,9 @@ public final class MultiKeyWrites {
      * write.
      */
     public void writeIfPossible(
-            long now,
-            Operation operation,
-            PrimaryRole role,
-            MultiKeyEvaluator.Decision decision,
-            List<PageWrite> alsoWritten) {
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
         if (!operation.isWrite() || committer.admit(now, operation, role)) {
-            finish(now, operation, role, decision, alsoWritten);
+            finish(now, operation, role, decision);
         }
     }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
 public final class SlotLog {
@@ -54,6 +55,7 @@ public final class SlotLog {
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
+    private Consumer<PrimaryRole> onDeferredRows = role -> {};
     private AppendListener onKeyChanged = (role, key, row) -> {};
     private long pagesWritten;
 
@@ -139,6 +141,11 @@ public final class SlotLog {
         onNewGarbageList = action;
     }
 
+    /** Sets the action for each entry after which its slot has deferred rows. */
+    void onDeferredRows(Consumer<PrimaryRole> action) {
+        onDeferredRows = action;
+    }
+
     /** Sets the action for each key that is written or deleted. It must not write. */
     public void onKeyChanged(AppendListener action) {
         onKeyChanged = action;
@@ -160,6 +167,8 @@ public final class SlotLog {
             pagesWritten += record.row().isPage() ? 1 : 0;
             if (record.previous().isNone() && PageKeys.isGarbageList(key.bytes())) {
                 onNewGarbageList.accept(role, key.bytes());
+            } else if (record.row().isPage() && PageKeys.isDeferredRows(key.bytes())) {
+                onDeferredRows.accept(role);
             }
             return;
         }

@@ -23,6 +23,7 @@ public final class WritePath {
     public final UncommittedMessages messages;
     public final SlotLog log;
     public final InternalWrites internal;
+    public final DeferredWrites deferred;
     public final Committer committer;
     public final Scripts scripts;
     public final LargeReplies largeReplies;
@@ -49,6 +50,7 @@ public final class WritePath {
         messages = new UncommittedMessages(broker, replies, ports.memory());
         log = new SlotLog(rows, views, requestIds);
         internal = new InternalWrites(rows, log, messages, clock);
+        deferred = new DeferredWrites(rows, log, internal, bounds);
         committer = new Committer(
                 log, admission, requestIds, replyCache, messages, internal, reads, replies);
         scripts = new Scripts(bounds, ports.memory());
@@ -83,7 +85,12 @@ public final class WritePath {
      * meanwhile, because the operation would have to restart.
      */
     public boolean isLocked(PrimaryRole role) {
-        return role.isInTransaction() || longOperations.isLocked(role.slotNumber());
+        return role.isInTransaction() || isBusy(role.slotNumber());
+    }
+
+    /** Whether a long operation is evaluated or written in the slot. */
+    public boolean isBusy(int slot) {
+        return longOperations.isLocked(slot) || deferred.isPending(slot);
     }
 
     public void tick(long now) {

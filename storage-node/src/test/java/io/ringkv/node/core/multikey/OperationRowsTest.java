@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
@@ -45,8 +46,7 @@ class OperationRowsTest {
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
                 new OperationLimits(
-                        Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES),
-                        1_024,
+                        NodeBounds.of(Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 256 << 20),
                         VALUE_BYTES,
                         WorkingMemory.onEventLoop(Long.MAX_VALUE, null),
                         false),

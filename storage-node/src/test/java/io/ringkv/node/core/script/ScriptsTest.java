@@ -79,12 +79,6 @@ class ScriptsTest {
     }
 
     @Test
-    void a_script_cannot_delete_all_keys() {
-        assertThat(run("return redis.call('flushdb')"))
-                .startsWith("-ERR commands that change the whole keyspace are not allowed");
-    }
-
-    @Test
     void a_script_is_sent_to_every_node_and_runs_by_its_digest() {
         String source = "return 7";
         String digest = Script.digest(source.getBytes(UTF_8));

@@ -27,9 +27,10 @@ public final class HeapLimits {
         NodeBounds bounds = (NodeBounds) Internals.call(settings, "bounds");
         MemoryBudget budget = settings.newMemoryBudget();
         print("A string, a bitmap, or an element of a collection", limits.valueBytesMax());
-        print("Writes of one operation; reply of `MGET`", limits.operationBytesMax());
-        print("Queued commands of a transaction; reply of `EXEC`", limits.transactionBytesMax());
-        print("Reads of a cross-slot transaction; its writes", bounds.crossSlotBytes());
+        print("Arguments of one command; reply of `MGET`", limits.operationBytesMax());
+        print("Queued commands of a transaction", limits.transactionBytesMax());
+        print("Reply of `EXEC`", limits.transactionReplyBytesMax());
+        print("Writes of one operation; reads of a cross-slot transaction", bounds.rowBytes(true));
         print("Working memory of one command", bounds.commandBytes());
         print("Memory of one script", bounds.scriptBytes());
         print("Script cache", bounds.scriptSourceBytes());

@@ -88,16 +88,11 @@ final class LimitTables {
 
     static String requests() {
         Table table = new Table("Limit", "Value");
-        table.row("Keys of one command", count(constant("redis.session.Session", "KEYS_MAX")));
         table.row(
-                "Keys of one slot that a command names; keys that an operation writes",
-                count(Limits.OPERATION_KEYS_MAX));
-        table.row("Commands of one transaction", count(Limits.OPERATION_KEYS_MAX));
+                "Arguments of one command",
+                count(constant("redis.wire.CommandReader", "ARGUMENTS_MAX")));
         table.row(
-                "Keys that a cross-slot transaction reads",
-                count(constant("node.core.transaction.LockedSlots", "KEYS_MAX")));
-        table.row(
-                "Run time of a script, or of a command on a large collection",
+                "Run time of a script",
                 seconds(constant("node.server.BackgroundThreads", "TIMEOUT_NANOS")));
         table.row(
                 "Time of a cross-slot transaction, with the waits for its turn and for the keys of other nodes",

@@ -100,7 +100,15 @@ public final class SimCollectionClient implements RequestSender.Outcome {
                     .mapToObj(i -> " " + i + " " + random.nextInt(2_000))
                     .collect(Collectors.joining());
             adding = -1;
-            send(Request.builder(Verb.CALL).value(RespArray.encode(words("ZADD copy0" + members))));
+            String pairs = IntStream.range(0, 100)
+                    .mapToObj(i -> " text" + i + " " + i)
+                    .collect(Collectors.joining());
+            send(Request.builder(Verb.BATCH)
+                    .parts(Stream.of("ZADD copy0" + members, "MSET" + pairs)
+                            .map(command -> Request.builder(Verb.CALL)
+                                    .value(RespArray.encode(words(command)))
+                                    .build())
+                            .toList()));
         } else if (!inFlight && random.nextBoolean()) {
             move(random.nextInt(8) == 0 ? 80 : random.nextInt(6));
         } else if (!inFlight) {

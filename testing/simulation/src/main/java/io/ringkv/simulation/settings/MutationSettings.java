@@ -45,7 +45,7 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
                     X7,
                     X10 -> overlapping(drawn);
             // The primary must die while only the first pages of a command have reached a replica.
-            case C2 -> onThreeNodes(Fault.CRASH, Fault.CUT);
+            case C2, C3 -> onThreeNodes(Fault.CRASH, Fault.CUT);
             // Partitions close no client's connection, so every lost job or message counts.
             case K2, K3, K5, P1, P3, P4, X6 -> onThreeNodes(Fault.CUT, Fault.APART);
             // These are races between messages. Faults of nodes would leave fewer of them.

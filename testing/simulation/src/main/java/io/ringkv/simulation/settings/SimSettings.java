@@ -173,7 +173,9 @@ public record SimSettings(
 
     /** Whether a client uses collections: in one run of three, because their pages cost simulation time. */
     public boolean usesCollections() {
-        return hunted == null ? seed % 3 == 1 : hunted == Rule.C1 || hunted == Rule.C2;
+        return hunted == null
+                ? seed % 3 == 1
+                : hunted == Rule.C1 || hunted == Rule.C2 || hunted == Rule.C3;
     }
 
     /** Whether clients wait, subscribe and cache: in another run of three. */

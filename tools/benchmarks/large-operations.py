@@ -1,0 +1,98 @@
+#!/usr/bin/python3
+"""Times large operations, and the latency of reads in another database meanwhile. It deletes all keys of the server.
+
+Usage: large-operations.py PORT DATABASE KEYS [PATTERN]
+
+Collections have ten times KEYS elements. PATTERN selects rows. Needs redis-py.
+"""
+import multiprocessing
+import re
+import socket
+import sys
+import time
+
+import redis
+
+PROBE_DATABASE = 9
+PROBE_INTERVAL = 0.005
+
+
+def probe(port, pipe):
+    """Reads at a fixed rate, and counts from the time at which each read was due, so that a stall delays all of them."""
+    client = redis.Redis("127.0.0.1", port, PROBE_DATABASE)
+    while pipe.recv():
+        due, latencies = time.monotonic(), []
+        while not latencies or not pipe.poll(max(0, due - time.monotonic())) or due < time.monotonic():
+            client.get("probe")
+            latencies.append(time.monotonic() - due)
+            due += PROBE_INTERVAL
+        pipe.recv()
+        pipe.send(sorted(latencies))
+
+
+def encode(commands):
+    return "".join(f"*{len(words)}\r\n" + "".join(f"${len(str(word))}\r\n{word}\r\n" for word in words) for words in commands).encode()
+
+
+def send(connection, encoded):
+    """Returns the first error, if any. The replies are not parsed, which would take longer than the server does."""
+    connection.sendall(encoded + encode([("ECHO", "the end")]))
+    replies = bytearray()
+    while not replies.endswith(b"the end\r\n"):
+        more = connection.recv(1 << 20)
+        if not more:
+            sys.exit(f"the server has closed the connection: {bytes(replies[-200:])}")
+        replies += more
+    error = re.search(rb"(?m)^-(.*)\r", replies)
+    return error and error[1].decode()
+
+
+def workloads(count):
+    """Yields the name of each row, the commands that prepare it, and those that are timed."""
+    keys = [f"key:{i}" for i in range(1, count + 1)]
+    yield "`MULTI` of `INCR`s", [], [("MULTI",), *(("INCR", key) for key in keys), ("EXEC",)]
+    yield "script of `INCR`s", [], [("EVAL", "for i = 1, ARGV[1] do redis.call('INCR', 'key:' .. i) end", 0, count)]
+    yield "`MSET`", [], [("MSET", *(word for key in keys for word in (key, 1)))]
+    yield "`MGET`", [], [("MGET", *keys)]
+    yield "`SORT BY`", [("SADD", "names", *keys)], [("SORT", "names", "BY", "*")]
+    yield "`DEL`", [], [("DEL", *keys)]
+    yield "`SUNION` of sets", [("SADD", key, key) for key in keys], [("SUNION", *keys)]
+    members = [("SADD", "set", *(f"{i:036}" for i in range(start, start + count))) for start in range(0, 10 * count, count)]
+    yield "`COPY` of a large set", members, [("COPY", "set", "copy")]
+    yield "`RENAME` of a large set", [], [("RENAME", "copy", "renamed")]
+    yield "`MOVE` of a large set", [], [("MOVE", "renamed", 2)]
+    yield "`SUNIONSTORE` of a large set", [("SADD", "small", 1)], [("SUNIONSTORE", "union", "set", "small")]
+    yield "`ZUNIONSTORE` of a large set", [], [("ZUNIONSTORE", "ranks", 2, "set", "small")]
+
+
+def main(port, database, count, pattern="."):
+    pipe, other_end = multiprocessing.Pipe()
+    multiprocessing.Process(target=probe, args=(int(port), other_end), daemon=True).start()
+    connection = socket.create_connection(("127.0.0.1", int(port)))
+
+    def prepare(commands):
+        depth = 1 + len(commands) // 100
+        for start in range(0, len(commands), depth):
+            error = send(connection, encode(commands[start : start + depth]))
+            if error:
+                sys.exit(error)
+
+    prepare([("SELECT", database), ("FLUSHALL",)])
+    print("| operation | time | other reads: p99 | slowest |\n|---|---|---|---|")
+    for name, preparation, commands in workloads(int(count)):
+        if re.search(pattern, name):
+            prepare(preparation)
+            # A large operation replies before its slots serve again. A count waits for that.
+            encoded = encode([*commands, ("DBSIZE",)])
+            pipe.send(True)
+            start = time.monotonic()
+            error = send(connection, encoded)
+            seconds = time.monotonic() - start
+            pipe.send(False)
+            latencies = pipe.recv()
+            p99 = latencies[len(latencies) * 99 // 100]
+            print(f"| {name} | {seconds:.1f} s | {p99 * 1000:.0f} ms | {latencies[-1] * 1000:.0f} ms |", error or "", flush=True)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:]) if len(sys.argv) in (4, 5) else sys.exit(__doc__)
