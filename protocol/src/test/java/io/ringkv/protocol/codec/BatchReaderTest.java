@@ -51,7 +51,7 @@ class BatchReaderTest {
                 "BATCH",
                 "BATCH --count=0",
                 "BATCH --count=x",
-                "BATCH --count=5000",
+                "BATCH --count=5000000",
                 "BATCH --count=2 --foo=1",
                 "BATCH --count=2 --level=two",
                 "BATCH --count=2 --if=absent",

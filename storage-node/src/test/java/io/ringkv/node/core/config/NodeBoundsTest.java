@@ -34,11 +34,10 @@ class NodeBoundsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4000, 1, 16", "800, 16, 32", "160, 16, 16", "448, 64, 28", "4000, 64, 64"})
-    void a_transaction_holds_two_values_if_the_heap_allows(
-            long heapMib, int valueMib, int transactionMib) {
-        Limits limits =
-                Limits.DEFAULT.withValueBytesMax(valueMib << 20).withTransactionsFor(heapMib << 20);
-        assertThat(limits.transactionBytesMax()).isEqualTo(transactionMib << 20);
+    @CsvSource({"160, 16, 16", "448, 40, 40", "2048, 240, 64", "32000, 1024, 64"})
+    void transactions_grow_with_the_heap_but_replies_only_as_far_as_clients_accept(long heapMib, int commandsMib, int replyMib) {
+        Limits limits = Limits.DEFAULT.withTransactionsFor(heapMib << 20);
+        assertThat(limits.transactionBytesMax()).isEqualTo(commandsMib << 20);
+        assertThat(limits.transactionReplyBytesMax()).isEqualTo(replyMib << 20);
     }
 }

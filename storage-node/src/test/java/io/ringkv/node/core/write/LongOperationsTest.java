@@ -96,17 +96,25 @@ class LongOperationsTest {
 
     /** Each read that is delegated to the event loop costs two thread switches. */
     @Test
-    void rows_that_a_script_only_replaces_are_read_in_batches() {
+    void rows_that_a_script_only_replaces_are_read_in_batches_and_written_over_several_turns() {
         String sets = "for i=1,4000 do redis.call('set','{user:alice}'..i,'x') end return 1";
         for (int round = 1; round <= 2; round++) {
             node.client(eval(sets));
             node.runScript();
+            for (int turn = 0; turn < 5; turn++) {
+                int before = recordsOfKeys().size();
+                node.turn(() -> {});
+                assertThat(recordsOfKeys()).hasSizeLessThanOrEqualTo(before + 1_024);
+            }
             primary.acknowledgeAndConfirm();
             assertThat(node.lastClientReply().block()).asString().isEqualTo(":1\r\n");
-            assertThat(primary.records()).hasSize(round * 4_000);
+            assertThat(recordsOfKeys()).hasSize(round * 4_000);
         }
-        assertThat(primary.records().subList(4_000, 8_000))
-                .allMatch(record -> !record.previous().isNone());
+        assertThat(recordsOfKeys().subList(4_000, 8_000)).allMatch(record -> !record.previous().isNone());
+    }
+
+    private List<ReplicatedRecord> recordsOfKeys() {
+        return primary.records().stream().filter(record -> record.row().holdsKey()).toList();
     }
 
     @Test
@@ -227,5 +235,15 @@ class LongOperationsTest {
                 node.toCoordinator(Verb.HEARTBEAT), Reply.error(ErrorCode.UNAVAILABLE, "no"));
         node.seconds(4.5);
         assertThat(node.lastClientReply().text()).contains("stopping; nothing was applied");
+    }
+
+    @Test
+    void a_batch_that_rewrites_a_value_many_times_runs_in_the_background() {
+        primary.send("BATCH --count=149" + ("\nAPPEND {user:alice}a " + "x".repeat(7_000)).repeat(149));
+        assertThat(primary.records()).isEmpty();
+
+        node.runScript();
+
+        assertThat(primary.records()).singleElement().extracting(record -> record.row().valueBytes()).isEqualTo(149 * 7_000);
     }
 }

@@ -178,14 +178,6 @@ class MultiKeyEvaluatorTest {
                 .isEqualTo(Status.CONFLICT);
     }
 
-    @Test
-    void a_batch_that_rewrites_a_value_too_often_is_refused() {
-        String largeAppend = "APPEND a " + "x".repeat(7_000);
-        String[] many = new String[149];
-        Arrays.fill(many, largeAppend);
-        assertThat(batch("", many).isError(ErrorCode.TOO_LARGE)).isTrue();
-        assertThat(primary.records()).isEmpty();
-    }
 
     @Test
     void items_match_the_replies_to_single_requests() {
