@@ -1,31 +1,37 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Times large operations, and the latency of reads in another database meanwhile. It deletes all keys of the server.
 
 Usage: large-operations.py PORT DATABASE KEYS [PATTERN]
 
-Collections have ten times KEYS elements. PATTERN selects rows. Needs redis-py.
+Collections have ten times KEYS elements. PATTERN selects rows.
 """
+import collections
 import multiprocessing
 import re
+import select
 import socket
 import sys
 import time
-
-import redis
 
 PROBE_DATABASE = 9
 PROBE_INTERVAL = 0.005
 
 
 def probe(port, pipe):
-    """Reads at a fixed rate, and counts from the time at which each read was due, so that a stall delays all of them."""
-    client = redis.Redis("127.0.0.1", port, PROBE_DATABASE)
+    """Sends reads at a fixed rate without waiting for their replies, so that a stall counts for all that it delays."""
+    connection = socket.create_connection(("127.0.0.1", port))
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    send(connection, encode([("SELECT", PROBE_DATABASE)]))
     while pipe.recv():
-        due, latencies = time.monotonic(), []
-        while not latencies or not pipe.poll(max(0, due - time.monotonic())) or due < time.monotonic():
-            client.get("probe")
-            latencies.append(time.monotonic() - due)
-            due += PROBE_INTERVAL
+        due, sent, latencies = time.monotonic(), collections.deque(), []
+        while sent or not latencies or not pipe.poll():
+            if due <= time.monotonic():
+                if not latencies or not pipe.poll():
+                    sent.append(time.monotonic())
+                    connection.sendall(encode([("EXISTS", "probe")]))
+                due += PROBE_INTERVAL
+            elif select.select([connection], [], [], max(0, due - time.monotonic()))[0]:
+                latencies += [time.monotonic() - sent.popleft() for _ in range(connection.recv(1 << 16).count(b"\n"))]
         pipe.recv()
         pipe.send(sorted(latencies))
 

@@ -175,6 +175,9 @@ public final class Request implements Inbound {
 
     /** Whether all {@link #keys} are in this slot. */
     public boolean isIn(int slot) {
+        if (!parts.isEmpty()) {
+            return parts.stream().allMatch(part -> part.isIn(slot));
+        }
         for (byte[] key : keys()) {
             if (!Slots.has(slot, key)) {
                 return false;

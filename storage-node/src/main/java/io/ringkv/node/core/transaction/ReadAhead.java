@@ -19,7 +19,7 @@ import java.util.Objects;
  */
 final class ReadAhead {
     private static final int USED_PAGES_MIN = 256;
-    private static final int PAGES_PER_FETCH = 1_024;
+    private static final int PAGES_PER_FETCH = 256;
 
     private static final class Children {
         final List<Key> keys = new ArrayList<>();

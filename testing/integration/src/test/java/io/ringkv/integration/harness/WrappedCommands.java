@@ -111,8 +111,7 @@ final class WrappedCommands {
         if (command == null
                 || !command.accepts(words.size())
                 || command.handler() instanceof SessionHandler
-                        && !List.of("keys", "scan", "dbsize", "randomkey")
-                                .contains(command.name())) {
+                        && !command.name().matches("keys|scan|dbsize|randomkey|flush(db|all)|info|pubsub.*")) {
             assertThat(reply).as("%s", words).matches("-ERR .*script.*\r\n");
             return wire.call(words);
         }
