@@ -13,7 +13,8 @@ public interface ChangeListener {
 
     /**
      * Called when a collection, such as a hash, was written. {@link RingKvClient#call} reads its elements. By default
-     * this calls {@link #deleted}, because the key has no string value.
+     * this calls {@link #deleted}, because the key has no string value. It is also called for a string that is
+     * longer than the nodes' {@code --max-value-bytes}.
      */
     default void collectionChanged(byte[] key, ValueType type, Version version) {
         deleted(key, version);

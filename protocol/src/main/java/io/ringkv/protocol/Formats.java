@@ -13,7 +13,7 @@ public final class Formats {
      * The newest format that this build supports. Format 2 adds key expiry, counters, APPEND, key scans, multi-key
      * operations, databases and users. Format 3 adds collections, shards, cross-slot transactions and ACL rules that name
      * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases,
-     * the reply cache, log tails, Sentinels and colocation.
+     * the reply cache, log tails, Sentinels, colocation and paged strings.
      */
     public static final int NEWEST = 4;
 
@@ -55,6 +55,9 @@ public final class Formats {
 
     /** The first format whose coordinators can colocate database 0, and whose heartbeats report the load. */
     public static final int COLOCATION = 4;
+
+    /** The first format whose members can store a string in pages. */
+    public static final int PAGED_STRINGS = 4;
 
     private Formats() {}
 

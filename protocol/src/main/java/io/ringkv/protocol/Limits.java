@@ -11,6 +11,7 @@ package io.ringkv.protocol;
  * @param pipelineRequestsMax requests in flight on one connection
  * @param pipelineBytesMax total size of the keys and values of these requests
  * @param transactionBytesMax the commands of one transaction, its replies, and the messages of one script
+ * @param stringBytesMax the length to which partial writes, such as SETBIT, may extend a paged string
  */
 public record Limits(
         int lineBytesMax,
@@ -19,9 +20,13 @@ public record Limits(
         int argumentsMax,
         int pipelineRequestsMax,
         int pipelineBytesMax,
-        int transactionBytesMax) {
+        int transactionBytesMax,
+        int stringBytesMax) {
     /** The largest value that an operator may allow. A longer announced block closes the connection. */
     public static final int VALUE_BYTES_CEILING = 64 << 20;
+
+    /** The length of a bitmap with 2^32 bits. */
+    public static final int STRING_BYTES_CEILING = 512 << 20;
 
     /** The maximum number of keys or requests in one atomic operation. A replica applies them without yielding. */
     public static final int OPERATION_KEYS_MAX = 4096;
@@ -56,7 +61,8 @@ public record Limits(
                 argumentsMax,
                 pipelineRequestsMax,
                 pipelineBytesMax,
-                OPERATION_BYTES_MAX);
+                OPERATION_BYTES_MAX,
+                STRING_BYTES_CEILING);
     }
 
     /**
@@ -72,7 +78,8 @@ public record Limits(
                 argumentsMax,
                 pipelineRequestsMax,
                 pipelineBytesMax,
-                (int) Math.max(OPERATION_BYTES_MAX, bytes));
+                (int) Math.max(OPERATION_BYTES_MAX, bytes),
+                stringBytesMax);
     }
 
     /** Returns a copy with another value limit. Connections between nodes carry batches of records in one block. */
@@ -84,7 +91,20 @@ public record Limits(
                 argumentsMax,
                 pipelineRequestsMax,
                 pipelineBytesMax,
-                transactionBytesMax);
+                transactionBytesMax,
+                stringBytesMax);
+    }
+
+    public Limits withStringBytesMax(int bytes) {
+        return new Limits(
+                lineBytesMax,
+                keyBytesMax,
+                valueBytesMax,
+                argumentsMax,
+                pipelineRequestsMax,
+                pipelineBytesMax,
+                transactionBytesMax,
+                bytes);
     }
 
     /** Returns a copy with another line limit. Forwarding adds options to a request, which makes its line longer. */
@@ -96,7 +116,8 @@ public record Limits(
                 argumentsMax,
                 pipelineRequestsMax,
                 pipelineBytesMax,
-                transactionBytesMax);
+                transactionBytesMax,
+                stringBytesMax);
     }
 
     /** Returns the longest announced block that is still read; a longer one closes the connection. */

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * A part of a collection in a backup or an export: some of the Redis commands that rebuild it, few enough for one atomic
- * write. The first part replaces the key, and the last one sets its expiry.
+ * write. The first part replaces the key, and the last one sets its expiry. A long string has parts too: its first
+ * command writes a zero as the last byte, and the others write its extents in order.
  *
  * <pre>
  *   key length 2 | key | type 1 | expiry ms 8 | number 8 | more 1 | commands
@@ -55,7 +56,7 @@ public record CollectionPart(
             case SET -> List.of("SADD");
             case ZSET -> List.of("ZADD");
             case STREAM -> List.of("XADD", "XSETID", "XGROUP", "XCLAIM", "XDEL", "XTRIM");
-            case STRING -> throw new IllegalArgumentException("a string has a value, not commands");
+            case STRING -> List.of("SETRANGE");
         };
     }
 
@@ -81,15 +82,15 @@ public record CollectionPart(
         return words;
     }
 
+    public static List<byte[]> withKey(List<byte[]> command, byte[] key) {
+        List<byte[]> words = new ArrayList<>(command);
+        words.add(keyPosition(command), key);
+        return words;
+    }
+
     /** Returns the commands as a server takes them. */
     public List<List<byte[]>> commandsWithKey() {
-        List<List<byte[]>> complete = new ArrayList<>(commands.size());
-        for (List<byte[]> command : commands) {
-            List<byte[]> words = new ArrayList<>(command);
-            words.add(keyPosition(command), key);
-            complete.add(words);
-        }
-        return complete;
+        return commands.stream().map(command -> withKey(command, key)).toList();
     }
 
     public boolean isFirst() {

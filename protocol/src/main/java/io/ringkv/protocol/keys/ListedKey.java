@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A key that a scan found. If the scan asked for values, it has its version, expiry and type, and a string also has its
- * value.
+ * value, unless it is longer than the nodes' {@code --max-value-bytes}.
  *
  * @param version {@link Version#NONE} in a scan without values
  * @param expiryMs when the key expires, or {@link Row#NEVER}
@@ -30,14 +30,18 @@ public record ListedKey(
         return new ListedKey(key, Version.NONE, Row.NEVER, null);
     }
 
+    /** The row must not hold a paged string. */
     public static ListedKey of(byte[] key, Row row) {
-        byte[] value = row.type() == ValueType.STRING ? row.value() : null;
+        return of(key, row, row.type() == ValueType.STRING ? row.value() : null);
+    }
+
+    public static ListedKey of(byte[] key, Row row, byte @Nullable [] value) {
         return new ListedKey(key, row.version(), row.expiryMs(), value, row.type());
     }
 
-    /** Returns the type of a collection; null for a string, and in a scan without values. */
+    /** Returns the type of a key that must be read in parts; null if it has its value, and in a scan without values. */
     public @Nullable ValueType collectionType() {
-        return type == ValueType.STRING ? null : type;
+        return value == null ? type : null;
     }
 
     /** Returns the combined length of the key and its value. */

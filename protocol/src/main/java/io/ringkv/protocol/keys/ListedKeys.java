@@ -79,7 +79,7 @@ public final class ListedKeys {
     }
 
     static ValueType collectionType(int ordinal) {
-        if (ordinal < 1 || ordinal >= ValueType.values().length) {
+        if (ordinal < 0 || ordinal >= ValueType.values().length) {
             throw new IllegalArgumentException("a key has a type that this version does not know");
         }
         return ValueType.values()[ordinal];

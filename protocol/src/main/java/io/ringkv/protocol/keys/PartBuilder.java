@@ -16,6 +16,9 @@ public final class PartBuilder {
     /** The replies to all commands must fit under one request id. */
     public static final int COMMANDS_MAX = 250;
 
+    /** Fewer zeros within a string are cheaper to write than another command. */
+    public static final int HOLE_BYTES_MIN = 256;
+
     private final byte[] key;
     private final ValueType type;
     private final long expiryMs;

@@ -255,7 +255,12 @@ public final class Row {
         return bytes[16] >= HASH && !isPage();
     }
 
-    /** Whether the value is the head of a collection that refers to pages. */
+    /** Whether the value is the head of a string, and not its bytes. */
+    public boolean holdsPagedString() {
+        return bytes[16] == PUT && hasPages();
+    }
+
+    /** Whether the value is the head of a paged string, or of a collection that refers to pages. */
     public boolean hasPages() {
         return (bytes[17] & HAS_PAGES) != 0;
     }

@@ -5,7 +5,7 @@ import java.util.Objects;
 /**
  * What a row holds for a key.
  *
- * @param bytes a string, or the head of a collection
+ * @param bytes a flat string, or the head of a paged string or a collection
  * @param hasPages whether the head refers to pages, which must be freed when the value is deleted or replaced
  */
 public record StoredValue(ValueType type, byte[] bytes, boolean hasPages) {

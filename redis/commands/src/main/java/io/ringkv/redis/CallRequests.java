@@ -96,7 +96,7 @@ public final class CallRequests {
 
     public static void requireValueLengths(List<byte[]> words, Limits limits) throws RespException {
         for (int i = 0; i < words.size(); i++) {
-            if (words.get(i).length > Math.max(limits.valueBytesMax(), limits.keyBytesMax())) {
+            if (words.get(i).length > CommandReader.argumentBytesMax(words, i, limits)) {
                 throw RespException.valueTooLong();
             }
         }

@@ -136,8 +136,10 @@ class DumpTest {
         ByteBuffer file = ByteBuffer.allocate(payload.length + 11)
                 .put("REDIS0014".getBytes(StandardCharsets.US_ASCII));
         file.put(payload[0]).put(new byte[] {1, 'k'}).put(payload, 1, payload.length - 1);
-        RdbReader reader =
-                new RdbReader(new ByteArrayInputStream(file.array()), 50, new RdbReader.Handler() {
+        RdbReader reader = new RdbReader(
+                new ByteArrayInputStream(file.array()),
+                Limits.DEFAULT.withValueBytesMax(50),
+                new RdbReader.Handler() {
                     @Override
                     public ValueSink beginKey(long database, byte[] key, long expiryMs) {
                         return ValueSink.NONE;

@@ -6,6 +6,7 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.PageId;
@@ -28,6 +29,7 @@ final class MapKeyStore implements KeyStore {
     private final Map<ByteBuffer, Row> rows = new HashMap<>();
     private final Map<PageId, byte[]> pages = new HashMap<>();
     private final RandomGenerator random = new SplittableRandom(1);
+    private StringLimits limits = new StringLimits(Limits.DEFAULT, 1_024, true);
     private long allocated;
     private int changes;
     private int pagesRead;
@@ -67,6 +69,10 @@ final class MapKeyStore implements KeyStore {
         return pages.size();
     }
 
+    void setLimits(StringLimits newLimits) {
+        limits = newLimits;
+    }
+
     void loseAllPages() {
         pages.clear();
     }
@@ -98,7 +104,12 @@ final class MapKeyStore implements KeyStore {
 
     @Override
     public int valueBytesMax() {
-        return Limits.DEFAULT.valueBytesMax();
+        return limits.protocol().valueBytesMax();
+    }
+
+    @Override
+    public StringLimits stringLimits() {
+        return limits;
     }
 
     @Override
@@ -154,7 +165,7 @@ final class MapKeyStore implements KeyStore {
 
     @Override
     public int pageBytes() {
-        return 1_024;
+        return limits.pageBytes();
     }
 
     @Override

@@ -183,7 +183,7 @@ class RespCodecTest {
                 .containsExactly("GET a");
         assertThat(replies(RespCodecTest::echoKey))
                 .isEqualTo(
-                        "-ERR string exceeds maximum allowed size (proto-max-bulk-len)\r\n$1\r\na\r\n");
+                        "-ERR string exceeds maximum allowed size (--max-value-bytes)\r\n$1\r\na\r\n");
     }
 
     @Test

@@ -157,8 +157,8 @@ public final class NodeOptions {
             names = "--max-value-bytes",
             paramLabel = "N",
             description =
-                    "Largest value (default: from 1 MiB with a heap of 256 MB to 16 MiB with 800 MB; 1 MiB for"
-                            + " a store in memory or with a size limit).")
+                    "Largest value (default: from 1 MiB with a heap of 256 MB to 64 MiB with 1,600 MB; 1 MiB for"
+                            + " a store in memory or with a size limit). If given, it also limits bitmaps.")
     private @Nullable String maxValueBytes;
 
     @Option(
@@ -227,6 +227,8 @@ public final class NodeOptions {
                 problems.enumValue("--reads", reads, Reads.class) == Reads.LEASE,
                 Limits.DEFAULT
                         .withValueBytesMax(valueBytesMax)
+                        .withStringBytesMax(
+                                maxValueBytes == null ? Limits.STRING_BYTES_CEILING : valueBytesMax)
                         .withTransactionsFor(heap.bytes() / (kind == StoreKind.MEMORY ? 2 : 1)),
                 problems.number("--page-bytes", pageBytes, 64, 4_096),
                 atLeast(

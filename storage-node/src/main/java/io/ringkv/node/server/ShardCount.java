@@ -34,7 +34,7 @@ record ShardCount(int configured, int running) {
                         ? suitedTo(
                                 Runtime.getRuntime().availableProcessors(),
                                 heapBytes,
-                                settings.limits().valueBytesMax())
+                                settings.bounds().eventLoopValueBytes())
                         : 1;
         Integer given = settings.shards();
         int configured = given == null ? directories.count().orElse(fallback) : given;
@@ -63,7 +63,7 @@ record ShardCount(int configured, int running) {
                     "the data directory has " + configured + " shards, which " + ONLY_WITHOUT_LIMIT,
                     null);
         }
-        long needed = running * HeapCheck.heapWithoutStore(settings.limits().valueBytesMax());
+        long needed = running * HeapCheck.heapWithoutStore(settings.bounds().eventLoopValueBytes());
         if (running > 1 && !HeapCheck.isEnough(heapBytes, needed)) {
             throw new ServerMain.OperatorError(
                     running + " shards need a heap of " + HeapCheck.mib(needed)

@@ -8,21 +8,21 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Keyspace;
-import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.types.IndexRange;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.IntBinaryOperator;
+import java.util.function.BiConsumer;
 
-/** The commands on single bits and whole bitmaps. Bit 0 is the most significant bit of the first byte. */
+/** The commands on single bits and whole bitmaps. */
 public final class BitCommands {
     public static final List<Command> ALL = CommandGroup.BITMAP.of(
             write("SETBIT key offset value", 4, BitCommands::setbit)
@@ -49,54 +49,25 @@ public final class BitCommands {
     static final long OFFSET_MAX = (1L << 32) - 1;
     static final String BAD_OFFSET = "bit offset is not an integer or out of range";
 
-    private static final int BYTES_PER_STEP = 256;
+    /** BITOP combines this much of its sources at a time. */
+    private static final int WINDOW_BYTES = 32 << 10;
 
     private BitCommands() {}
-
-    /** Returns the string, or an empty one. */
-    static byte[] load(Keyspace keys, byte[] key) throws RespException {
-        byte[] value = Objects.requireNonNullElse(keys.get(key), Entry.empty());
-        keys.spend(value.length / BYTES_PER_STEP);
-        return value;
-    }
-
-    /** Returns the string, padded with zeros so that it has this bit. */
-    static byte[] grown(byte[] value, long offset, Keyspace keys) throws RespException {
-        long length = offset / Byte.SIZE + 1;
-        if (length > keys.valueBytesMax()) {
-            throw RespException.valueTooLong();
-        }
-        return length > value.length ? Arrays.copyOf(value, (int) length) : value;
-    }
-
-    static int bit(byte[] value, long offset) {
-        return offset / Byte.SIZE >= value.length
-                ? 0
-                : value[(int) (offset / Byte.SIZE)] >> (7 - offset % Byte.SIZE) & 1;
-    }
-
-    static void setBit(byte[] value, long offset, long bit) {
-        int index = (int) (offset / Byte.SIZE);
-        int mask = 0x80 >> offset % Byte.SIZE;
-        value[index] = (byte) (bit == 0 ? value[index] & ~mask : value[index] | mask);
-    }
 
     private static void setbit(Args args, Keyspace keys, RespWriter out) throws RespException {
         long offset = args.integer(2, 0, OFFSET_MAX, BAD_OFFSET);
         long bit = args.integer(3, 0, 1, "bit is not an integer or out of range");
-        byte[] key = args.bytes(1);
-        byte[] old = load(keys, key);
-        byte[] value = grown(old, offset, keys);
-        out.integer(bit(value, offset));
-        if (value.length > old.length || bit(value, offset) != bit) {
-            setBit(value, offset, bit);
-            keys.set(key, value, keys.expiryMs(key));
-        }
+        Bitmap bitmap = new Bitmap(keys, args.bytes(1));
+        bitmap.extendTo(offset);
+        long old = bitmap.get(offset, 1);
+        bitmap.flip(offset, 1, old ^ bit);
+        bitmap.storeIfChanged();
+        out.integer(old);
     }
 
     private static void getbit(Args args, Keyspace keys, RespWriter out) throws RespException {
         long offset = args.integer(2, 0, OFFSET_MAX, BAD_OFFSET);
-        out.integer(bit(load(keys, args.bytes(1)), offset));
+        out.integer(new Bitmap(keys, args.bytes(1)).get(offset, 1));
     }
 
     /** Parses {@code [start [end [BYTE|BIT]]]} into a range of bits. */
@@ -118,7 +89,7 @@ public final class BitCommands {
     }
 
     private static void bitcount(Args args, Keyspace keys, RespWriter out) throws RespException {
-        byte[] value = load(keys, args.bytes(1));
+        Bitmap bitmap = new Bitmap(keys, args.bytes(1));
         if (!keys.exists(args.bytes(1))) {
             out.integer(0);
             return;
@@ -128,68 +99,68 @@ public final class BitCommands {
         }
         boolean isReversed =
                 args.count() > 3 && args.integer(2) < 0 && args.integer(3) < args.integer(2);
-        IndexRange range = isReversed ? IndexRange.EMPTY : range(args, 2, value.length);
-        long count = 0;
-        long at = range.from();
-        while (at < range.to()) {
-            boolean isWholeByte = at % Byte.SIZE == 0 && at + Byte.SIZE <= range.to();
-            count += isWholeByte
-                    ? Integer.bitCount(value[(int) (at / Byte.SIZE)] & 0xff)
-                    : bit(value, at);
-            at += isWholeByte ? Byte.SIZE : 1;
-        }
-        out.integer(count);
+        out.integer(isReversed ? 0 : bitmap.count(range(args, 2, bitmap.length())));
     }
 
     private static void bitpos(Args args, Keyspace keys, RespWriter out) throws RespException {
         args.integer(2);
         long wanted = args.integer(2, 0, 1, "The bit argument must be 1 or 0.");
-        byte[] value = load(keys, args.bytes(1));
+        Bitmap bitmap = new Bitmap(keys, args.bytes(1));
         if (!keys.exists(args.bytes(1))) {
             out.integer(-wanted);
             return;
         }
-        IndexRange range = range(args, 3, value.length);
-        byte withoutWanted = (byte) (wanted - 1);
-        long at = range.from();
-        while (at < range.to() && bit(value, at) != wanted) {
-            at += at % Byte.SIZE == 0 && value[(int) (at / Byte.SIZE)] == withoutWanted
-                    ? Byte.SIZE
-                    : 1;
-        }
+        IndexRange range = range(args, 3, bitmap.length());
+        long at = bitmap.find(wanted, range);
         // Without an explicit end, the string counts as followed by zeros.
         boolean isPadding = wanted == 0 && args.count() < 5 && range.size() > 0;
         out.integer(at < range.to() || isPadding ? at : -1);
     }
 
     private static void bitop(Args args, Keyspace keys, RespWriter out) throws RespException {
-        IntBinaryOperator operator = switch (args.option(1)) {
-            case "and" -> (left, right) -> left & right;
-            case "or" -> (left, right) -> left | right;
-            case "xor", "not" -> (left, right) -> left ^ right;
+        BiConsumer<BitSet, BitSet> operator = switch (args.option(1)) {
+            case "and" -> BitSet::and;
+            case "or" -> BitSet::or;
+            case "xor", "not" -> BitSet::xor;
             default -> throw RespException.syntax();
         };
         boolean negates = args.is(1, "not", 0);
         if (negates && args.count() != 4) {
             throw new RespException("ERR BITOP NOT must be called with a single source key.");
         }
-        byte[] result = load(keys, args.bytes(3));
-        for (int i = 0; negates && i < result.length; i++) {
-            result[i] = (byte) ~result[i];
+        List<StringValue> sources = new ArrayList<>();
+        int length = 0;
+        for (byte[] key : args.from(3)) {
+            StringValue source = keys.openString(key);
+            keys.reserve(source.isPaged() ? keys.stringLimits().pageBytes() : source.length());
+            sources.add(source);
+            length = Math.max(length, source.length());
         }
-        for (byte[] key : args.from(4)) {
-            byte[] other = load(keys, key);
-            keys.spend(result.length / BYTES_PER_STEP);
-            result = Arrays.copyOf(result, Math.max(result.length, other.length));
-            for (int i = 0; i < result.length; i++) {
-                result[i] = (byte) operator.applyAsInt(result[i], i < other.length ? other[i] : 0);
+        StringValue result = keys.newString(args.bytes(2), length);
+        int from = 0;
+        while (from < length) {
+            int to = Math.min(length, from + WINDOW_BYTES);
+            BitSet window = new BitSet();
+            window.set(0, (to - from) * Byte.SIZE, negates || args.is(1, "and", 0));
+            for (StringValue source : sources) {
+                keys.spend(1 + (to - from) / Bitmap.BYTES_PER_STEP);
+                operator.accept(window, BitSet.valueOf(source.read(from, to)));
             }
+            result.write(from, window.toByteArray());
+            from = negates ? to : nextWindow(sources, to);
         }
-        if (result.length == 0) {
+        if (length == 0) {
             keys.delete(args.bytes(2));
         } else {
-            keys.set(args.bytes(2), result, Keyspace.NO_EXPIRY);
+            keys.set(args.bytes(2), result.encode(), Keyspace.NO_EXPIRY);
         }
-        out.integer(result.length);
+        out.integer(length);
+    }
+
+    /** Skips the windows in which all sources have a hole. */
+    private static int nextWindow(List<StringValue> sources, int from) {
+        int next =
+                sources.stream().mapToInt(source -> source.skipHole(from)).min().orElseThrow();
+        return next - next % WINDOW_BYTES;
     }
 }

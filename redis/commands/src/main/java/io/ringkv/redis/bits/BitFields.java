@@ -18,7 +18,6 @@ import io.ringkv.redis.wire.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -47,13 +46,6 @@ public final class BitFields {
      */
     private record Field(
             String action, boolean isSigned, int bits, long offset, long operand, String overflow) {
-        long read(byte[] value) {
-            long number = 0;
-            for (int i = 0; i < bits; i++) {
-                number = number << 1 | BitCommands.bit(value, offset + i);
-            }
-            return wrapped(number);
-        }
 
         private long wrapped(long number) {
             int unused = Long.SIZE - bits;
@@ -62,8 +54,8 @@ public final class BitFields {
 
         /** Returns the reply; null if the number overflows and that is to fail. */
         @Nullable
-        Long apply(byte[] value) {
-            long old = read(value);
+        Long apply(Bitmap bitmap) {
+            long old = wrapped(bitmap.get(offset, bits));
             if (action.equals("get")) {
                 return old;
             }
@@ -82,9 +74,7 @@ public final class BitFields {
                         ? wrapped(number)
                         : isTooLarge ? max : isSigned ? ~max : 0;
             }
-            for (int i = 0; i < bits; i++) {
-                BitCommands.setBit(value, offset + i, number >> bits - 1 - i & 1);
-            }
+            bitmap.flip(offset, bits, old ^ number);
             return sets ? old : number;
         }
     }
@@ -102,14 +92,13 @@ public final class BitFields {
         if (lastWritten >= 0 && !args.writes()) {
             throw new RespException("ERR BITFIELD_RO only supports the GET subcommand");
         }
-        byte[] key = args.bytes(1);
-        byte[] old = BitCommands.load(keys, key);
-        byte[] value = lastWritten < 0 ? old : BitCommands.grown(old.clone(), lastWritten, keys);
-        out.array(fields.size());
-        fields.forEach(field -> out.integerOrNil(field.apply(value)));
-        if (!Arrays.equals(old, value)) {
-            keys.set(key, value, keys.expiryMs(key));
+        Bitmap bitmap = new Bitmap(keys, args.bytes(1));
+        if (lastWritten >= 0) {
+            bitmap.extendTo(lastWritten);
         }
+        out.array(fields.size());
+        fields.forEach(field -> out.integerOrNil(field.apply(bitmap)));
+        bitmap.storeIfChanged();
     }
 
     private static List<Field> parse(Args args) throws RespException {

@@ -1,6 +1,9 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageReader;
@@ -10,9 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
- * Turns a stored collection into the Redis commands that rebuild it from nothing, one command at a time. A missing page
+ * Turns a stored collection or paged string into the Redis commands that rebuild it from nothing, one command at a time. A missing page
  * causes a {@code DamagedCollectionException}.
  */
 public final class CollectionDump {
@@ -21,23 +27,34 @@ public final class CollectionDump {
     private final byte[] key;
     private final String command;
 
-    /** The arguments of each element. Those of a stream are whole commands. */
+    /** The arguments of each element. Those of a stream or a string are whole commands. */
     private final Iterator<List<byte[]>> elements;
 
-    public CollectionDump(byte[] key, ValueType type, byte[] head, PageReader pages) {
-        Head trees = new Head(new PageBuffer(pages), head);
+    public CollectionDump(byte[] key, Row row, PageReader pages) {
+        ValueType type = Objects.requireNonNull(row.type());
+        Head trees = new Head(new PageBuffer(pages), row.value());
         this.key = key;
         this.command = switch (type) {
             case HASH -> "HSET";
             case LIST -> "RPUSH";
             case SET -> "SADD";
             case ZSET -> "ZADD";
-            case STREAM -> "";
-            case STRING -> throw new IllegalArgumentException("a string is not a collection");
+            case STREAM, STRING -> "";
         };
-        this.elements = type == ValueType.STREAM
-                ? new StreamDump(key, new StreamValue(trees))
-                : elements(type, trees).iterator();
+        this.elements = switch (type) {
+            case STREAM -> new StreamDump(key, new StreamValue(trees));
+            case STRING -> ranges(key, new StringValue(new PageBuffer(pages), row));
+            default -> elements(type, trees).iterator();
+        };
+    }
+
+    private static Iterator<List<byte[]>> ranges(byte[] key, StringValue string) {
+        return Stream.concat(
+                        Stream.of(Extent.lastZero(string.length())),
+                        StreamSupport.stream(
+                                string.extents(0, string.length()).spliterator(), false))
+                .map(extent -> CollectionPart.withKey(extent.toCommand(), key))
+                .iterator();
     }
 
     private static Iterable<List<byte[]>> elements(ValueType type, Head head) {

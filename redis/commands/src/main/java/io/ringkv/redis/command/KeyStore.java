@@ -4,6 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.tree.PageStore;
 import io.ringkv.redis.wire.RespException;
 
@@ -38,8 +39,10 @@ public interface KeyStore extends PageStore {
     /** Returns the time in milliseconds since 1970. It does not advance during an operation. */
     long nowMs();
 
-    /** Returns the maximum length of a string or an element. */
+    /** Returns the maximum length of an element, and of a string that is read or written whole. */
     int valueBytesMax();
+
+    StringLimits stringLimits();
 
     RandomGenerator random();
 

@@ -1,6 +1,7 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
@@ -10,6 +11,8 @@ import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.ListValue;
 import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.collection.StreamValue;
+import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
@@ -111,9 +114,13 @@ public final class Keyspace {
         return store.nowMs();
     }
 
-    /** Returns the maximum length of a string. */
+    /** See {@link KeyStore#valueBytesMax}. */
     public int valueBytesMax() {
         return store.valueBytesMax();
+    }
+
+    public StringLimits stringLimits() {
+        return store.stringLimits();
     }
 
     public RandomGenerator random() {
@@ -147,19 +154,80 @@ public final class Keyspace {
     /** Returns the string, or null if the key does not exist. */
     public byte @Nullable [] get(byte[] key) throws RespException {
         Row row = find(key, ValueType.STRING);
-        return row == null ? null : row.value();
+        return row == null ? null : whole(key, row);
     }
 
     /** Returns null also for a key of another type. */
-    public byte @Nullable [] getIfString(byte[] key) {
+    public byte @Nullable [] getIfString(byte[] key) throws RespException {
         Row row = store.find(key);
-        return row == null || row.type() != ValueType.STRING ? null : row.value();
+        return row == null || row.type() != ValueType.STRING ? null : whole(key, row);
+    }
+
+    private byte[] whole(byte[] key, Row row) throws RespException {
+        if (!row.hasPages()) {
+            return row.value();
+        }
+        StringValue value = new StringValue(pages(key), row);
+        return read(value, 0, value.length());
+    }
+
+    /** Like {@link StringValue#read}, for a range whose length the client chooses. */
+    public byte[] read(StringValue value, int from, int to) throws RespException {
+        if (value.isPaged()) {
+            if (to - from > valueBytesMax()) {
+                throw new RespException("ERR cannot read " + (to - from)
+                        + " bytes of a string at once, because --max-value-bytes is "
+                        + valueBytesMax()
+                        + "; read it in parts with GETRANGE");
+            }
+            reserve(to - from);
+        }
+        return value.read(from, to);
+    }
+
+    /** Returns an empty string if the key does not exist. A change takes effect with {@link #update}. */
+    public StringValue openString(byte[] key) throws RespException {
+        return new StringValue(pages(key), find(key, ValueType.STRING));
+    }
+
+    /** Returns a string of zeros, with which the key can be {@code set}. */
+    public StringValue newString(byte[] key, int length) {
+        StringValue value = new StringValue(pages(key), null);
+        value.extend(length, stringLimits());
+        return value;
+    }
+
+    /** Overwrites a part of the key's string, which is padded with zeros as needed. Returns its new length. */
+    public int setRange(byte[] key, long offset, byte[] bytes) throws RespException {
+        StringValue value = openString(key);
+        requireStringLimit(offset, bytes.length);
+        value.extend((int) offset + bytes.length, stringLimits());
+        value.write((int) offset, bytes);
+        update(key, value);
+        return value.length();
+    }
+
+    /** Throws unless a string may have this range. */
+    public void requireStringLimit(long offset, int bytes) throws RespException {
+        if (offset > Limits.STRING_BYTES_CEILING - bytes) {
+            // No option helps here, so the error is that of Redis.
+            throw new RespException("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+        }
+        if (offset + bytes > stringLimits().lengthMax()) {
+            throw RespException.valueTooLong();
+        }
+    }
+
+    /** Stores the changes to a string that was opened under this key. */
+    public void update(byte[] key, StringValue value) {
+        addEvent(ValueType.STRING, event, key);
+        store.update(key, value.encode(), expiryMs(key));
     }
 
     /** Returns the length of the string without copying it; 0 if the key does not exist. */
     public int length(byte[] key) throws RespException {
         Row row = find(key, ValueType.STRING);
-        return row == null ? 0 : row.valueBytes();
+        return row == null ? 0 : StringValue.lengthOf(row);
     }
 
     /** Estimates the size of an existing key's value. */
@@ -172,11 +240,25 @@ public final class Keyspace {
 
     /** Replaces whatever the key holds by a string. An expiry time in the past deletes it. */
     public void set(byte[] key, byte[] value, long expiryMs) {
+        set(key, encode(key, value), expiryMs);
+    }
+
+    public void set(byte[] key, StoredValue string, long expiryMs) {
         addEvent(ValueType.STRING, event, key);
         if (store.publishesEvents() && expiryMs != NO_EXPIRY && expiryMs != expiryMs(key)) {
             store.addEvent(KeyEvents.GENERIC, "expire", key);
         }
-        store.put(key, StoredValue.ofString(value), expiryMs);
+        store.put(key, string, expiryMs);
+    }
+
+    /** Returns what the key's row holds for a new string. Its pages, if any, are written by {@link #commit}. */
+    public StoredValue encode(byte[] key, byte[] value) {
+        if (!stringLimits().pagesWhole(value.length)) {
+            return StoredValue.ofString(value);
+        }
+        StringValue paged = newString(key, value.length);
+        paged.write(0, value);
+        return paged.encode();
     }
 
     /** Returns whether the key existed. */
@@ -305,7 +387,7 @@ public final class Keyspace {
         return head;
     }
 
-    /** Writes the changed collections. */
+    /** Writes the changed pages and collections. */
     public void commit() {
         if (pages == null) {
             return;
@@ -328,7 +410,9 @@ public final class Keyspace {
 
     private void write(Opened collection) {
         Head head = collection.head;
-        StoredValue value = new StoredValue(collection.type, head.encode(), head.hasPages());
+        // The flag also tells the head of a string from its bytes.
+        boolean hasPages = head.hasPages() || collection.type == ValueType.STRING;
+        StoredValue value = new StoredValue(collection.type, head.encode(), hasPages);
         if (!head.isEmpty() || !collection.replaces && exists(collection.key)) {
             addEvent(collection.type, event, collection.key);
         }

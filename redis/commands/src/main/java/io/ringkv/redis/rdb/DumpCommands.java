@@ -3,8 +3,10 @@ package io.ringkv.redis.rdb;
 import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.StreamId;
+import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -54,6 +56,11 @@ public final class DumpCommands {
 
         @Override
         public void element(byte[] element) {
+            isEmpty = false;
+        }
+
+        @Override
+        public void longString(int length) {
             isEmpty = false;
         }
 
@@ -127,7 +134,10 @@ public final class DumpCommands {
         if (expiryMs != Keyspace.NO_EXPIRY && expiryMs <= keys.nowMs()) {
             keys.delete(key);
         } else {
-            parse(args.bytes(3), keys, new KeyspaceValues.Replacement(keys, key, expiryMs));
+            KeyspaceValues.Replacement replacement =
+                    new KeyspaceValues.Replacement(keys, key, expiryMs);
+            parse(args.bytes(3), keys, replacement);
+            replacement.finish();
             keys.addGenericEvent("restore", key);
         }
         out.ok();
@@ -178,7 +188,9 @@ public final class DumpCommands {
         try {
             Encoding encoding =
                     Encoding.of(in.unsignedByte(), Short.toUnsignedInt(footer.getShort(end)));
-            String unsupported = ValueReader.read(in, encoding, keys.valueBytesMax(), sink);
+            StringLimits strings = keys.stringLimits();
+            Limits limits = strings.protocol().withStringBytesMax(strings.lengthMax());
+            String unsupported = ValueReader.read(in, encoding, limits, sink);
             if (!unsupported.isEmpty()) {
                 throw new RespException(
                         "ERR RingKV cannot store this: " + unsupported + "; nothing was applied");

@@ -1,6 +1,7 @@
 package io.ringkv.redis.rdb;
 
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.ListValue;
@@ -8,6 +9,7 @@ import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
+import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.wire.RespException;
@@ -25,7 +27,7 @@ final class KeyspaceValues {
             throws RespException {
         sink.begin(type);
         switch (type) {
-            case STRING -> sink.element(Objects.requireNonNull(keys.get(key)));
+            case STRING -> read(keys, keys.openString(key), sink);
             case HASH ->
                 keys.openHash(key)
                         .entries()
@@ -41,6 +43,16 @@ final class KeyspaceValues {
                         .forEach(each -> sink.scored(each.member(), each.score()));
             }
             case STREAM -> read(keys, keys.openStream(key), sink);
+        }
+    }
+
+    private static void read(Keyspace keys, StringValue string, ValueSink sink)
+            throws RespException {
+        if (string.length() <= keys.valueBytesMax()) {
+            sink.element(keys.read(string, 0, string.length()));
+        } else {
+            sink.longString(string.length());
+            string.extents(0, string.length()).forEach(sink::extent);
         }
     }
 
@@ -68,6 +80,7 @@ final class KeyspaceValues {
         private final long expiryMs;
         private ValueType type = ValueType.STRING;
         private @Nullable Head head;
+        private @Nullable StringValue string;
         private @Nullable StreamValue stream;
         private @Nullable ConsumerGroup group;
 
@@ -98,6 +111,23 @@ final class KeyspaceValues {
                 case STRING -> keys.set(key, element, expiryMs);
                 case LIST -> new ListValue(head()).push(false, element);
                 default -> new HashValue(head()).add(element);
+            }
+        }
+
+        @Override
+        public void longString(int length) {
+            string = keys.newString(key, length);
+        }
+
+        @Override
+        public void extent(Extent extent) {
+            Objects.requireNonNull(string).write(extent.offset(), extent.bytes());
+        }
+
+        /** Call this method after the last piece. */
+        void finish() {
+            if (string != null) {
+                keys.set(key, string.encode(), expiryMs);
             }
         }
 

@@ -1,28 +1,34 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.protocol.value.Extent;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 
 /** Reads the numbers and strings of RDB, and never beyond them. A length alone cannot make it allocate memory. */
 final class RdbInput {
     static final int LENGTH_32 = 0x80;
     static final int LENGTH_64 = 0x81;
+    static final int COMPRESSED = 0xC3;
+    static final int PIECE_BYTES = 64 << 10;
 
     private static final int INT_8 = 0xC0;
     private static final int INT_32 = 0xC2;
-    private static final int COMPRESSED = 0xC3;
-    private static final int SKIP_BYTES = 64 << 10;
 
     private final InputStream in;
     private final LongConsumer onString;
     private final Crc64 checksum = new Crc64();
     private long position;
 
-    /** @param onString is told the length of each string before it is read */
+    /** @param onString is told the length of each string before it is read whole */
     RdbInput(InputStream in, LongConsumer onString) {
         this.in = in;
         this.onString = onString;
@@ -62,8 +68,8 @@ final class RdbInput {
     }
 
     void skip(long count) throws IOException {
-        for (long left = count; left > 0; left -= SKIP_BYTES) {
-            bytes((int) Math.min(left, SKIP_BYTES));
+        for (long left = count; left > 0; left -= PIECE_BYTES) {
+            bytes((int) Math.min(left, PIECE_BYTES));
         }
     }
 
@@ -106,20 +112,43 @@ final class RdbInput {
 
     /** Returns null for a string that is too long, after skipping it. */
     byte @Nullable [] string(int bytesMax) throws IOException {
+        return string(bytesMax, length -> null);
+    }
+
+    /** @param ifLonger given the length of a string that is too long, returns what takes its pieces, or null to skip it */
+    byte @Nullable [] string(int bytesMax, LongFunction<@Nullable Consumer<Extent>> ifLonger)
+            throws IOException {
         int first = unsignedByte();
         if (first >= INT_8 && first <= INT_32) {
             return digits(littleEndian(1 << first - INT_8));
         }
-        long stored = first == COMPRESSED ? length() : length(first);
-        long length = first == COMPRESSED ? length() : stored;
-        if (Math.max(stored, length) > bytesMax) {
-            skip(stored);
-            return null;
+        boolean isCompressed = first == COMPRESSED;
+        long stored = isCompressed ? length() : length(first);
+        long length = isCompressed ? length() : stored;
+        RdbException.require(length / Lzf.RATIO_MAX <= stored, "a compressed string");
+        if (length <= bytesMax) {
+            onString.accept(length);
+            return isCompressed ? decompressed(stored, (int) length) : bytes((int) length);
         }
-        RdbException.require(length <= stored * Lzf.RATIO_MAX, "a compressed string");
-        onString.accept(length);
-        byte[] bytes = bytes((int) stored);
-        return first == COMPRESSED ? Lzf.decompress(bytes, (int) length) : bytes;
+        Consumer<Extent> pieces = ifLonger.apply(length);
+        if (pieces == null) {
+            skip(stored);
+        } else if (isCompressed) {
+            Lzf.decompress(this, stored, (int) length, pieces);
+        } else {
+            for (int at = 0; at < length; at += PIECE_BYTES) {
+                pieces.accept(new Extent(at, bytes((int) Math.min(PIECE_BYTES, length - at))));
+            }
+        }
+        return null;
+    }
+
+    private byte[] decompressed(long stored, int length) throws IOException {
+        List<Extent> pieces = new ArrayList<>();
+        Lzf.decompress(this, stored, length, pieces::add);
+        Extent whole = new Extent(0, new byte[length]);
+        pieces.forEach(piece -> piece.copyTo(whole));
+        return whole.bytes();
     }
 
     void skipString() throws IOException {

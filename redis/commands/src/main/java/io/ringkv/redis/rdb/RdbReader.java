@@ -53,16 +53,16 @@ public final class RdbReader {
     }
 
     private final RdbInput in;
-    private final int valueBytesMax;
+    private final Limits limits;
     private final Handler handler;
     private int version;
     private long database;
     private long streamDatabase;
     private long expiryMs = Row.NEVER;
 
-    public RdbReader(InputStream in, int valueBytesMax, Handler handler) {
+    public RdbReader(InputStream in, Limits limits, Handler handler) {
         this.in = new RdbInput(in, length -> {});
-        this.valueBytesMax = valueBytesMax;
+        this.limits = limits;
         this.handler = handler;
     }
 
@@ -162,6 +162,6 @@ public final class RdbReader {
         }
         ValueSink sink = handler.beginKey(database, key, expiryMs);
         expiryMs = Row.NEVER;
-        handler.endKey(ValueReader.read(in, encoding, valueBytesMax, sink));
+        handler.endKey(ValueReader.read(in, encoding, limits, sink));
     }
 }

@@ -1,10 +1,15 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.rdb.PackedList.Layout;
 import io.ringkv.redis.wire.Doubles;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /** Reads one value in any encoding. It reads to the end even of a value that RingKV cannot store. */
 final class ValueReader {
@@ -26,26 +31,28 @@ final class ValueReader {
 
     private final RdbInput in;
     private final int elementBytesMax;
+    private final int stringBytesMax;
     private ValueSink sink;
     private String unsupported = "";
 
-    private ValueReader(RdbInput in, int elementBytesMax, ValueSink sink) {
+    private ValueReader(RdbInput in, Limits limits, ValueSink sink) {
         this.in = in;
-        this.elementBytesMax = elementBytesMax;
+        this.elementBytesMax = limits.valueBytesMax();
+        this.stringBytesMax = limits.stringBytesMax();
         this.sink = sink;
     }
 
     /** Returns why RingKV cannot store the value, of which the sink may have got a part; empty if it can. */
-    static String read(RdbInput in, Encoding encoding, int elementBytesMax, ValueSink sink)
+    static String read(RdbInput in, Encoding encoding, Limits limits, ValueSink sink)
             throws IOException {
-        ValueReader reader = new ValueReader(in, elementBytesMax, sink);
+        ValueReader reader = new ValueReader(in, limits, sink);
         reader.read(encoding);
         return reader.unsupported;
     }
 
     private void read(Encoding encoding) throws IOException {
         switch (encoding) {
-            case STRING -> begin(ValueType.STRING).element();
+            case STRING -> begin(ValueType.STRING).stringValue();
             case LIST -> begin(ValueType.LIST).repeat(this::element);
             case LIST_ZIPLIST -> begin(ValueType.LIST).elements(Layout.ZIPLIST);
             case LIST_OF_ZIPLISTS -> begin(ValueType.LIST).repeat(() -> elements(Layout.ZIPLIST));
@@ -129,6 +136,22 @@ final class ValueReader {
     private byte[] tooLong() {
         refuse("value longer than " + elementBytesMax + " bytes");
         return EMPTY;
+    }
+
+    private void stringValue() throws IOException {
+        byte[] whole = in.string(elementBytesMax, this::longString);
+        if (whole != null) {
+            element(whole);
+        }
+    }
+
+    private @Nullable Consumer<Extent> longString(long length) {
+        if (length > stringBytesMax) {
+            refuse("value longer than " + stringBytesMax + " bytes");
+            return null;
+        }
+        sink.longString((int) length);
+        return sink::extent;
     }
 
     private void element() throws IOException {

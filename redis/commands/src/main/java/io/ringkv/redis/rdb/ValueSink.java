@@ -1,6 +1,7 @@
 package io.ringkv.redis.rdb;
 
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -17,6 +18,11 @@ public interface ValueSink {
 
     /** Receives a string, or an element of a list or a set. */
     default void element(byte[] element) {}
+
+    /** Announces a string that is too long for {@link #element}. Its extents follow in order, and the rest is zero. */
+    default void longString(int length) {}
+
+    default void extent(Extent extent) {}
 
     default void field(byte[] name, byte[] value) {}
 

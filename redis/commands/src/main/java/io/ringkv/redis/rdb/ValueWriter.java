@@ -1,6 +1,7 @@
 package io.ringkv.redis.rdb;
 
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -17,6 +18,12 @@ public final class ValueWriter implements ValueSink {
     private ValueType type = ValueType.STRING;
     private long count;
 
+    /** The length of a long string, which is compressed; otherwise 0. */
+    private int stringLength;
+
+    private int stringPosition;
+    private long compressedBytes;
+
     public ValueWriter(OutputStream buffer) {
         body = new RdbOutput(buffer);
         stream = new StreamWriter(body);
@@ -31,6 +38,19 @@ public final class ValueWriter implements ValueSink {
     public void element(byte[] element) {
         count++;
         body.string(element);
+    }
+
+    @Override
+    public void longString(int length) {
+        stringLength = length;
+    }
+
+    @Override
+    public void extent(Extent extent) {
+        byte[] compressed = Lzf.compress(extent.offset() - stringPosition, extent.bytes());
+        body.bytes(compressed);
+        compressedBytes += compressed.length;
+        stringPosition = extent.end();
     }
 
     @Override
@@ -83,7 +103,10 @@ public final class ValueWriter implements ValueSink {
 
     /** Completes the buffer, and writes what must precede it. */
     void finish(RdbOutput before) {
-        if (type != ValueType.STRING) {
+        if (stringLength > 0) {
+            extent(new Extent(stringLength, new byte[0]));
+            before.unsignedByte(RdbInput.COMPRESSED).number(compressedBytes).number(stringLength);
+        } else if (type != ValueType.STRING) {
             before.number(type == ValueType.STREAM ? stream.finish() : count);
         }
     }

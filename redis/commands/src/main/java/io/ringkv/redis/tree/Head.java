@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The value under a collection's key: the roots of its trees, each with its length. Empty trees at the end are left
+ * The value under the key of a collection or a paged string: the roots of its trees, each with its length. Empty trees at the end are left
  * out.
  */
 public final class Head {

@@ -223,7 +223,7 @@ public final class Page {
         Page right = new Page(level());
         right.append(this, index, EMPTY);
         remove(index, size);
-        if (bytes.length > 2 * length() + 16 * SPARE_BYTES) {
+        if (bytes.length > length() + 16 * SPARE_BYTES) {
             bytes = Arrays.copyOf(bytes, length() + SPARE_BYTES);
         }
         return right;

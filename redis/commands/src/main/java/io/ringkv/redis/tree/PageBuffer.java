@@ -52,7 +52,8 @@ public final class PageBuffer {
         return store().pageBytes();
     }
 
-    void spend(long steps) {
+    /** See {@link PageReader#spend}. */
+    public void spend(long steps) {
         reader.spend(steps);
     }
 

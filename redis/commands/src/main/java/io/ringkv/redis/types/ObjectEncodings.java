@@ -31,7 +31,10 @@ final class ObjectEncodings {
         }
         out.bulk(
                 switch (type) {
-                    case STRING -> ofString(Objects.requireNonNull(keys.get(key)));
+                    case STRING ->
+                        keys.length(key) > EMBSTR_BYTES_MAX
+                                ? "raw"
+                                : ofShortString(Objects.requireNonNull(keys.get(key)));
                     case HASH -> ofHash(keys.openHash(key));
                     case LIST ->
                         keys.estimateBytes(key) <= LISTPACK_LIST_BYTES_MAX
@@ -46,10 +49,8 @@ final class ObjectEncodings {
                 });
     }
 
-    private static String ofString(byte[] value) {
-        return WholeNumber.isNumber(value)
-                ? "int"
-                : value.length <= EMBSTR_BYTES_MAX ? "embstr" : "raw";
+    private static String ofShortString(byte[] value) {
+        return WholeNumber.isNumber(value) ? "int" : "embstr";
     }
 
     private static String ofHash(HashValue hash) {

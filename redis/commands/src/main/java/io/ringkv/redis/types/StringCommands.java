@@ -9,7 +9,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.value.ValueRange;
+import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -19,9 +19,7 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 
 /** The commands on strings, except for the counters. */
 public final class StringCommands {
@@ -184,9 +182,11 @@ public final class StringCommands {
         }
     }
 
-    private static void mget(Args args, Keyspace keys, RespWriter out) {
+    private static void mget(Args args, Keyspace keys, RespWriter out) throws RespException {
         out.array(args.keys().size());
-        args.keys().forEach(key -> out.bulkOrNil(keys.getIfString(key)));
+        for (byte[] key : args.keys()) {
+            out.bulkOrNil(keys.getIfString(key));
+        }
     }
 
     private static void mset(Args args, Keyspace keys, RespWriter out) {
@@ -216,15 +216,15 @@ public final class StringCommands {
     private static void getrange(Args args, Keyspace keys, RespWriter out) throws RespException {
         long start = args.integer(2);
         long end = args.integer(3);
-        byte[] value = getOrEmpty(keys, args.bytes(1));
-        long first = Math.max(0, start < 0 ? value.length + start : start);
-        long last = Math.min(value.length - 1, Math.max(0, end < 0 ? value.length + end : end));
+        StringValue value = keys.openString(args.bytes(1));
+        long first = Math.max(0, start < 0 ? value.length() + start : start);
+        long last = Math.min(value.length() - 1, Math.max(0, end < 0 ? value.length() + end : end));
         boolean empty = first > last || start < 0 && end < 0 && start > end;
-        out.bulk(empty ? EMPTY : Arrays.copyOfRange(value, (int) first, (int) last + 1));
+        out.bulk(empty ? EMPTY : keys.read(value, (int) first, (int) last + 1));
     }
 
     private static void append(Args args, Keyspace keys, RespWriter out) throws RespException {
-        out.integer(overwrite(keys, args.bytes(1), keys.length(args.bytes(1)), args.bytes(2)));
+        out.integer(keys.setRange(args.bytes(1), keys.length(args.bytes(1)), args.bytes(2)));
     }
 
     private static void setrange(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -236,22 +236,6 @@ public final class StringCommands {
         out.integer(
                 args.bytes(3).length == 0
                         ? keys.length(key)
-                        : overwrite(keys, key, offset, args.bytes(3)));
-    }
-
-    /** Returns the new length. */
-    private static int overwrite(Keyspace keys, byte[] key, long offset, byte[] bytes)
-            throws RespException {
-        byte[] value =
-                ValueRange.overwrite(getOrEmpty(keys, key), offset, bytes, keys.valueBytesMax());
-        if (value == null) {
-            throw RespException.valueTooLong();
-        }
-        keys.set(key, value, keys.expiryMs(key));
-        return value.length;
-    }
-
-    private static byte[] getOrEmpty(Keyspace keys, byte[] key) throws RespException {
-        return Objects.requireNonNullElse(keys.get(key), EMPTY);
+                        : keys.setRange(key, offset, args.bytes(3)));
     }
 }

@@ -9,6 +9,7 @@ import io.ringkv.protocol.value.WholeNumber;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +26,11 @@ public final class CommandReader {
     private static final int LINE_BYTES_RETAINED = 32;
     /** The memory that an argument takes beside its bytes. */
     private static final int ARGUMENT_BYTES = 24;
+
+    private static final String RESTORE = "restore";
+
+    /** With the rest of its command, this fits into one block between nodes. */
+    private static final int PAYLOAD_BYTES_CEILING = 2 * Limits.VALUE_BYTES_CEILING - (1 << 20);
 
     private static final Limits UNLIMITED = Limits.DEFAULT.withValueBytesMax(1 << 30);
 
@@ -44,7 +50,7 @@ public final class CommandReader {
     /** @param mayHold reserves this much memory for an incomplete command, or returns false */
     public CommandReader(Limits limits, LongPredicate mayHold) {
         this.limits = limits;
-        this.fastPath = new CompleteCommandReader(argumentBytesMax());
+        this.fastPath = new CompleteCommandReader(argumentBytesMax(List.of(), 0, limits));
         this.bulk = new BlockReader(size -> mayHold.test(held + size), true);
     }
 
@@ -80,8 +86,15 @@ public final class CommandReader {
         }
     }
 
-    private int argumentBytesMax() {
-        return Math.max(limits.valueBytesMax(), limits.keyBytesMax());
+    /** Returns the limit for the word at this index of a command, of which only the earlier words are needed. */
+    public static int argumentBytesMax(List<byte[]> words, int index, Limits limits) {
+        // The payload of RESTORE is a whole collection. Its elements are checked when it is parsed.
+        boolean isPayload = index == 3
+                && words.get(0).length == RESTORE.length()
+                && RESTORE.equalsIgnoreCase(new String(words.get(0), StandardCharsets.US_ASCII));
+        return isPayload
+                ? (int) Math.min(limits.operationBytesMax(), PAYLOAD_BYTES_CEILING)
+                : Math.max(limits.valueBytesMax(), limits.keyBytesMax());
     }
 
     private @Nullable List<byte[]> nextFromFragments(ByteBuf in) throws RespProtocolException {
@@ -181,10 +194,11 @@ public final class CommandReader {
         long length = WholeNumber.isNumber(line, 1, lineLength)
                 ? WholeNumber.parse(line, 1, lineLength)
                 : -1;
-        if (length < 0 || length > limits.blockBytesMax()) {
+        int bytesMax = argumentBytesMax(arguments, arguments.size(), limits);
+        if (length < 0 || length > Math.max(Limits.STRING_BYTES_CEILING, bytesMax)) {
             throw new RespProtocolException("invalid bulk length");
         }
-        boolean fits = length <= argumentBytesMax();
+        boolean fits = length <= bytesMax;
         tooLarge |= !fits;
         bulk.start((int) length, fits);
         inBulk = true;

@@ -33,7 +33,7 @@ public final class RespException extends Exception {
     }
 
     public static RespException valueTooLong() {
-        return new RespException("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+        return new RespException("ERR string exceeds maximum allowed size (--max-value-bytes)");
     }
 
     public static RespException wrongArity(String command) {

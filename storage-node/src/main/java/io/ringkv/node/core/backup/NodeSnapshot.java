@@ -15,7 +15,9 @@ import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.CollectionDump;
+import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.tree.PageReader;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,10 @@ final class NodeSnapshot {
     private final RowSnapshot rows;
     private final long atMs;
     private final String shards;
+
+    /** A longer paged string is sent in parts, like a collection. */
+    private final int wholeBytesMax;
+
     private boolean hasUnreadRow;
 
     /** The collection in the current row, until all its parts are read. */
@@ -53,7 +59,8 @@ final class NodeSnapshot {
     private Reply lastPage = Reply.ok();
 
     /** @param shards the value of {@link Backups#SHARDS} */
-    NodeSnapshot(RowSnapshot rows, long atMs, String shards) {
+    NodeSnapshot(RowSnapshot rows, long atMs, String shards, int wholeBytesMax) {
+        this.wholeBytesMax = wholeBytesMax;
         this.shards = shards;
         this.rows = rows;
         this.atMs = atMs;
@@ -138,14 +145,15 @@ final class NodeSnapshot {
         if (type == null || row.hasExpiredAt(atMs)) {
             return 0;
         }
-        if (type == ValueType.STRING) {
-            ListedKey listed = ListedKey.of(key, row);
+        PageReader pages = id -> treePage(slot, id.rowKey(slot));
+        byte[] string = StringValue.whole(row, pages, wholeBytesMax);
+        if (string != null) {
+            ListedKey listed = ListedKey.of(key, row, string);
             strings.add(listed);
             return listed.bytes();
         }
         collection = new OpenCollection(
-                new CollectionDump(key, type, row.value(), id -> treePage(slot, id.rowKey(slot))),
-                new PartBuilder(key, type, row.expiryMs()));
+                new CollectionDump(key, row, pages), new PartBuilder(key, type, row.expiryMs()));
         return 0;
     }
 

@@ -140,7 +140,8 @@ public final class Handshakes {
                 .with("session-ms", config.timing().housekeeping().sessionLifeNanos() / 1_000_000)
                 .with("line", limits.lineBytesMax())
                 .with("key", limits.keyBytesMax())
-                .with("value", limits.valueBytesMax());
+                .with("value", limits.valueBytesMax())
+                .with("string", config.bounds().strings(views.view().format()).lengthMax());
     }
 
     private @Nullable Reply refusal(long connection, Request request) {

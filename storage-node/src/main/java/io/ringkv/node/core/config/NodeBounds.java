@@ -1,8 +1,10 @@
 package io.ringkv.node.core.config;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.redis.collection.StringLimits;
 
 /**
  * The limits of single operations and connections. What they take together comes from the {@link MemoryBudget}.
@@ -43,6 +45,7 @@ public record NodeBounds(
     private static final int OPEN_OPERATIONS_MAX = 100_000;
     private static final int SLOT_REQUEST_IDS_MAX = 250_000;
     private static final int PAGE_BYTES = 1 << 10;
+    private static final int EVENT_LOOP_VALUE_BYTES_MAX = 16 << 20;
 
     private static final int SINGLE_CHUNK_FACTOR = 64;
     private static final long LOG_TAIL_CHUNKS = 128;
@@ -126,8 +129,21 @@ public record NodeBounds(
         return memoryBytes / 4;
     }
 
+    /** @param format that of the cluster */
+    public StringLimits strings(int format) {
+        return new StringLimits(limits, pageBytes, format >= Formats.PAGED_STRINGS);
+    }
+
+    /** Returns the largest value that a command handles on the event loop, outside the memory budget. */
+    public int eventLoopValueBytes() {
+        return Math.min(limits.valueBytesMax(), EVENT_LOOP_VALUE_BYTES_MAX);
+    }
+
     /** The steps lie between round heap sizes, of which some garbage collectors report less than others. */
     public static int defaultValueBytesMax(long heapBytes) {
+        if (heapBytes >= 1_600L << 20) {
+            return Limits.VALUE_BYTES_CEILING;
+        }
         return (heapBytes >= 800L << 20 ? 16 : heapBytes >= 400L << 20 ? 4 : 1) << 20;
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.follow;
 
+import io.ringkv.node.core.multikey.WholeStrings;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scan.KeyRows;
@@ -19,6 +20,7 @@ final class ChangeScan {
     private static final int SCANNED_BYTES_MAX = 256 << 10;
 
     private final Rows rows;
+    private final WholeStrings strings;
     private final PrimaryRole role;
     private final Scope scope;
     private final Version through;
@@ -27,8 +29,9 @@ final class ChangeScan {
     private byte @Nullable [] after;
 
     /** @param position the subscriber's position in the slot */
-    ChangeScan(Rows rows, PrimaryRole role, Scope scope, Version position) {
-        this.rows = rows;
+    ChangeScan(WholeStrings strings, PrimaryRole role, Scope scope, Version position) {
+        this.rows = strings.rows();
+        this.strings = strings;
         this.role = role;
         this.scope = scope;
         this.isGap = isGap(role, position);
@@ -84,7 +87,9 @@ final class ChangeScan {
         int slot = role.slot().number();
         try (RowCursor cursor = new KeyRows(rows, slot, after)) {
             long scannedBytes = 0;
-            for (int read = 0; read < rowsMax && scannedBytes < SCANNED_BYTES_MAX; read++) {
+            for (int read = 0;
+                    read < rowsMax && Math.max(scannedBytes, changes.bytes()) < SCANNED_BYTES_MAX;
+                    read++) {
                 if (!cursor.next()) {
                     changes.advanceTo(through);
                     break;
@@ -93,7 +98,8 @@ final class ChangeScan {
                 Row row = Row.of(cursor.row());
                 scannedBytes += row.length();
                 if (isWanted(row) && scope.contains(cursor.key())) {
-                    changes.add(cursor.key(), Rows.verified(slot, cursor.key(), cursor.row()));
+                    changes.add(
+                            cursor.key(), Rows.verified(slot, cursor.key(), cursor.row()), strings);
                 }
             }
         }

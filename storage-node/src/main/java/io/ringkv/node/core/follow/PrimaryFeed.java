@@ -2,6 +2,7 @@ package io.ringkv.node.core.follow;
 
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.multikey.WholeStrings;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
@@ -63,6 +64,7 @@ final class PrimaryFeed {
     private final Rules rules;
     private final RoleTable roles;
     private final Rows rows;
+    private final WholeStrings strings;
     private final WrittenKeys written;
     private final Scope scope;
     private final SlotSet slots;
@@ -90,7 +92,7 @@ final class PrimaryFeed {
     PrimaryFeed(
             Rules rules,
             RoleTable roles,
-            Rows rows,
+            WholeStrings strings,
             WrittenKeys written,
             Scope scope,
             MemoryAccount account,
@@ -98,7 +100,8 @@ final class PrimaryFeed {
         this.memory = account.reservation(Purpose.CHANGE_FEEDS);
         this.rules = rules;
         this.roles = roles;
-        this.rows = rows;
+        this.rows = strings.rows();
+        this.strings = strings;
         this.written = written;
         this.scope = scope;
         this.slots = scope.slots();
@@ -238,7 +241,7 @@ final class PrimaryFeed {
                 }
             } else if (scan == null) {
                 all.remove();
-                scan = new ChangeScan(rows, role, scope, next.getValue());
+                scan = new ChangeScan(strings, role, scope, next.getValue());
                 rowBudget -= continueScan(rowBudget);
             }
         }
@@ -303,7 +306,7 @@ final class PrimaryFeed {
                 if (row == null) {
                     changes.addDelete(key.bytes(), version);
                 } else {
-                    changes.add(key.bytes(), row);
+                    changes.add(key.bytes(), row, strings);
                 }
             }
             if (changes.bytes() >= BYTES_MAX) {

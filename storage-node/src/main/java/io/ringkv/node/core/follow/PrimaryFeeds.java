@@ -2,6 +2,7 @@ package io.ringkv.node.core.follow;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.multikey.WholeStrings;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
@@ -51,7 +52,7 @@ final class PrimaryFeeds implements AppendListener {
     private final DurableView views;
     private final PrimaryRoles roles;
     private final RoleTable table;
-    private final Rows rows;
+    private final WholeStrings strings;
     private final RequestPath requests;
     private final MultiSlotReadBarrier readBarrier;
     private final Map<String, PrimaryFeed> open = new LinkedHashMap<>();
@@ -74,7 +75,7 @@ final class PrimaryFeeds implements AppendListener {
         this.views = views;
         this.roles = roles;
         this.table = table;
-        this.rows = rows;
+        this.strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
         this.requests = requests;
         readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, table, requests.reads);
     }
@@ -153,7 +154,7 @@ final class PrimaryFeeds implements AppendListener {
             requests.writes.log.setListener(this);
         }
         PrimaryFeed feed = new PrimaryFeed(
-                config.rules(), table, rows, recentKeys, scopeOf(request), memory, now);
+                config.rules(), table, strings, recentKeys, scopeOf(request), memory, now);
         open.put(id, feed);
         return feed;
     }

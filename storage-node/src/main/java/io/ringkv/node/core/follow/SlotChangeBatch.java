@@ -1,5 +1,6 @@
 package io.ringkv.node.core.follow;
 
+import io.ringkv.node.core.multikey.WholeStrings;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.scan.KeyPage;
 import io.ringkv.protocol.Item;
@@ -52,7 +53,7 @@ final class SlotChangeBatch {
         return isGap;
     }
 
-    void add(byte[] key, Row row) {
+    void add(byte[] key, Row row, WholeStrings strings) {
         ValueType type = row.type();
         Item item = KeyPage.named(type == null ? "DELETED" : "CHANGED", key)
                 .with("v", row.version().toString());
@@ -60,9 +61,10 @@ final class SlotChangeBatch {
             item = item.with("until-ms", row.expiryMs());
         }
         bytes += ITEM_OVERHEAD_BYTES + key.length;
-        if (type == ValueType.STRING) {
-            items.add(item.withBlock(row.value()));
-            bytes += row.valueBytes();
+        byte[] value = strings.read(slot(), row);
+        if (value != null) {
+            items.add(item.withBlock(value));
+            bytes += value.length;
         } else {
             items.add(type == null ? item : item.with("type", type.typeName()));
         }

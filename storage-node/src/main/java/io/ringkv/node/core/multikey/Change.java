@@ -2,20 +2,24 @@ package io.ringkv.node.core.multikey;
 
 import io.ringkv.node.core.request.Condition;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.value.DecimalNumber;
 import io.ringkv.protocol.value.ExpiryCondition;
-import io.ringkv.protocol.value.ValueRange;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.collection.StringValue;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -29,6 +33,8 @@ import java.util.List;
 public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     public enum Effect {
         WRITES,
+        /** The value is only the part that APPEND writes into a paged string. */
+        WRITES_PART,
         /** The value, of any type, stays as it is. */
         SETS_EXPIRY,
         DELETES,
@@ -52,9 +58,8 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
     /**
      * @param live the key's row if it has a value that has not expired
      * @param nowMs the time in milliseconds since 1970
-     * @param valueBytesMax the maximum size of a value
      */
-    public static Change of(Request request, @Nullable Row live, long nowMs, int valueBytesMax) {
+    public static Change of(Request request, @Nullable Row live, long nowMs, StringLimits limits) {
         if (live != null && live.holdsCollection() && needsString(request)) {
             return noChange(ReadReply.wrongType(live));
         }
@@ -71,7 +76,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
                         ? noChange(NOTHING_TO_DELETE)
                         : new Change(Effect.DELETES, NO_VALUE, Row.NEVER, DELETED);
             case INCR -> sum(request.option(Option.BY), live);
-            case APPEND -> appended(request, live, valueBytesMax);
+            case APPEND -> appended(request, live, limits);
             case EXPIRE -> live == null ? noChange(Reply.notFound()) : expiry(request, live, nowMs);
             case PERSIST ->
                 live == null
@@ -84,6 +89,17 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return live == null || !request.has(Option.GET)
                 ? change
                 : change.withOldValue(live.value());
+    }
+
+    /** Whether the verb reads or writes pages, so that only {@link VerbExecutor} can execute it. */
+    public static boolean needsPages(Request request, @Nullable Row row, StringLimits limits) {
+        boolean isPaged = row != null && row.holdsPagedString();
+        return isPaged && request.has(Option.GET)
+                || switch (request.verb()) {
+                    case PUT -> limits.pagesWhole(request.requiredValue().length);
+                    case APPEND -> isPaged || limits.pagesEdited(lengthAfterAppend(request, row));
+                    default -> false;
+                };
     }
 
     /** Returns the reply once the write has its version. */
@@ -163,7 +179,8 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
 
     private static Change sum(@Nullable String by, @Nullable Row live) {
         byte[] increment = by == null ? ONE : by.getBytes(StandardCharsets.UTF_8);
-        byte[] old = live == null ? ZERO : live.value();
+        // A paged string is too long for a number.
+        byte[] old = live == null ? ZERO : live.hasPages() ? NO_VALUE : live.value();
         boolean isInteger = WholeNumber.isNumber(increment);
         if (isInteger ? !WholeNumber.isNumber(old) : !areDecimal(increment, old)) {
             return rejected(
@@ -191,20 +208,41 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return WholeNumber.overflows(one, other) ? null : WholeNumber.text(one + other);
     }
 
-    private static Change appended(Request request, @Nullable Row live, int valueBytesMax) {
+    private static Change appended(Request request, @Nullable Row live, StringLimits limits) {
         byte[] text = request.requiredValue();
-        byte[] old = live == null ? NO_VALUE : live.value();
         if (request.has(Option.AT) && text.length == 0) {
-            return noChange(Reply.ok().with("bytes", old.length));
+            return noChange(Reply.ok().with("bytes", lengthOf(live)));
         }
-        byte[] value = ValueRange.overwrite(
-                old, request.longOption(Option.AT, old.length), text, valueBytesMax);
-        if (value == null) {
+        long offset = offsetOfAppend(request, live);
+        if (offset > limits.lengthMax() - text.length) {
             return rejected(
                     ErrorCode.OUT_OF_RANGE,
-                    "the value would be longer than " + valueBytesMax + " bytes");
+                    "the value would be longer than " + limits.lengthMax() + " bytes"
+                            + (limits.lengthMax() < Limits.STRING_BYTES_CEILING
+                                    ? " (--max-value-bytes)"
+                                    : ""));
         }
-        return writes(value, expiryOf(live), WRITTEN.with("bytes", value.length));
+        int length = (int) lengthAfterAppend(request, live);
+        Reply reply = WRITTEN.with("bytes", length);
+        if (needsPages(request, live, limits)) {
+            return new Change(Effect.WRITES_PART, text, expiryOf(live), reply);
+        }
+        byte[] value = Arrays.copyOf(live == null ? NO_VALUE : live.value(), length);
+        System.arraycopy(text, 0, value, (int) offset, text.length);
+        return writes(value, expiryOf(live), reply);
+    }
+
+    static long offsetOfAppend(Request request, @Nullable Row row) {
+        return request.longOption(Option.AT, lengthOf(row));
+    }
+
+    private static long lengthAfterAppend(Request request, @Nullable Row row) {
+        return Math.max(
+                lengthOf(row), offsetOfAppend(request, row) + request.requiredValue().length);
+    }
+
+    private static int lengthOf(@Nullable Row row) {
+        return row == null || row.type() != ValueType.STRING ? 0 : StringValue.lengthOf(row);
     }
 
     private static long expiryOf(@Nullable Row live) {

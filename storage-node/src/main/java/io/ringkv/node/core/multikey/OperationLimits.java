@@ -3,6 +3,7 @@ package io.ringkv.node.core.multikey;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.redis.collection.StringLimits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,41 +15,45 @@ import org.jspecify.annotations.Nullable;
  * @param inBackground whether the operation has locked its slot and is evaluated outside the event loop
  */
 public record OperationLimits(
-        Limits protocol,
-        int pageBytes,
-        long memoryBytes,
-        WorkingMemory memory,
-        boolean inBackground) {
+        StringLimits strings, long memoryBytes, WorkingMemory memory, boolean inBackground) {
     /** An operation that needs more is restarted in the background, where it reserves from the memory budget. */
     private static final long EVENT_LOOP_MEMORY_BYTES = 4 << 20;
 
-    /** So that a command on one string, which holds the old and the new value, always stays on the event loop. */
+    /** So that a command on one flat string, which holds the old and the new value, stays on the event loop. */
     private static final int EVENT_LOOP_VALUES = 2;
 
-    public static OperationLimits onEventLoop(NodeBounds bounds) {
-        return onEventLoop(bounds, null);
+    /** @param format that of the cluster */
+    public static OperationLimits onEventLoop(NodeBounds bounds, int format) {
+        return onEventLoop(bounds, format, null);
     }
 
     /** @param reservation for an operation whose result outlasts the turn */
     public static OperationLimits onEventLoop(
-            NodeBounds bounds, @Nullable Reservation reservation) {
-        long allBytes = EVENT_LOOP_MEMORY_BYTES
-                + (long) EVENT_LOOP_VALUES * bounds.limits().valueBytesMax();
+            NodeBounds bounds, int format, @Nullable Reservation reservation) {
+        long allBytes =
+                EVENT_LOOP_MEMORY_BYTES + (long) EVENT_LOOP_VALUES * bounds.eventLoopValueBytes();
         return new OperationLimits(
-                bounds.limits(),
-                bounds.pageBytes(),
+                bounds.strings(format),
                 EVENT_LOOP_MEMORY_BYTES,
                 WorkingMemory.onEventLoop(allBytes, reservation),
                 false);
     }
 
-    public static OperationLimits inBackground(NodeBounds bounds, WorkingMemory memory) {
-        return new OperationLimits(
-                bounds.limits(), bounds.pageBytes(), bounds.commandBytes(), memory, true);
+    public static OperationLimits inBackground(
+            NodeBounds bounds, int format, WorkingMemory memory) {
+        return new OperationLimits(bounds.strings(format), bounds.commandBytes(), memory, true);
+    }
+
+    public Limits protocol() {
+        return strings.protocol();
+    }
+
+    public int pageBytes() {
+        return strings.pageBytes();
     }
 
     /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */
     public int pagesPerTurn() {
-        return pageBytes / 4;
+        return pageBytes() / 4;
     }
 }

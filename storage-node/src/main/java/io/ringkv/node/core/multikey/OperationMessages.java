@@ -47,7 +47,7 @@ public final class OperationMessages {
             case DELETES -> addEvent(KeyEvents.GENERIC, "del", key);
             case SETS_EXPIRY ->
                 addEvent(KeyEvents.GENERIC, KeyEvents.ofExpiry(change.expiryMs(), nowMs), key);
-            case WRITES -> {
+            case WRITES, WRITES_PART -> {
                 String event = request.verb() == Verb.PUT
                         ? "set"
                         : request.verb() == Verb.INCR

@@ -2,6 +2,7 @@ package io.ringkv.node.core.multikey;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyStore;
 
 import java.util.Collection;
@@ -23,5 +24,10 @@ public interface OperationStore extends KeyStore {
     default long cursorOf(byte[] key) {
         int slot = Slots.of(Slots.databaseOf(slot()), key);
         return new Key(slot, key).scanCursor(slot);
+    }
+
+    @Override
+    default StringLimits stringLimits() {
+        return limits().strings();
     }
 }

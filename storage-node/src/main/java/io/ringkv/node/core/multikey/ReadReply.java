@@ -4,6 +4,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.collection.StringValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class ReadReply {
     private static Reply withMetadata(Row row, Reply reply) {
         Reply sized = row.holdsCollection()
                 ? reply.with("type", typeName(row))
-                : reply.with("bytes", row.valueBytes());
+                : reply.with("bytes", StringValue.lengthOf(row));
         return row.expiryMs() == Row.NEVER ? sized : sized.with("until-ms", row.expiryMs());
     }
 

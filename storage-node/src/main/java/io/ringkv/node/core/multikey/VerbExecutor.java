@@ -1,6 +1,7 @@
 package io.ringkv.node.core.multikey;
 
 import io.ringkv.node.core.request.Condition;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -9,14 +10,30 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.wire.RespException;
 
 import java.util.Objects;
 
-/** Executes a verb of the text protocol as a part of a multi-key operation. */
+/** Executes a verb of the text protocol as a part of a multi-key operation, or on a paged string. */
 public final class VerbExecutor {
     private VerbExecutor() {}
 
     public static Reply execute(Request request, OperationStore store) {
+        boolean returnsValue = request.verb() == Verb.GET || request.has(Option.GET);
+        Row row = returnsValue ? store.find(request.key()) : null;
+        Keyspace keys = new Keyspace(store);
+        try {
+            byte[] paged = row != null && row.holdsPagedString() ? keys.get(request.key()) : null;
+            Reply reply = executeOnRow(request, store, keys);
+            // The reply has the value of the row, which is only the head of a paged string.
+            return paged == null ? reply : reply.withBlock(paged);
+        } catch (RespException e) {
+            return Reply.error(ErrorCode.TOO_LARGE, e.error().substring("ERR ".length()));
+        }
+    }
+
+    private static Reply executeOnRow(Request request, OperationStore store, Keyspace keys)
+            throws RespException {
         OperationRows rows = store.rowsOf(request.key());
         if (request.verb() == Verb.WATCH) {
             return Reply.ok().with("place", rows.watch());
@@ -34,15 +51,22 @@ public final class VerbExecutor {
             return Condition.conflict(request, current);
         }
         if (copies) {
-            copy(request, new Keyspace(store), key);
+            copy(request, keys, key);
             return Reply.ok().with("v", store.rowsOf(key).version(key));
         }
-        Change change = Change.of(request, current, rows.nowMs(), store.valueBytesMax());
+        Change change = Change.of(request, current, rows.nowMs(), store.stringLimits());
         rows.messages().addEvents(request, change, rows.nowMs());
         return switch (change.effect()) {
-            case WRITES ->
-                change.replyWithVersion(
-                        rows.put(key, StoredValue.ofString(change.value()), change.expiryMs()));
+            case WRITES -> {
+                StoredValue value = keys.encode(key, change.value());
+                keys.commit();
+                yield change.replyWithVersion(rows.put(key, value, change.expiryMs()));
+            }
+            case WRITES_PART -> {
+                keys.setRange(key, Change.offsetOfAppend(request, current), change.value());
+                keys.commit();
+                yield change.replyWithVersion(rows.version(key));
+            }
             case SETS_EXPIRY ->
                 change.replyWithVersion(rows.update(
                         key, StoredValue.of(Objects.requireNonNull(current)), change.expiryMs()));

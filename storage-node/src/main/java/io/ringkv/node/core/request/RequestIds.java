@@ -14,6 +14,7 @@ import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.StringValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -187,7 +188,7 @@ public final class RequestIds {
         }
         return switch (operation.verb()) {
             case INCR -> reply.with("value", new String(newest.value(), StandardCharsets.US_ASCII));
-            case APPEND -> reply.with("bytes", newest.valueBytes());
+            case APPEND -> reply.with("bytes", StringValue.lengthOf(newest));
             default -> reply;
         };
     }

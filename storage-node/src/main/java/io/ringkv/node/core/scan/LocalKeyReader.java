@@ -1,6 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.multikey.WholeStrings;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
@@ -38,12 +39,14 @@ final class LocalKeyReader {
 
     private final RoleTable roles;
     private final Rows rows;
+    private final WholeStrings strings;
     private final WritePath writes;
     private final ClusterClock clock;
 
-    LocalKeyReader(RoleTable roles, Rows rows, WritePath writes, ClusterClock clock) {
+    LocalKeyReader(RoleTable roles, WholeStrings strings, WritePath writes, ClusterClock clock) {
         this.roles = roles;
-        this.rows = rows;
+        this.rows = strings.rows();
+        this.strings = strings;
         this.writes = writes;
         this.clock = clock;
     }
@@ -88,7 +91,10 @@ final class LocalKeyReader {
                 if (query.deletes() || !live) {
                     continue;
                 }
-                listed = query.values() ? ListedKey.of(candidate.key, row) : listed;
+                listed = query.values()
+                        ? ListedKey.of(
+                                candidate.key, row, strings.read(candidate.role.slotNumber(), row))
+                        : listed;
             }
             keys.add(listed);
             bytes += listed.bytes();

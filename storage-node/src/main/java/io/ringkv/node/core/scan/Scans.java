@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.multikey.WholeStrings;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.request.OperationReplies;
@@ -64,7 +65,8 @@ public final class Scans {
         this.memory = ports.memory().reservation(Purpose.SCANS);
         readBarrier =
                 new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
-        LocalKeyReader keys = new LocalKeyReader(roleTable, rows, requests.writes, clock);
+        WholeStrings strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
+        LocalKeyReader keys = new LocalKeyReader(roleTable, strings, requests.writes, clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
         local = new LocalScanHandler(views, roles, roleTable, keys, samples, readBarrier, requests);
         primaries = new Primaries(config, views, peers, local::request);

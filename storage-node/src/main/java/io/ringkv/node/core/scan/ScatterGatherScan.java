@@ -214,6 +214,12 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         // an empty string.
         for (ListedKey listed : request.has(Option.TYPE) ? List.<ListedKey>of() : found) {
             ValueType type = listed.collectionType();
+            if (type == ValueType.STRING) {
+                return Reply.error(
+                        ErrorCode.TOO_LARGE,
+                        KeyText.of(listed.key())
+                                + " is longer than --max-value-bytes; scan for the type any, and read it with GETRANGE");
+            }
             if (type != null) {
                 return Reply.error(
                         ErrorCode.WRONG_TYPE,

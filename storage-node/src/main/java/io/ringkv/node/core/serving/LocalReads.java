@@ -69,9 +69,11 @@ final class LocalReads {
      * so long that the primary must execute it.
      */
     boolean readAsReplica(long now, Operation operation) {
-        Reply reply = operation.verb() == Verb.CALL
+        Row row =
+                operation.verb() == Verb.CALL ? null : rows.find(operation.slot(), operation.key());
+        Reply reply = needsEvaluator(operation, row)
                 ? writes.multiKey.readReplica(now, operation, config.rules())
-                : readReply(now, operation, rows.find(operation.slot(), operation.key()));
+                : readReply(now, operation, row);
         if (reply != null) {
             replies.complete(operation, reply);
         }
@@ -94,7 +96,7 @@ final class LocalReads {
         hits += row != null && row.holdsKey() ? 1 : 0;
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
-        } else if (operation.verb() == Verb.CALL) {
+        } else if (needsEvaluator(operation, row)) {
             writes.multiKey.execute(now, operation, role);
         } else {
             Reply reply = readReply(now, operation, row);
@@ -118,5 +120,10 @@ final class LocalReads {
     private Reply readReply(long now, Operation operation, @Nullable Row row) {
         long nowMs = row == null || row.expiryMs() == Row.NEVER ? 0 : clock.millis(now);
         return ReadReply.of(operation.verb(), row, nowMs);
+    }
+
+    private static boolean needsEvaluator(Operation read, @Nullable Row row) {
+        return read.verb() == Verb.CALL
+                || read.verb() == Verb.GET && row != null && row.holdsPagedString();
     }
 }

@@ -133,12 +133,7 @@ public final class Committer {
             @Nullable RequestId id,
             Change change,
             long nowMs) {
-        StoredRequestId overwrittenId = previous == null
-                ? null
-                : requestIds.rowForOverwritten(
-                        previous, role.slot().watermarks().floorMs());
-        if (admission.refuseIfIdsAccumulate(
-                write, role, id, overwrittenId, change.expiryMs() != Row.NEVER)) {
+        if (refuseIfIdsAccumulate(write, role, previous, id, change.expiryMs())) {
             return;
         }
         int slot = write.slot();
@@ -164,6 +159,56 @@ public final class Committer {
         replyOnCommit(entry, write, version, change.replyWithVersion(version));
         log.append(entry);
         messages.addEvents(write, role, change, Condition.currentVersion(previous) == null, nowMs);
+    }
+
+    /**
+     * Like {@link #commitChange}, for a verb that has read or written pages. Its row gets its request id too, so that a retry
+     * is recognized whatever the key holds by then.
+     */
+    void commitPagedChange(
+            Operation write,
+            PrimaryRole role,
+            @Nullable Row previous,
+            MultiKeyEvaluator.Decision decision,
+            List<PageWrite> alsoWritten) {
+        RequestId id = RequestIds.of(write.request());
+        OperationRows rows = decision.rows();
+        if (decision.isRefused() || rows.count() == 0) {
+            commitNoChange(
+                    write, role, previous, id, RequestResult.CONFLICT, found -> decision.reply());
+            return;
+        }
+        Row result = rows.written().get(0).row();
+        if (refuseIfIdsAccumulate(write, role, previous, id, result.expiryMs())) {
+            return;
+        }
+        byte[] key = write.key().bytes();
+        LogEntry entry = log.newEntry(role);
+        Version version = entry.nextVersion();
+        Row row = result.isTombstone()
+                ? Row.tombstone(write.slot(), key, version, id)
+                : Row.withValue(
+                        write.slot(), key, version, id, result.expiryMs(), StoredValue.of(result));
+        entry.addRow(write.key(), previous, row);
+        rows.pages().takeAll().forEach(entry::addPage);
+        alsoWritten.forEach(entry::addPage);
+        replyOnCommit(entry, write, version, decision.reply().with("v", version));
+        log.append(entry);
+        messages.addAll(write, role, rows, rows.written());
+    }
+
+    private boolean refuseIfIdsAccumulate(
+            Operation write,
+            PrimaryRole role,
+            @Nullable Row previous,
+            @Nullable RequestId id,
+            long expiryMs) {
+        StoredRequestId overwrittenId = previous == null
+                ? null
+                : requestIds.rowForOverwritten(
+                        previous, role.slot().watermarks().floorMs());
+        return admission.refuseIfIdsAccumulate(
+                write, role, id, overwrittenId, expiryMs != Row.NEVER);
     }
 
     /** Whether {@link #commitChange} needs the time, which is costly to read for every write. */

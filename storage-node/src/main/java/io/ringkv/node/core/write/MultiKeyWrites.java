@@ -23,6 +23,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -120,6 +121,10 @@ public final class MultiKeyWrites {
         waiterGate = gate;
     }
 
+    StringLimits stringLimits() {
+        return bounds.strings(views.view().format());
+    }
+
     Scripts scripts() {
         return scripts;
     }
@@ -143,7 +148,7 @@ public final class MultiKeyWrites {
                 key -> rows.find(position.slot(), key),
                 position,
                 nowMs,
-                OperationLimits.onEventLoop(bounds),
+                OperationLimits.onEventLoop(bounds, views.view().format()),
                 audience());
     }
 
@@ -164,7 +169,7 @@ public final class MultiKeyWrites {
     }
 
     /**
-     * Executes a read-only Redis command on this node's replica, for consistency level one. Returns null if it exceeds
+     * Executes a read on this node's replica, for consistency level one. Returns null if it exceeds
      * its time slice, because only the primary can keep the slot unchanged for longer.
      */
     public @Nullable Reply readReplica(long now, Operation operation, Rules rules) {
@@ -194,7 +199,10 @@ public final class MultiKeyWrites {
             return;
         }
         decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
-        if (operation.isWrite()) {
+        if (operation.isWrite() && !Operation.isMultiKey(operation.request())) {
+            Row previous = rows.findReplaced(operation.slot(), operation.key());
+            committer.commitPagedChange(operation, role, previous, decision, alsoWritten);
+        } else if (operation.isWrite()) {
             committer.commitDecision(operation, role, decision, alsoWritten);
         } else {
             Reply reply = decision.chunks().isEmpty()

@@ -68,14 +68,7 @@ public final class WritePath {
                 accessTimes);
         longOperations.writeWith(multiKey);
         groups = new WriteGroups(multiKey, committer, accessTimes);
-        single = new Writes(
-                rows,
-                committer,
-                internal,
-                multiKey,
-                replies,
-                clock,
-                bounds.limits().valueBytesMax());
+        single = new Writes(rows, committer, internal, multiKey, replies, clock);
     }
 
     /**

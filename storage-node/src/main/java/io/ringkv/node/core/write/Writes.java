@@ -15,12 +15,13 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.collection.StringLimits;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a write on its primary, and passes the result to the {@link Committer}. A verb with one key, such as the PUT
- * that a plain SET becomes, needs only that key's row. Everything else goes to {@link MultiKeyWrites}.
+ * that a plain SET becomes, needs only that key's row, unless its string is paged. Everything else goes to {@link MultiKeyWrites}.
  */
 public final class Writes {
 
@@ -30,7 +31,7 @@ public final class Writes {
     private final MultiKeyWrites multiKey;
     private final OperationReplies replies;
     private final ClusterClock clock;
-    private final int valueBytesMax;
+    private @Nullable StringLimits strings;
 
     Writes(
             Rows rows,
@@ -38,15 +39,13 @@ public final class Writes {
             InternalWrites internal,
             MultiKeyWrites multiKey,
             OperationReplies replies,
-            ClusterClock clock,
-            int valueBytesMax) {
+            ClusterClock clock) {
         this.rows = rows;
         this.committer = committer;
         this.internal = internal;
         this.multiKey = multiKey;
         this.replies = replies;
         this.clock = clock;
-        this.valueBytesMax = valueBytesMax;
     }
 
     public void execute(long now, Operation write, PrimaryRole role) {
@@ -63,11 +62,25 @@ public final class Writes {
         if (!committer.admitRequestId(now, write, role, previous, id)) {
             return;
         }
-        if (Operation.isMultiKey(request)) {
+        if (Operation.isMultiKey(request) || needsPages(request, previous, id)) {
             multiKey.execute(now, write, role);
         } else {
             evaluateVerb(now, write, role, previous, id);
         }
+    }
+
+    /** With a request id, the reply to a conflict has no value. */
+    private boolean needsPages(Request request, @Nullable Row previous, @Nullable RequestId id) {
+        return Change.needsPages(request, previous, strings())
+                && (id == null || Condition.holds(request.option(Option.IF), previous));
+    }
+
+    /** The limits change only once, when the cluster's format gets paged strings. */
+    private StringLimits strings() {
+        if (strings == null || !strings.mayPage()) {
+            strings = multiKey.stringLimits();
+        }
+        return strings;
     }
 
     private void evaluateVerb(
@@ -89,7 +102,7 @@ public final class Writes {
         Row live = previous == null || previous.isTombstone() ? null : previous;
         long nowMs =
                 request.has(Option.TTL) || committer.sendsNotifications() ? clock.millis(now) : 0;
-        Change change = Change.of(request, live, nowMs, valueBytesMax);
+        Change change = Change.of(request, live, nowMs, strings());
         if (change.effect() == Change.Effect.NOTHING) {
             RequestResult result = request.verb() == Verb.DELETE
                     ? RequestResult.NOTHING_TO_DELETE

@@ -27,7 +27,7 @@ class NodeBoundsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"70, 1", "256, 1", "400, 4", "512, 4", "768, 4", "800, 16", "4000, 16"})
+    @CsvSource({"70, 1", "256, 1", "400, 4", "512, 4", "768, 4", "800, 16", "1536, 16", "1900, 64"})
     void the_default_value_limit_grows_with_the_heap(long heapMib, int valueMib) {
         long heap = heapMib << 20;
         assertThat(NodeBounds.defaultValueBytesMax(heap)).isEqualTo(valueMib << 20);

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.forward.FrameReceiver;
+import io.ringkv.node.core.multikey.WholeStrings;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.OperationReplies;
@@ -84,7 +85,11 @@ class ChangeScanTest {
         put("b", 2);
         put("c", 3);
         apply("c", Row.tombstone(SLOT, "c".getBytes(US_ASCII), version(4), null), version(3));
-        ChangeScan scan = new ChangeScan(rows, role, new Scope(0, new byte[0]), version(1));
+        ChangeScan scan = new ChangeScan(
+                new WholeStrings(rows, Integer.MAX_VALUE),
+                role,
+                new Scope(0, new byte[0]),
+                version(1));
         assertThat(words(scan.read(2))).containsExactly("CHANGED b");
         WatermarkCleanup.raise(rows, slot, SlotWatermarks.NONE.withPurged(version(4)));
         SlotChangeBatch rest = scan.read(10);

@@ -127,7 +127,7 @@ class ChangeTest {
                 "expired | APPEND ab       | OK bytes=2    | ab   | never",
                 "expires | APPEND --at=0 ab | OK bytes=2   | ab   | later",
                 "expires | APPEND --at=1 ab | OK bytes=3   | 5ab  | later",
-                "lasts   | APPEND --at=1048575 ab | OUT_OF_RANGE | 5 | never",
+                "lasts   | APPEND --at=536870911 ab | OUT_OF_RANGE | 5 | never",
                 "absent  | APPEND --at=9223372036854775807 ab | OUT_OF_RANGE | none | never",
             })
     void counters_and_appended_text(

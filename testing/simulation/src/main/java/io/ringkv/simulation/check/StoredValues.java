@@ -1,6 +1,7 @@
 package io.ringkv.simulation.check;
 
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.StringValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,18 @@ import java.util.TreeSet;
 
 /** Every value that any disk ever stored. Some replies omit the value that a write produced; the stored row has it. */
 public final class StoredValues extends Invariant {
-    /** @param expiryMs when the value expires, or {@link io.ringkv.protocol.record.Row#NEVER} */
-    public record Stored(String value, long expiryMs) {}
+    /**
+     * @param value for a paged string, its head
+     * @param expiryMs when the value expires, or {@link io.ringkv.protocol.record.Row#NEVER}
+     * @param pagedBytes the length of a paged string; otherwise 0
+     */
+    public record Stored(String value, long expiryMs, int pagedBytes) {
+        public boolean matches(byte[] bytes) {
+            return pagedBytes > 0
+                    ? bytes.length == pagedBytes
+                    : value.equals(new String(bytes, StandardCharsets.UTF_8));
+        }
+    }
 
     private final Map<String, NavigableMap<Version, Stored>> valuesByKey = new TreeMap<>();
     private final Map<String, Set<Version>> tombstones = new TreeMap<>();
@@ -47,7 +58,10 @@ public final class StoredValues extends Invariant {
                             stored.row().version(),
                             version -> new Stored(
                                     new String(stored.row().value(), StandardCharsets.UTF_8),
-                                    stored.row().expiryMs()));
+                                    stored.row().expiryMs(),
+                                    stored.row().holdsPagedString()
+                                            ? StringValue.lengthOf(stored.row())
+                                            : 0));
         }
     }
 

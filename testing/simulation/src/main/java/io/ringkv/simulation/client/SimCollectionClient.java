@@ -19,14 +19,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Keeps a window of consecutive numbers in a hash, a list, a set, a sorted set and a stream with a consumer group. A
- * script moves the window in all five, and checks before that they agree. Large moves run in the background and stage
+ * Keeps a window of consecutive numbers in a hash, a list, a set, a sorted set, a stream with a consumer group, and a sparse
+ * bitmap. A script moves the window in all six, and checks before that they agree. Large moves run in the background and stage
  * their pages. Between moves, copies of the collections are made, renamed, overwritten, deleted and left to expire.
  */
 public final class SimCollectionClient implements RequestSender.Outcome {
     private static final int DATABASE = 2;
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
-    private static final List<String> KEYS = List.of("hash", "list", "set", "zset", "stream");
+    private static final List<String> KEYS =
+            List.of("hash", "list", "set", "zset", "stream", "bits");
 
     /** Adds ARGV[1] numbers and keeps the last ARGV[2]. Returns the last number before the move, or -1. */
     private static final String MOVE = """
@@ -38,6 +39,8 @@ public final class SimCollectionClient implements RequestSender.Outcome {
                     or redis.call('SCARD', 'set') ~= size then return -1 end
             if size == 0 then redis.pcall('XGROUP', 'CREATE', 'stream', 'group', 0, 'MKSTREAM') end
             if redis.call('XPENDING', 'stream', 'group')[1] ~= size then return -1 end
+            if redis.call('BITCOUNT', 'bits') ~= size
+              or size > 0 and redis.call('BITPOS', 'bits', 1) ~= 301 * (last - size + 1) then return -1 end
             local fields = size > 0 and redis.call('HMGET', 'hash', unpack(list))
             local members = size > 0 and redis.call('SMISMEMBER', 'set', unpack(list))
             for i = 1, size do
@@ -52,12 +55,14 @@ public final class SimCollectionClient implements RequestSender.Outcome {
                 redis.call('SADD', 'set', n)
                 redis.call('ZADD', 'zset', n, n)
                 redis.call('XADD', 'stream', n, 'n', n)
+                redis.call('SETBIT', 'bits', 301 * n, 1)
             end
             redis.call('XREADGROUP', 'GROUP', 'group', 'consumer', 'STREAMS', 'stream', '>')
             for n = last - size + 1, last + added - kept do
                 redis.call('HDEL', 'hash', n)
                 redis.call('SREM', 'set', n)
                 redis.call('XACK', 'stream', 'group', n)
+                redis.call('SETBIT', 'bits', 301 * n, 0)
             end
             redis.call('LTRIM', 'list', -kept, -1)
             redis.call('ZREMRANGEBYRANK', 'zset', 0, -kept - 1)
@@ -124,13 +129,22 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         String copy = "copy" + random.nextInt(2);
         Request.Builder call = Request.builder(Verb.CALL);
         send(
-                switch (random.nextInt(8)) {
+                switch (random.nextInt(11)) {
                     case 0 -> Request.builder(Verb.PUT).argument(copy).value(bytes("text"));
                     case 1 -> Request.builder(Verb.DELETE).argument(copy);
                     case 2 -> call.value(RespArray.encode(words("PEXPIRE " + copy + " 500")));
                     case 3 -> call.value(RespArray.encode(words("RENAME copy0 copy1")));
                     case 4 ->
                         call.value(RespArray.encode(words("ZUNIONSTORE " + copy + " 2 zset set")));
+                    case 5 ->
+                        Request.builder(Verb.PUT)
+                                .argument("text")
+                                .value(bytes("paged".repeat(14_000)));
+                    case 6 ->
+                        Request.builder(Verb.APPEND)
+                                .argument("text")
+                                .value(bytes("paged".repeat(200)));
+                    case 7 -> call.value(RespArray.encode(words("BITOP NOT " + copy + " bits")));
                     default ->
                         call.value(RespArray.encode(
                                 words("COPY " + source + " " + copy + " REPLACE")));

@@ -177,7 +177,7 @@ public final class SimSubscriber implements ClientActor {
         }
         copy.put(key, version);
         StoredValues.Stored stored = invariants.storedValue(slotOf(key), key, version);
-        if (stored == null || !stored.value().equals(new String(value, StandardCharsets.UTF_8))) {
+        if (stored == null || !stored.matches(value)) {
             throw new SafetyViolation("no disk has stored this change: " + push);
         }
     }

@@ -66,7 +66,7 @@ public final class PageAudit {
         } else if (row.isPage() && !PageKeys.isDecision(key)) {
             pages.add(HexFormat.of().formatHex(key));
             children = Page.childrenOf(row.value());
-        } else if (row.holdsCollection()) {
+        } else if (row.holdsCollection() || row.holdsPagedString()) {
             children = Head.childrenOf(row.value());
         }
         for (PageId child : children) {

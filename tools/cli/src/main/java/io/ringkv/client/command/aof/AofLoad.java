@@ -16,6 +16,7 @@ import io.ringkv.client.command.redis.LoggedCommands;
 import io.ringkv.client.command.redis.RedisOptions;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Limits;
 import io.ringkv.runtime.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class AofLoad {
     private final RedisOptions redisOptions;
     private final RingKvClient client;
     private final Duration timeout;
-    private final int valueBytesMax;
+    private final Limits limits;
     private final LoggedCommands.Ownership ownership;
     private final PostponedExpiry expiry = new PostponedExpiry();
     private long entries;
@@ -51,7 +52,7 @@ public final class AofLoad {
         this.client = client;
         timeout = LoadRequests.outlastingAFailover(options.requestTimeout());
         try (Cluster cluster = Cluster.of(options)) {
-            valueBytesMax = LargeValues.smallestLimit(cluster, options.requestTimeout());
+            limits = LargeValues.smallestLimits(cluster, options.requestTimeout());
         }
         ownership = redisOptions.amongOthers()
                 ? LoggedCommands.Ownership.NONE
@@ -158,7 +159,7 @@ public final class AofLoad {
         files.forEach(file -> read(file, applier, leftOut, progress));
         if (expiry.isUsed()) {
             progress.print("setting the TTLs");
-            LoggedCommands log = new LoggedCommands(valueBytesMax, leftOut, ownership);
+            LoggedCommands log = new LoggedCommands(limits.valueBytesMax(), leftOut, ownership);
             for (int database : LoadRequests.databasesWithKeys(client)) {
                 log.select(database);
                 expiry.restore(
@@ -182,11 +183,11 @@ public final class AofLoad {
         SnapshotLoader snapshot = new SnapshotLoader(
                 applier == null ? null : client,
                 timeout,
-                valueBytesMax,
+                limits,
                 leftOut,
                 keys -> progress.show(++entries));
         snapshot.changeDeadlines(expiry::postpone);
-        LoggedCommands log = new LoggedCommands(valueBytesMax, leftOut, ownership);
+        LoggedCommands log = new LoggedCommands(limits.valueBytesMax(), leftOut, ownership);
         log.select(options.database());
         try {
             file.read(snapshot, words -> {

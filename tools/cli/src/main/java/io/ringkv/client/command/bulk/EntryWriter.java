@@ -70,12 +70,14 @@ public final class EntryWriter implements KeyWriter {
     @Override
     public void requireCollections(byte[] key, ValueType type) {
         if (format == FileFormat.csv || format == FileFormat.lines) {
+            boolean isString = type == ValueType.STRING;
             throw new CommandException(
                     ExitCode.REJECTED,
                     TerminalEscaper.key(utf8(key)) + " is a " + type.typeName()
-                            + ", which --format=" + format
-                            + " cannot hold; the export is incomplete. Use --format=jsonl or resp, or add"
-                            + " --type=string");
+                            + (isString ? " above --max-value-bytes" : "") + ", which --format="
+                            + format
+                            + " cannot hold; the export is incomplete. Use --format=jsonl or resp"
+                            + (isString ? "" : ", or add --type=string"));
         }
     }
 

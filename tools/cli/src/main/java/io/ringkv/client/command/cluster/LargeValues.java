@@ -31,27 +31,33 @@ public final class LargeValues {
                 base,
                 cluster.view().members().stream()
                         .filter(Member::isUp)
-                        .flatMap(node -> maxValueBytes(cluster, node, HELLO_TIMEOUT).stream())
+                        .flatMap(node -> limits(cluster, node, HELLO_TIMEOUT).stream())
+                        .map(Limits::valueBytesMax)
                         .findFirst()
-                        .orElse(0L));
+                        .orElse(0));
     }
 
-    /** Returns the largest value that every node accepts. One that does not reply refuses a larger value later. */
-    public static int smallestLimit(Cluster cluster, Duration timeout) {
-        return (int) cluster.view().members().stream()
+    /** Returns the sizes that every node accepts. One that does not reply refuses a larger value later. */
+    public static Limits smallestLimits(Cluster cluster, Duration timeout) {
+        return cluster.view().members().stream()
                 .filter(Member::isUp)
-                .flatMap(node -> maxValueBytes(cluster, node, timeout).stream())
-                .mapToLong(limit -> Math.min(limit, Limits.VALUE_BYTES_CEILING))
-                .min()
-                .orElse(Limits.DEFAULT.valueBytesMax());
+                .flatMap(node -> limits(cluster, node, timeout).stream())
+                .reduce((one, other) -> one.withValueBytesMax(
+                                Math.min(one.valueBytesMax(), other.valueBytesMax()))
+                        .withStringBytesMax(Math.min(one.stringBytesMax(), other.stringBytesMax())))
+                .orElse(Limits.DEFAULT);
     }
 
-    /** Returns the node's {@code --max-value-bytes}; empty if it does not reply. */
-    private static Optional<Long> maxValueBytes(Cluster cluster, Member node, Duration timeout) {
+    /** Returns the node's limits for values and strings; empty if it does not reply. */
+    private static Optional<Limits> limits(Cluster cluster, Member node, Duration timeout) {
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
         try {
             Reply reply = cluster.send(hello, new HostAndPort(node.host(), node.port()), timeout);
-            return Optional.of(reply.longField("value", Limits.DEFAULT.valueBytesMax()));
+            long value = reply.longField("value", Limits.DEFAULT.valueBytesMax());
+            long string = reply.longField("string", value);
+            return Optional.of(Limits.DEFAULT
+                    .withValueBytesMax((int) Math.min(value, Limits.VALUE_BYTES_CEILING))
+                    .withStringBytesMax((int) Math.min(string, Limits.STRING_BYTES_CEILING)));
         } catch (KvException e) {
             return Optional.empty();
         }

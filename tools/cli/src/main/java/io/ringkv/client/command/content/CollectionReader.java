@@ -3,17 +3,19 @@ package io.ringkv.client.command.content;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.wire.RespValue;
 
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads one collection page by page with ordinary Redis commands, in constant memory. This is no snapshot: elements
+ * Reads one collection or long string page by page with ordinary Redis commands, in constant memory. This is no snapshot: elements
  * that change meanwhile may be missing, and in a list so may those that move.
  */
 public final class CollectionReader {
     private static final String FIRST_CURSOR = "0";
+    private static final int RANGE_BYTES = 256 << 10;
 
     private final KeyCalls calls;
     private final byte[] key;
@@ -25,9 +27,11 @@ public final class CollectionReader {
         this.calls = new KeyCalls(server);
         this.key = key;
         this.type = type;
-        first = type == ValueType.STREAM
-                ? calls.send("XINFO", "STREAM", key)
-                : requestPage(FIRST_CURSOR, KeyCalls.FIRST_COUNT);
+        first = switch (type) {
+            case STREAM -> calls.send("XINFO", "STREAM", key);
+            case STRING -> calls.send("STRLEN", key);
+            default -> requestPage(FIRST_CURSOR, KeyCalls.FIRST_COUNT);
+        };
     }
 
     /** @param cursor the cursor of a scan, or an index in a list */
@@ -56,11 +60,32 @@ public final class CollectionReader {
         };
         if (type == ValueType.STREAM) {
             new StreamReader(calls, key, commands).read(calls.await(first));
+        } else if (type == ValueType.STRING) {
+            readExtents(extent -> commands.accept(extent.toCommand()));
         } else {
             readElements(commands);
         }
         if (!parts.isEmpty()) {
             consumer.accept(parts.build(false));
+        }
+    }
+
+    private void readExtents(Consumer<Extent> extents) {
+        int length = (int) calls.awaitNumber(first);
+        if (length <= 0) {
+            return;
+        }
+        extents.accept(Extent.lastZero(length));
+        int to = 0;
+        while (to < length) {
+            long bit = calls.awaitNumber(calls.send("BITPOS", key, 1, to, length - 1));
+            if (bit < 0) {
+                return;
+            }
+            int from = (int) (bit / Byte.SIZE);
+            to = Math.min(length, from - from % RANGE_BYTES + RANGE_BYTES);
+            new Extent(from, calls.awaitBytes(calls.send("GETRANGE", key, from, to - 1)))
+                    .split(PartBuilder.HOLE_BYTES_MIN, PartBuilder.BYTES, extents);
         }
     }
 

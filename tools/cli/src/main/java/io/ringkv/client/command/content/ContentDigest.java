@@ -3,6 +3,7 @@ package io.ringkv.client.command.content;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,9 @@ public final class ContentDigest {
     /** The number of elements so far, for each list that lacks its last part. */
     private final Map<ByteBuffer, Long> listLengths = new HashMap<>();
 
+    /** The strings that lack their last part. */
+    private final Map<ByteBuffer, StringDigest> strings = new HashMap<>();
+
     private long keys;
     private long high;
     private long low;
@@ -34,13 +38,17 @@ public final class ContentDigest {
     }
 
     public void add(byte[] key, byte[] value, long expiryMs) {
-        begin(key.length, key, expiryMs);
+        begin(sha256, key.length, key, expiryMs);
         sha256.update(value);
-        addHash();
+        addHash(sha256.digest());
         keys++;
     }
 
     public void add(CollectionPart part) {
+        if (part.type() == ValueType.STRING) {
+            addExtents(part);
+            return;
+        }
         ByteBuffer key = ByteBuffer.wrap(part.key());
         long index = listLengths.getOrDefault(key, 0L);
         boolean isList = part.type() == ValueType.LIST;
@@ -67,6 +75,21 @@ public final class ContentDigest {
         }
     }
 
+    private void addExtents(CollectionPart part) {
+        ByteBuffer key = ByteBuffer.wrap(part.key());
+        StringDigest string = strings.computeIfAbsent(key, any -> {
+            MessageDigest own = Sha256.create();
+            begin(own, part.key().length, part.key(), part.expiryMs());
+            return new StringDigest(own);
+        });
+        part.commands().forEach(command -> string.add(Extent.ofCommand(command)));
+        if (!part.more()) {
+            strings.remove(key);
+            addHash(string.finish());
+            keys++;
+        }
+    }
+
     /** Servers print the same score with different digits, and some keep the sign of zero. */
     private static long scoreBits(byte[] score) {
         String text = new String(score, StandardCharsets.ISO_8859_1);
@@ -76,7 +99,7 @@ public final class ContentDigest {
     /** @param rank an index in a list, or a score */
     private void addElement(CollectionPart part, long rank, List<byte[]> words) {
         // The negative length tells an element from a string.
-        begin(-part.key().length, part.key(), part.expiryMs());
+        begin(sha256, -part.key().length, part.key(), part.expiryMs());
         sha256.update(ByteBuffer.allocate(1 + Long.BYTES)
                 .put((byte) part.type().ordinal())
                 .putLong(rank)
@@ -85,10 +108,10 @@ public final class ContentDigest {
             sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(word.length).flip());
             sha256.update(word);
         }
-        addHash();
+        addHash(sha256.digest());
     }
 
-    private void begin(int keyLength, byte[] key, long expiryMs) {
+    private static void begin(MessageDigest sha256, int keyLength, byte[] key, long expiryMs) {
         sha256.update(ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
                 .putInt(keyLength)
                 .putLong(expiryMs)
@@ -96,8 +119,8 @@ public final class ContentDigest {
         sha256.update(key);
     }
 
-    private void addHash() {
-        ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
+    private void addHash(byte[] bytes) {
+        ByteBuffer hash = ByteBuffer.wrap(bytes);
         high += hash.getLong();
         low += hash.getLong();
     }

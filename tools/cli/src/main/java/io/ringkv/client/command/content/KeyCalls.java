@@ -1,5 +1,6 @@
 package io.ringkv.client.command.content;
 
+import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.wire.RespValue;
 
 import java.nio.charset.StandardCharsets;
@@ -52,6 +53,21 @@ public final class KeyCalls {
     List<RespValue> await(Call call) {
         RespValue reply = join(call);
         return isGone(reply) ? List.of() : elements(reply, 0);
+    }
+
+    /** Returns the bytes of a reply that is no array; none if the key is gone. */
+    byte[] awaitBytes(Call call) {
+        RespValue reply = join(call);
+        if (reply.type() == RespValue.Type.ERROR && !isGone(reply)) {
+            throw failure(reply);
+        }
+        return isGone(reply) ? new byte[0] : reply.bytes();
+    }
+
+    /** Returns -1 if the key is gone. */
+    long awaitNumber(Call call) {
+        byte[] digits = awaitBytes(call);
+        return digits.length == 0 ? -1 : WholeNumber.parse(digits);
     }
 
     /**

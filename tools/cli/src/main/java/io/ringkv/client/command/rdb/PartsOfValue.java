@@ -5,6 +5,7 @@ import static io.ringkv.client.command.content.KeyCalls.words;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -20,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Turns a collection into the parts that write it, and holds a string. */
+/** Turns a collection or a long string into the parts that write it, and holds any other string. */
 final class PartsOfValue implements ValueSink {
     private final byte[] key;
     private final long expiryMs;
@@ -55,6 +56,18 @@ final class PartsOfValue implements ValueSink {
         } else {
             addElement(List.of(element));
         }
+    }
+
+    @Override
+    public void longString(int length) {
+        parts = new PartBuilder(key, type, expiryMs);
+        add(Extent.lastZero(length).toCommand());
+    }
+
+    @Override
+    public void extent(Extent extent) {
+        extent.split(
+                PartBuilder.HOLE_BYTES_MIN, PartBuilder.BYTES, piece -> add(piece.toCommand()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -63,9 +64,16 @@ public final class RdbExport implements KeyWriter {
     @Override
     public void write(CollectionPart part) {
         value.begin(part.type());
-        for (List<byte[]> command : part.commands()) {
+        List<List<byte[]>> commands = part.commands();
+        if (part.type() == ValueType.STRING && part.isFirst()) {
+            value.longString(Extent.ofCommand(commands.get(0)).end());
+            commands = commands.subList(1, commands.size());
+        }
+        for (List<byte[]> command : commands) {
             if (part.type() == ValueType.STREAM) {
                 streamCommand(command);
+            } else if (part.type() == ValueType.STRING) {
+                value.extent(Extent.ofCommand(command));
             } else {
                 elements(part.type(), command);
             }

@@ -8,6 +8,7 @@ import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Limits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ public final class RdbLoad {
 
     private final CommonOptions options;
     private final boolean isPartial;
-    private final int valueBytesMax;
+    private final Limits limits;
     private boolean isChecked;
 
     /** @param isPartial whether to go on after a key that RingKV cannot store */
@@ -40,7 +41,7 @@ public final class RdbLoad {
         this.options = options;
         this.isPartial = isPartial;
         try (Cluster cluster = Cluster.of(options)) {
-            valueBytesMax = LargeValues.smallestLimit(cluster, options.requestTimeout());
+            limits = LargeValues.smallestLimits(cluster, options.requestTimeout());
         }
     }
 
@@ -88,7 +89,7 @@ public final class RdbLoad {
             LeftOut leftOut,
             TransferProgress progress) {
         SnapshotLoader loader = new SnapshotLoader(
-                client, options.requestTimeout(), valueBytesMax, leftOut, progress::show);
+                client, options.requestTimeout(), limits, leftOut, progress::show);
         try {
             loader.load(in);
             if (in.read() >= 0) {

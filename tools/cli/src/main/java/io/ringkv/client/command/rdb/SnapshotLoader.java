@@ -9,6 +9,7 @@ import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -49,7 +50,7 @@ public final class SnapshotLoader implements RdbReader.Handler, RequestPipeline.
     /** Null if the snapshot is only checked. */
     private final @Nullable RingKvClient client;
 
-    private final int valueBytesMax;
+    private final Limits limits;
     private final LeftOut leftOut;
     private final LongConsumer progress;
     private final RequestPipeline inFlight;
@@ -68,11 +69,11 @@ public final class SnapshotLoader implements RdbReader.Handler, RequestPipeline.
     public SnapshotLoader(
             @Nullable RingKvClient client,
             Duration timeout,
-            int valueBytesMax,
+            Limits limits,
             LeftOut leftOut,
             LongConsumer progress) {
         this.client = client;
-        this.valueBytesMax = valueBytesMax;
+        this.limits = limits;
         this.leftOut = leftOut;
         this.progress = progress;
         inFlight = new RequestPipeline(timeout, this);
@@ -93,7 +94,7 @@ public final class SnapshotLoader implements RdbReader.Handler, RequestPipeline.
 
     /** Reads the snapshot to its end and no further, and waits until all of it is written. */
     public void load(InputStream in) throws IOException {
-        RdbReader reader = new RdbReader(in, valueBytesMax, this);
+        RdbReader reader = new RdbReader(in, limits, this);
         try {
             reader.read();
         } catch (RdbException e) {

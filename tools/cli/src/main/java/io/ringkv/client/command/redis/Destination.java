@@ -3,6 +3,7 @@ package io.ringkv.client.command.redis;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommonOptions;
+import io.ringkv.protocol.Limits;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -12,15 +13,15 @@ import java.util.Map;
  *
  * @param cluster the cluster's id; versions are only meaningful within one cluster
  * @param database the target database
- * @param valueBytesMax the largest value that every node accepts
+ * @param limits the sizes of values that every node accepts
  */
-record Destination(String cluster, int database, int valueBytesMax) {
+record Destination(String cluster, int database, Limits limits) {
     static Destination of(CommonOptions options, int database) {
         try (Cluster cluster = Cluster.of(options)) {
             return new Destination(
                     cluster.view().clusterId(),
                     database,
-                    LargeValues.smallestLimit(cluster, options.requestTimeout()));
+                    LargeValues.smallestLimits(cluster, options.requestTimeout()));
         }
     }
 

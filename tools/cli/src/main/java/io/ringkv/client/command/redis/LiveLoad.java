@@ -14,6 +14,7 @@ import io.ringkv.client.command.rdb.SnapshotLoader;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Limits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -115,13 +116,13 @@ final class LiveLoad {
     }
 
     private void replicate(List<RedisServer> servers, RingKvClient client) {
-        int valueBytesMax = Destination.of(options, 0).valueBytesMax();
+        Limits limits = Destination.of(options, 0).limits();
         // This checks the permission for INFO, before Redis starts on a snapshot.
         offsets(servers);
         try (InterruptHook interruption =
                 new InterruptHook(() -> print("interrupted; " + START_OVER))) {
             Objects.requireNonNull(interruption);
-            servers.forEach(server -> start(server, client, valueBytesMax, servers.size() == 1));
+            servers.forEach(server -> start(server, client, limits, servers.size() == 1));
             print("attached to " + servers.size()
                     + " Redis server(s) as a replica; waiting for the snapshot");
             watch(servers);
@@ -148,19 +149,15 @@ final class LiveLoad {
     }
 
     private void start(
-            RedisServer server, RingKvClient client, int valueBytesMax, boolean isOnlyShard) {
+            RedisServer server, RingKvClient client, Limits limits, boolean isOnlyShard) {
         Duration timeout = LoadRequests.outlastingAFailover(options.requestTimeout());
         Replica replica = new Replica(
                 server,
                 () -> new ReplicationSocket(server.address(), tls, options.requestTimeout()),
                 new SnapshotLoader(
-                        client,
-                        timeout,
-                        valueBytesMax,
-                        leftOut,
-                        keys -> snapshotKeys.incrementAndGet()),
+                        client, timeout, limits, leftOut, keys -> snapshotKeys.incrementAndGet()),
                 new LoggedCommands(
-                        valueBytesMax,
+                        limits.valueBytesMax(),
                         leftOut,
                         isOnlyShard && !redisOptions.amongOthers()
                                 ? LoggedCommands.Ownership.of(client, timeout)

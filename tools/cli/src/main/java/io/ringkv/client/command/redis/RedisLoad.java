@@ -46,7 +46,7 @@ final class RedisLoad {
         this.redis = redis;
         this.target = target;
         this.collections = new CollectionCopier(redis, target);
-        this.valueBytesMax = destination.valueBytesMax();
+        this.valueBytesMax = destination.limits().valueBytesMax();
         this.database = destination.database();
         this.copied = copied;
     }
@@ -90,7 +90,8 @@ final class RedisLoad {
                 Objects.requireNonNull(interruption);
                 Target target = new Target(
                         client.database(database),
-                        LargeValues.timeout(options.requestTimeout(), destination.valueBytesMax()));
+                        LargeValues.timeout(
+                                options.requestTimeout(), destination.limits().valueBytesMax()));
                 return new RedisLoad(options, redisOptions, redis, target, destination, copied)
                         .run(steps);
             }

@@ -1,0 +1,137 @@
+package io.ringkv.redis.bits;
+
+import io.ringkv.protocol.value.Extent;
+import io.ringkv.redis.collection.StringValue;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.types.IndexRange;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.BitSet;
+
+/** The bits of a key's string. Bit 0 is the most significant bit of the first byte. Searches skip the string's holes. */
+final class Bitmap {
+    static final int BYTES_PER_STEP = 256;
+
+    private final Keyspace keys;
+    private final byte[] key;
+    private final StringValue value;
+    private boolean isChanged;
+
+    Bitmap(Keyspace keys, byte[] key) throws RespException {
+        this.keys = keys;
+        this.key = key;
+        this.value = keys.openString(key);
+    }
+
+    /** Returns the number of bytes. */
+    int length() {
+        return value.length();
+    }
+
+    /** Pads the string with zeros, so that it has this bit. */
+    void extendTo(long offset) throws RespException {
+        keys.requireStringLimit(byteOf(offset), 1);
+        if (byteOf(offset) >= value.length()) {
+            prepareWrite(byteOf(offset) + 1);
+        }
+    }
+
+    private void prepareWrite(int lengthMin) {
+        value.extend(lengthMin, keys.stringLimits());
+        isChanged = true;
+    }
+
+    /** Returns up to 64 bits as an unsigned number. */
+    long get(long offset, int bits) {
+        Extent range = read(offset, bits);
+        long number = 0;
+        for (int i = 0; i < bits; i++) {
+            number = number << 1 | bit(range, offset + i);
+        }
+        return number;
+    }
+
+    /** Inverts those of up to 64 bits that are set in the low bits of the mask. */
+    void flip(long offset, int bits, long mask) {
+        if (mask == 0) {
+            return;
+        }
+        Extent range = read(offset, bits);
+        for (int i = 0; i < bits; i++) {
+            long flipped = mask >> (bits - 1 - i) & 1;
+            range.bytes()[byteOf(offset + i) - range.offset()] ^=
+                    (byte) (flipped << shift(offset + i));
+        }
+        prepareWrite(range.end());
+        value.write(range.offset(), range.bytes());
+    }
+
+    void storeIfChanged() {
+        if (isChanged) {
+            keys.update(key, value);
+        }
+    }
+
+    long count(IndexRange range) {
+        if (range.size() == 0) {
+            return 0;
+        }
+        long count = 0;
+        for (Extent extent : extents(range)) {
+            keys.spend(extent.bytes().length / BYTES_PER_STEP);
+            count += BitSet.valueOf(extent.bytes()).cardinality();
+        }
+        int before = Math.floorMod(range.from(), Byte.SIZE);
+        int after = Math.floorMod(-range.to(), Byte.SIZE);
+        return count
+                - Long.bitCount(get(range.from() - before, before))
+                - Long.bitCount(get(range.to(), after));
+    }
+
+    /** Returns the first position of this bit; the end of the range if there is none. */
+    long find(long wanted, IndexRange range) {
+        byte withoutWanted = (byte) (wanted - 1);
+        long at = range.from();
+        for (Extent extent : extents(range)) {
+            long start = (long) extent.offset() * Byte.SIZE;
+            if (wanted == 0 && at < start) {
+                break;
+            }
+            keys.spend(extent.bytes().length / BYTES_PER_STEP);
+            long end = Math.min(range.to(), (long) extent.end() * Byte.SIZE);
+            at = Math.max(at, start);
+            while (at < end && bit(extent, at) != wanted) {
+                at += byteAt(extent, at) == withoutWanted ? shift(at) + 1 : 1;
+            }
+            if (at < end) {
+                return at;
+            }
+        }
+        return wanted == 0 ? Math.min(at, range.to()) : range.to();
+    }
+
+    private Iterable<Extent> extents(IndexRange range) {
+        return value.extents(byteOf(range.from()), byteOf(range.to() + Byte.SIZE - 1));
+    }
+
+    private Extent read(long offset, int bits) {
+        int from = byteOf(offset);
+        return new Extent(from, value.read(from, byteOf(offset + bits + Byte.SIZE - 1)));
+    }
+
+    private static int bit(Extent extent, long offset) {
+        return byteAt(extent, offset) >> shift(offset) & 1;
+    }
+
+    private static byte byteAt(Extent extent, long offset) {
+        return extent.bytes()[byteOf(offset) - extent.offset()];
+    }
+
+    private static int byteOf(long offset) {
+        return (int) (offset / Byte.SIZE);
+    }
+
+    private static int shift(long offset) {
+        return Byte.SIZE - 1 - (int) (offset % Byte.SIZE);
+    }
+}
