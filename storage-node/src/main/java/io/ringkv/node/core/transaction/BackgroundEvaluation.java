@@ -36,6 +36,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private final Evaluator evaluator;
     private final Transaction transaction;
     private final KeyEvents keyEvents;
+    private final int format;
 
     private Background.@Nullable WorkHandle handle;
     private @Nullable Runnable resume;
@@ -59,6 +60,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         this.evaluator = evaluator;
         this.transaction = transaction;
         this.keyEvents = services.messages().keyEvents();
+        this.format = services.views().view().format();
         transaction.wantedBytes = 0;
     }
 
@@ -145,12 +147,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         WorkingMemory memory = WorkingMemory.reservedFrom(services.memory());
         outcome = evaluator.evaluate(new SuspendingRun(
                 core,
-                new OperationLimits(
-                        bounds.limits(),
-                        bounds.pageBytes(),
-                        bounds.commandBytes(),
-                        memory,
-                        false)));
+                new OperationLimits(bounds.strings(format), bounds.commandBytes(), memory, false)));
         if (outcome == Evaluator.Outcome.STOPPED) {
             transaction.wantedBytes = Math.max(transaction.wantedBytes, memory.wantedBytes());
         }

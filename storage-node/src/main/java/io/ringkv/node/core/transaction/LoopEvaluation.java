@@ -145,6 +145,7 @@ final class LoopEvaluation implements Evaluation {
                     LoopEvaluation.this.slots,
                     OperationLimits.onEventLoop(
                             services.config().bounds(),
+                            services.views().view().format(),
                             services.memory().reservation(Purpose.COMMANDS)),
                     services.config().rules(),
                     services.messages(),

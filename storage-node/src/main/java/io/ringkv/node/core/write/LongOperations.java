@@ -134,6 +134,10 @@ public final class LongOperations {
             this.nowMs = nowMs;
         }
 
+        boolean mayRunScript() {
+            return operation.verb() == Verb.EVAL || operation.verb() == Verb.BATCH;
+        }
+
         boolean hasTimedOut(long now) {
             return operation.deadline() <= now || attempt == null && memoryDeadline <= now;
         }
@@ -151,6 +155,7 @@ public final class LongOperations {
         private final SlotLock slotLock;
         private final Scripts scripts;
         private final boolean mayLeaveSlot;
+        private final int format = views.view().format();
         private final WorkingMemory memory = WorkingMemory.reservedFrom(account);
         private final KeyEvents keyEvents =
                 Objects.requireNonNull(writes).audience().keyEvents();
@@ -185,7 +190,7 @@ public final class LongOperations {
                     reader,
                     slotLock.position,
                     slotLock.nowMs,
-                    OperationLimits.inBackground(bounds, memory),
+                    OperationLimits.inBackground(bounds, format, memory),
                     new BackgroundAudience(
                             keyEvents, Objects.requireNonNull(writes).audience(), core));
             try {
@@ -309,7 +314,7 @@ public final class LongOperations {
                 > lock.operation.deadline() - lock.waitedUntil) {
             return DELAYED;
         }
-        return lock.operation.verb() == Verb.CALL ? COMMAND_TOO_LONG : TOO_LONG;
+        return lock.mayRunScript() ? TOO_LONG : COMMAND_TOO_LONG;
     }
 
     /** Whether an operation can append more of its pages in the next turn. */
@@ -367,8 +372,8 @@ public final class LongOperations {
 
     /** Kills all scripts that run in the background. Returns their number. */
     int kill(long now) {
-        List<SlotLock> killed = releaseIf(each ->
-                each.attempt != null && each.staging == null && each.operation.verb() != Verb.CALL);
+        List<SlotLock> killed = releaseIf(
+                each -> each.attempt != null && each.staging == null && each.mayRunScript());
         killed.forEach(lock -> replies.complete(lock.operation, KILLED));
         Objects.requireNonNull(listener).slotUnlocked(now);
         return killed.size();

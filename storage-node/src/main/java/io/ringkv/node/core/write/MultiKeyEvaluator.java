@@ -104,7 +104,9 @@ public final class MultiKeyEvaluator {
                 return joinedIfShort(store, scripts.callInChunks(request, store));
             }
             Reply reply = evaluate(request, store, scripts, budget);
-            boolean versionsShift = operationRows.needsStaging() && reportsVersions(request);
+            boolean versionsShift = operationRows.needsStaging()
+                    && Operation.isMultiKey(request)
+                    && reportsVersions(request);
             return new Decision(
                     operationRows, versionsShift && reply.isOk() ? TOO_LARGE_FOR_VERBS : reply);
         } catch (StoppedException e) {

@@ -13,6 +13,7 @@ import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.StringLimits;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,8 +46,8 @@ class OperationRowsTest {
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
                 new OperationLimits(
-                        Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES),
-                        1_024,
+                        new StringLimits(
+                                Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 1_024, false),
                         VALUE_BYTES,
                         WorkingMemory.onEventLoop(Long.MAX_VALUE, null),
                         false),

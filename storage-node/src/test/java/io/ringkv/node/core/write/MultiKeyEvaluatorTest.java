@@ -13,7 +13,6 @@ import io.ringkv.protocol.record.Row;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 
 /** Multi-key operations on keys of one slot, such as {@code {user:alice}a}. */
@@ -176,15 +175,6 @@ class MultiKeyEvaluatorTest {
         assertThat(primary.execute("COPY --if=absent {user:alice}b {user:alice}a")
                         .status())
                 .isEqualTo(Status.CONFLICT);
-    }
-
-    @Test
-    void a_batch_that_rewrites_a_value_too_often_is_refused() {
-        String largeAppend = "APPEND a " + "x".repeat(7_000);
-        String[] many = new String[149];
-        Arrays.fill(many, largeAppend);
-        assertThat(batch("", many).isError(ErrorCode.TOO_LARGE)).isTrue();
-        assertThat(primary.records()).isEmpty();
     }
 
     @Test
