@@ -33,7 +33,8 @@ public final class ConnectionTable implements ClientNetwork {
         this.turns = turns;
         this.dialer = dialer;
         // A record is longer than the value in it, and a batch is longer than a record.
-        this.nodeLimits = limits.withValueBytesMax(2 * Limits.VALUE_BYTES_CEILING)
+        // A block between nodes holds two values of the largest size, and what surrounds them.
+this.nodeLimits = limits.withValueBytesMax(3 * Limits.VALUE_BYTES_CEILING)
                 .withLineBytesMax(FORWARDED_LINE_FACTOR * limits.lineBytesMax());
     }
 

@@ -93,6 +93,13 @@ public final class Staging {
         if (!defersRows) {
             rows.written().forEach(written -> changes.put(written.key(), written.row()));
         }
+        changes.putAll(lastPages());
+        return changes;
+    }
+
+    /** Returns only the internal rows of the last entry. */
+    public Map<Key, Row> lastPages() {
+        Map<Key, Row> changes = new LinkedHashMap<>();
         lastPages.forEach(page -> page.addTo(rows.position().slot(), changes));
         return changes;
     }

@@ -47,6 +47,8 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private final KeyEvents keyEvents;
     private final boolean hasScript;
 
+    private final int format;
+
     private Background.@Nullable WorkHandle handle;
     private @Nullable Runnable resume;
     private Evaluator.Outcome outcome = Evaluator.Outcome.STOPPED;
@@ -70,6 +72,8 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         this.transaction = transaction;
         this.keyEvents = services.messages().keyEvents();
         this.hasScript = transaction.request.hasScript();
+
+        this.format = services.views().view().format();
         transaction.wantedBytes = 0;
     }
 
@@ -160,7 +164,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
             memory = WorkingMemory.reservedFrom(services.memory());
             outcome = evaluator.evaluate(new SuspendingRun(
                     core,
-                    OperationLimits.inBackground(services.config().bounds(), memory),
+                    OperationLimits.inBackground(services.config().bounds(), format, memory),
                     suspensions));
             suspensions *= 2;
         } while (outcome == Evaluator.Outcome.GUESSED && !core.isCancelled());

@@ -132,6 +132,7 @@ public final class LongOperations {
             this.nowMs = nowMs;
         }
 
+
         boolean hasTimedOut(long now) {
             return operation.deadline() <= now || attempt == null && memoryDeadline <= now;
         }
@@ -184,7 +185,7 @@ public final class LongOperations {
                     reader,
                     slotLock.position,
                     slotLock.nowMs,
-                    OperationLimits.inBackground(bounds, memory),
+                    OperationLimits.inBackground(bounds, format, memory),
                     new BackgroundAudience(
                             keyEvents, Objects.requireNonNull(writes).audience(), core));
             try {
@@ -194,7 +195,7 @@ public final class LongOperations {
                                 operationRows,
                                 scripts,
                                 core::isCancelled)
-                        .staged(slotLock.operation.request(), format);
+                        .staged(slotLock.operation.request());
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;

@@ -70,11 +70,11 @@ public final class MultiKeyEvaluator {
         }
 
         /** Divides the writes of an evaluation in the background into log entries. */
-        Decision staged(Request request, int format) {
+        Decision staged(Request request) {
             if (isRefused() || !request.writes()) {
                 return this;
             }
-            if (format < Formats.LARGE_OPERATIONS) {
+            if (rows.limits().format() < Formats.LARGE_OPERATIONS) {
                 return rows.size().fitsIntoEntry(rows.limits().protocol())
                         ? new Decision(
                                 rows, reply, chunks, Staging.of(rows, Staging.Deferral.NEVER))

@@ -14,6 +14,7 @@ import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.StringLimits;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -46,7 +47,7 @@ class OperationRowsTest {
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
                 new OperationLimits(
-                        NodeBounds.of(Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 256 << 20),
+NodeBounds.of(Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 256 << 20), Formats.PAGED_STRINGS - 1,
                         VALUE_BYTES,
                         WorkingMemory.onEventLoop(Long.MAX_VALUE, null),
                         false),

@@ -239,11 +239,12 @@ class LongOperationsTest {
 
     @Test
     void a_batch_that_rewrites_a_value_many_times_runs_in_the_background() {
-        primary.send("BATCH --count=149" + ("\nAPPEND {user:alice}a " + "x".repeat(7_000)).repeat(149));
-        assertThat(primary.records()).isEmpty();
+        node.client(Request.builder(Verb.PUT).argument("{user:alice}a").value(new byte[1_000_000]));
+        primary.send("BATCH --count=149" + "\nCOPY {user:alice}a {user:alice}b".repeat(149));
+        assertThat(recordsOfKeys()).hasSize(1);
 
         node.runScript();
 
-        assertThat(primary.records()).singleElement().extracting(record -> record.row().valueBytes()).isEqualTo(149 * 7_000);
+        assertThat(recordsOfKeys()).hasSize(2);
     }
 }

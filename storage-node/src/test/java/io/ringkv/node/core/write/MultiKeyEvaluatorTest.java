@@ -13,7 +13,6 @@ import io.ringkv.protocol.record.Row;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 
 /** Multi-key operations on keys of one slot, such as {@code {user:alice}a}. */
@@ -177,7 +176,6 @@ class MultiKeyEvaluatorTest {
                         .status())
                 .isEqualTo(Status.CONFLICT);
     }
-
 
     @Test
     void items_match_the_replies_to_single_requests() {
